@@ -12,8 +12,7 @@ public sealed class CheckFile
     private static readonly string[] Keys =
     [
         "version", "model", "description", "constants", "sweep", "variables", "define", "actions", "invariants",
-        "goals",
-        "leads-to", "fair", "symmetry", "never-enabled", "deadlock", "replay",
+        "goals", "leads-to", "fair", "symmetry", "never-enabled", "deadlock", "replay",
     ];
 
     private readonly SpecMap _root;
@@ -199,7 +198,7 @@ public sealed class CheckFile
             {
                 throw new FormulaException(
                     $"the model is too large: its actions have more than {ModelLimits.MaxActionInstances} "
-                    + "combinations of parameter values; use smaller ranges", 0);
+                    + "combinations of parameter values; use smaller ranges", offset: 0);
             }
         }
     }
@@ -221,7 +220,7 @@ public sealed class CheckFile
             var arguments = string.Join(", ", head.Operands.Select(range => scope[range.Text].Min));
             var name = head.Operands.Count == 0 ? head.Text : $"{head.Text}({arguments})";
             var instance = new ActionInstance(name, _actionNames.Count - 1, guard, isNeverEnabled ? [] : assignments);
-            _binder.Admit(instance.Terms, 0);
+            _binder.Admit(instance.Terms, offset: 0);
             instances.Add(instance);
         }
 
@@ -248,7 +247,8 @@ public sealed class CheckFile
         var premises = new List<(string Text, Term Condition)>();
         foreach (var premise in isGoal ? [] : Premises.Find(syntax, text))
         {
-            // The search visits one state of each symmetry class, so a premise counts in any of its permutations.
+            // The search visits only one of the states that differ by a symmetry. A premise (the left side of an
+            // implication) therefore counts as true if any of its permutations is true.
             var permutations = new List<Term>();
             foreach (var term in _symmetry.Orbit(_binder.BindCondition(premise.Condition, FormulaBinder.GlobalScope)))
             {
@@ -295,7 +295,7 @@ public sealed class CheckFile
             var condition = _declarations.ReadValue(entry, text =>
                 BindStateCondition(FormulaParser.ParseFormula(text)) is { IsConstant: true } constant
                     ? constant
-                    : throw new FormulaException("write 'true' or a condition on constants", 0));
+                    : throw new FormulaException("write 'true' or a condition on constants", offset: 0));
             if (condition is { Min.IsOne: true })
             {
                 names.Add(entry.Key);

@@ -3,7 +3,9 @@ using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.ModelChecking;
 
-/// <summary>A successor state, as two words, and the index of the action instance that leads to it.</summary>
+/// <summary>
+/// A successor state, packed into two 64-bit words, and the index of the action instance that leads to it.
+/// </summary>
 public readonly record struct Successor(ulong Low, ulong High, int Action);
 
 /// <summary>An invariant or a goal.</summary>
@@ -51,7 +53,9 @@ public sealed class CheckModel
     /// <summary>The bit positions of the variables in a state.</summary>
     public required StateLayout Layout { get; init; }
 
-    /// <summary>Names of the action instances, including their arguments, such as "off(2)".</summary>
+    /// <summary>
+    /// Names of the action instances. An instance is an action with values for its parameters, such as "off(2)".
+    /// </summary>
     public required IReadOnlyList<string> Actions { get; init; }
 
     /// <summary>The actions as the file declares them.</summary>
@@ -69,7 +73,10 @@ public sealed class CheckModel
     /// <summary>The leads-to properties.</summary>
     public IReadOnlyList<LeadsTo> LeadsToProperties { get; init; } = [];
 
-    /// <summary>Weakly fair groups of actions, as positions in <see cref="DeclaredActions"/>.</summary>
+    /// <summary>
+    /// Weakly fair groups of actions, as positions in <see cref="DeclaredActions"/>. If such a group stays enabled, one
+    /// of its actions is eventually taken.
+    /// </summary>
     public IReadOnlyList<IReadOnlySet<int>> FairGroups { get; init; } = [];
 
     /// <summary>True if a state without successors fails the check.</summary>

@@ -17,6 +17,7 @@ internal sealed class EvaluationException(string code, string message) : Excepti
 }
 
 /// <summary>Run-time checks that compiled formulas call where range analysis cannot rule out an error.</summary>
+/// <remarks>The methods that start with "Wide" are for values that may not fit in 64 bits.</remarks>
 internal static class CheckedOperations
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Reads the constants, definitions and variables of a model file into a binder.</summary>
-/// <remarks>They share one namespace with the named values, so that no name can hide another.</remarks>
+/// <remarks>They share one namespace with the names of enumerated values, so that no name can hide another.</remarks>
 internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
 {
     private static readonly string[] Keywords = ["true", "false", "and", "or", "not"];
@@ -103,8 +103,8 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
     private ModelVariable? ReadVariable(SpecEntry entry)
     {
         var shape = ReadKey(entry, ReadShape);
-        if (shape is null || keys.As<SpecScalar>(entry.Value, entry.Key, "a range, names or a truth value") is not
-            { Text: var text })
+        if (shape is null
+            || keys.As<SpecScalar>(entry.Value, entry.Key, "a range, names or a truth value") is not { Text: var text })
         {
             return null;
         }
@@ -134,7 +134,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         var head = FormulaParser.ParseVariableHead(key);
         if (head.Operands is not [var lengthSyntax])
         {
-            return new ModelVariable(head.Text, 0, 0, 0, 0);
+            return new ModelVariable(head.Text, Count: 0, Low: 0, High: 0, Initial: 0);
         }
 
         var length = binder.BindConstant(lengthSyntax, FormulaBinder.GlobalScope);
@@ -145,7 +145,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
                 lengthSyntax.Start, "RANGE");
         }
 
-        return new ModelVariable(head.Text, (int)length, 0, 0, 0);
+        return new ModelVariable(head.Text, (int)length, Low: 0, High: 0, Initial: 0);
     }
 
     private ModelVariable ReadBounds(ModelVariable shape, string text)
@@ -157,7 +157,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
         if (initial < low || initial > high)
         {
             throw new FormulaException(
-                $"{shape.Name} starts at {initial}, outside its range {low}..{high}", 0, "RANGE");
+                $"{shape.Name} starts at {initial}, outside its range {low}..{high}", offset: 0, "RANGE");
         }
 
         if (low < -long.MaxValue || high > long.MaxValue)
@@ -165,7 +165,7 @@ internal sealed class DeclarationReader(KeyReader keys, FormulaBinder binder)
             throw new FormulaException(
                 $"the bounds of {shape.Name} must lie between -(2^63 - 1) and 2^63 - 1; store a smaller number and "
                 + "scale it in a definition",
-                0, "RANGE");
+                offset: 0, "RANGE");
         }
 
         return shape with { Low = (long)low, High = (long)high, Initial = (long)initial };

@@ -16,9 +16,10 @@ public readonly record struct ExplorationProgress(long Distinct, long Generated,
 public sealed record LevelSummary(long Frontier, long Distinct, long Generated, long Bytes, FoundState?[] Firsts)
 {
     /// <summary>Combines the reports of all partitions.</summary>
-    public static LevelSummary Combine(IEnumerable<LevelSummary> parts) => parts.Aggregate((a, b) => new LevelSummary(
-        a.Frontier + b.Frontier, a.Distinct + b.Distinct, a.Generated + b.Generated, a.Bytes + b.Bytes,
-        [.. a.Firsts.Zip(b.Firsts, FoundState.Earliest)]));
+    public static LevelSummary Combine(IEnumerable<LevelSummary> partitions) =>
+        partitions.Aggregate((a, b) => new LevelSummary(
+            a.Frontier + b.Frontier, a.Distinct + b.Distinct, a.Generated + b.Generated, a.Bytes + b.Bytes,
+            [.. a.Firsts.Zip(b.Firsts, FoundState.Earliest)]));
 }
 
 /// <summary>All partitions of a state space, either in this process or on a cluster.</summary>
@@ -55,48 +56,50 @@ public static class Exploration
         CheckModel model, int threads, long maxStates, long memory, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
-        using var parts = new LocalPartitions(model, threads, memory);
-        var outcome = RunAsync(model, parts, maxStates, progress, stop).GetAwaiter().GetResult();
+        using var partitions = new LocalPartitions(model, threads, memory);
+        var outcome = RunAsync(model, partitions, maxStates, progress, stop).GetAwaiter().GetResult();
         return LivenessChecker.Decide(model, outcome, stop: stop);
     }
 
     /// <summary>Explores a partitioned model. Leads-to properties are left to
     /// <see cref="LivenessChecker.Decide"/>.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="parts">Newly created partitions of the model.</param>
+    /// <param name="partitions">Newly created partitions of the model.</param>
     /// <param name="maxStates">The number of states after which the search stops.</param>
     /// <param name="progress">Called after every level.</param>
     /// <param name="stop">Cancels the search.</param>
     public static async Task<CheckOutcome> RunAsync(
-        CheckModel model, IStatePartitions parts, long maxStates, Action<ExplorationProgress> progress,
+        CheckModel model, IStatePartitions partitions, long maxStates, Action<ExplorationProgress> progress,
         CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(model);
-        ArgumentNullException.ThrowIfNull(parts);
+        ArgumentNullException.ThrowIfNull(partitions);
         ArgumentNullException.ThrowIfNull(progress);
         var depth = 0;
         var isComplete = true;
-        LevelSummary level;
-        for (; (level = await parts.NextLevelAsync()).Frontier > 0; depth++)
+        var level = await partitions.NextLevelAsync();
+        while (level.Frontier > 0)
         {
-            progress(new ExplorationProgress(level.Distinct, level.Generated, depth + 1, level.Frontier));
+            depth++;
+            progress(new ExplorationProgress(level.Distinct, level.Generated, depth, level.Frontier));
             if (level.Distinct > maxStates || level.Firsts[model.Events.Error] is not null)
             {
                 isComplete = false;
-                depth = depth + 1;
                 break;
             }
 
-            while (await parts.ExpandAsync())
+            while (await partitions.ExpandAsync())
             {
                 stop.ThrowIfCancellationRequested();
             }
+
+            level = await partitions.NextLevelAsync();
         }
 
         // An error in the last level leaves no frontier, but the successors of its state are unknown.
         var isExhaustive = isComplete && level.Firsts[model.Events.Error] is null;
-        var rules = await new OutcomeBuilder(model, parts, level.Firsts, isExhaustive).BuildAsync();
-        var counts = new ExplorationProgress(level.Distinct, level.Generated, depth, 0);
+        var rules = await new OutcomeBuilder(model, partitions, level.Firsts, isExhaustive).BuildAsync();
+        var counts = new ExplorationProgress(level.Distinct, level.Generated, depth, Frontier: 0);
         return new CheckOutcome(isExhaustive, counts, level.Bytes, rules);
     }
 }

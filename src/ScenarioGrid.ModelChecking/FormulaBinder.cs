@@ -77,7 +77,9 @@ internal sealed class FormulaBinder
     }
 
     /// <summary>Adds the terms of one formula or action instance to the model.</summary>
-    /// <remarks>Indexes are checked here, after folding, so that <c>i &lt; n and a[i + 1]</c> is valid.</remarks>
+    /// <remarks>
+    /// Indexes are checked here, after constant folding, so that <c>i &lt; n and a[i + 1]</c> is valid.
+    /// </remarks>
     public void Admit(IEnumerable<Term> terms, int offset)
     {
         var size = 0L;

@@ -5,9 +5,10 @@ namespace ScenarioGrid.ModelChecking;
 /// </summary>
 /// <remarks>
 /// <para>
-/// An execution may stutter for ever, but a fair group of actions that stays enabled must eventually be taken (weak
-/// fairness). An execution violates "P leads to Q" if it reaches P and then avoids Q for ever. It must therefore end in
-/// a strongly connected component without Q, in which each fair group is either taken or disabled in some state.
+/// An execution may stay in one state for ever, but a fair group of actions that stays enabled must eventually be taken
+/// (weak fairness). An execution violates "P leads to Q" if it reaches the premise P and then avoids the consequence Q
+/// for ever. It must therefore end in a strongly connected component without Q, in which each fair group is either
+/// taken or disabled in some state.
 /// </para>
 /// <para>
 /// The check needs the whole state graph in memory. If the graph is too large, the properties remain unproven.
@@ -18,8 +19,11 @@ public static class LivenessChecker
     /// <summary>Default memory limit for the state graph: about four million states with seven steps each.</summary>
     public const long DefaultMaxBytes = 1L << 30;
 
+    private const long BytesPerState = 150;
+    private const long BytesPerStep = 16;
+
     /// <summary>Returns an estimate of the memory that a state graph takes, in bytes.</summary>
-    public static long EstimateBytes(long states, long steps) => (150 * states) + (16 * steps);
+    public static long EstimateBytes(long states, long steps) => (BytesPerState * states) + (BytesPerStep * steps);
 
     /// <summary>Returns whether an exhaustive search has leads-to properties that are not yet decided.</summary>
     public static bool IsPending(CheckOutcome outcome)

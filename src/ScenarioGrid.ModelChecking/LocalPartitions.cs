@@ -5,27 +5,32 @@ internal sealed class LocalPartitions(CheckModel model, int threads, long memory
 {
     private const int ChunkStates = 1 << 17;
 
-    private readonly StatePartition[] _parts =
+    private readonly StatePartition[] _partitions =
         [.. Enumerable.Range(0, threads).Select(p => new StatePartition(model, p, threads, memory / threads))];
 
     public Task<LevelSummary> NextLevelAsync() =>
-        Task.FromResult(LevelSummary.Combine(_parts.Select(p => p.NextLevel())));
+        Task.FromResult(LevelSummary.Combine(_partitions.Select(p => p.NextLevel())));
 
     public Task<bool> ExpandAsync()
     {
-        if (_parts is [var one])
+        if (_partitions is [var only])
         {
-            return Task.FromResult(one.Expand(ChunkStates));
+            return Task.FromResult(only.Expand(ChunkStates));
         }
 
-        var more = new bool[_parts.Length];
-        Parallel.For(0, _parts.Length, p => more[p] = _parts[p].Expand(ChunkStates));
-        Parallel.For(0, _parts.Length, p => Array.ForEach(_parts, from => _parts[p].Receive(from.GetOutbox(p))));
-        return Task.FromResult(more.Contains(true));
+        var hasMore = new bool[_partitions.Length];
+        Parallel.For(0, _partitions.Length, p => hasMore[p] = _partitions[p].Expand(ChunkStates));
+        Parallel.For(0, _partitions.Length, to =>
+            Array.ForEach(_partitions, from => _partitions[to].Receive(from.GetOutbox(to))));
+        return Task.FromResult(hasMore.Contains(true));
     }
 
-    public Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high) => Task.FromResult(_parts.Select(
-        p => p.FindPredecessor(level, low, high, 0, long.MaxValue)).Aggregate(FoundState.Earliest)!.Value);
+    public Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high)
+    {
+        var predecessors =
+            _partitions.Select(p => p.FindPredecessor(level, low, high, from: 0, maxCount: long.MaxValue));
+        return Task.FromResult(predecessors.Aggregate(FoundState.Earliest)!.Value);
+    }
 
-    public void Dispose() => Array.ForEach(_parts, p => p.Dispose());
+    public void Dispose() => Array.ForEach(_partitions, p => p.Dispose());
 }

@@ -91,10 +91,11 @@ internal sealed class OutcomeBuilder(CheckModel model, IStatePartitions parts, F
     private async Task<List<TraceStep>> TraceAsync(FoundState last)
     {
         var representatives = new Stack<(ulong Low, ulong High)>();
-        for (var found = last; found.Level > 0; found = await parts.FindPredecessorAsync(
-            found.Level - 1, found.Low, found.High))
+        var found = last;
+        while (found.Level > 0)
         {
             representatives.Push((found.Low, found.High));
+            found = await parts.FindPredecessorAsync(found.Level - 1, found.Low, found.High);
         }
 
         // With symmetry, consecutive representatives need not be connected by an action. Replay the path instead.

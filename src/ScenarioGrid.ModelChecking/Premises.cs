@@ -1,6 +1,9 @@
 namespace ScenarioGrid.ModelChecking;
 
-/// <summary>Finds the premises of an invariant that is written as an implication.</summary>
+/// <summary>
+/// Finds the premises of an invariant that is written as an implication ("if P, then Q"). An invariant whose premise is
+/// never true holds trivially, and has not been tested.
+/// </summary>
 /// <remarks>
 /// <c>not P or Q</c> has the premise <c>P</c>, and <c>a != b or Q</c> has the premise <c>a = b</c>. Implications are
 /// also found inside <c>and</c> and <c>all</c>. Whenever the invariant is true, its evaluation has included every

@@ -21,6 +21,8 @@ namespace ScenarioGrid.ModelChecking;
 /// </remarks>
 public static class Replay
 {
+    private const int MaxStepSeconds = 30 * 86_400;
+
     /// <summary>
     /// Creates the campaign for a trace. Returns null if the model has no replay section or the section maps no action
     /// of the trace.
@@ -36,9 +38,11 @@ public static class Replay
         ArgumentNullException.ThrowIfNull(trace);
         var keys = new KeyReader(problems);
         var values = new ValueReader(problems);
-        if (model.Replay is not { } replay || keys.Map(replay, "actions") is not { } actions
-            || keys.Map(replay, "campaign") is not { } campaign || keys.Required(replay, "step") is not { } node
-            || values.ReadDuration(node, "step", 1, 30 * 86_400) is not { } seconds)
+        if (model.Replay is not { } replay
+            || keys.Map(replay, "actions") is not { } actions
+            || keys.Map(replay, "campaign") is not { } campaign
+            || keys.Required(replay, "step") is not { } node
+            || values.ReadDuration(node, "step", 1, MaxStepSeconds) is not { } seconds)
         {
             return null;
         }
@@ -46,16 +50,26 @@ public static class Replay
         var stress = new List<string>();
         foreach (var (i, step) in trace.Index().Where(s => s.Item.Action is not null))
         {
-            if (actions.TryGet(step.Action!.Split('(')[0], out var found) && found is SpecMap entry
-                && !(entry.TryGet("attack", out _)
-                    && stress.Any(s => s.EndsWith(ToFlowYaml(entry)[1..], StringComparison.Ordinal))))
+            var actionName = step.Action!.Split('(')[0];
+            if (!actions.TryGet(actionName, out var found) || found is not SpecMap entry)
             {
-                stress.Add(FormattableString.Invariant($"{{at: {i * seconds} s, {ToFlowYaml(entry)[1..]}"));
+                continue;
+            }
+
+            // The opening brace is removed, so that the start time can be inserted as the first key.
+            var fields = ToFlowYaml(entry)[1..];
+            var isRepeatedAttack =
+                entry.TryGet("attack", out _) && stress.Any(s => s.EndsWith(fields, StringComparison.Ordinal));
+            if (!isRepeatedAttack)
+            {
+                stress.Add(FormattableString.Invariant($"{{at: {i * seconds} s, {fields}"));
             }
         }
 
-        return stress.Count == 0 ? null : CampaignOverrides.Read(campaign.File, campaign,
-            [$"scenario.stress=[{string.Join(", ", stress)}]"], catalog, problems);
+        var schedule = $"scenario.stress=[{string.Join(", ", stress)}]";
+        return stress.Count == 0
+            ? null
+            : CampaignOverrides.Read(campaign.File, campaign, [schedule], catalog, problems);
     }
 
     /// <summary>Formats a node as single-line YAML (flow style).</summary>

@@ -1,8 +1,10 @@
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Numbering of the events for which a search records the first state.</summary>
-/// <remarks>Event <c>r</c> is the violation of rule <c>r</c>, or its satisfaction if it is a goal. The premises, the
-/// actions, deadlock and evaluation error follow.</remarks>
+/// <remarks>
+/// The first events belong to the rules: an invariant is violated, or a goal is reached. They are followed by one event
+/// per <see cref="ModelChecking.Premise"/>, one per action, the deadlock and the evaluation error.
+/// </remarks>
 internal sealed class SearchEvents
 {
     private readonly int[] _firstPremise;

@@ -4,7 +4,7 @@ namespace ScenarioGrid.ModelChecking;
 internal sealed class StateGraph
 {
     private readonly long _maxBytes;
-    private readonly List<int> _first = [0];
+    private readonly List<int> _firstStepOfState = [0];
     private readonly List<(int Action, int To)> _steps = [];
 
     public StateGraph(CheckModel model, long maxBytes, CancellationToken stop)
@@ -38,7 +38,7 @@ internal sealed class StateGraph
                 _steps.Add((action, NumberOf((low, high))));
             }
 
-            _first.Add(_steps.Count);
+            _firstStepOfState.Add(_steps.Count);
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class StateGraph
 
     public IEnumerable<(int Action, int To)> Steps(int state)
     {
-        for (var i = _first[state]; i < _first[state + 1]; i++)
+        for (var i = _firstStepOfState[state]; i < _firstStepOfState[state + 1]; i++)
         {
             yield return _steps[i];
         }
@@ -61,15 +61,15 @@ internal sealed class StateGraph
     public bool[] FindReachable(IEnumerable<int> from, bool[] allowed)
     {
         var reached = new bool[Count];
-        var open = new Stack<int>(from);
-        while (open.TryPop(out var state))
+        var pending = new Stack<int>(from);
+        while (pending.TryPop(out var state))
         {
             if (!reached[state])
             {
                 reached[state] = true;
                 foreach (var (_, to) in Steps(state).Where(e => allowed[e.To] && !reached[e.To]))
                 {
-                    open.Push(to);
+                    pending.Push(to);
                 }
             }
         }
@@ -81,19 +81,19 @@ internal sealed class StateGraph
     public List<(int Action, int State)> FindShortestPath(IReadOnlyList<int> from, int to, bool[]? allowed)
     {
         var predecessors = new Dictionary<int, (int Action, int From)>();
-        var open = new Queue<int>(from);
+        var pending = new Queue<int>(from);
         foreach (var begin in from)
         {
             predecessors.TryAdd(begin, (-1, -1));
         }
 
-        while (!predecessors.ContainsKey(to) && open.TryDequeue(out var state))
+        while (!predecessors.ContainsKey(to) && pending.TryDequeue(out var state))
         {
             foreach (var (action, next) in Steps(state).Where(e => allowed is null || allowed[e.To]))
             {
                 if (predecessors.TryAdd(next, (action, state)))
                 {
-                    open.Enqueue(next);
+                    pending.Enqueue(next);
                 }
             }
         }
@@ -114,7 +114,7 @@ internal sealed class StateGraph
     public IEnumerable<List<int>> FindComponents(bool[] allowed)
     {
         var index = new int[Count];
-        var low = new int[Count];
+        var lowLink = new int[Count];
         var onStack = new bool[Count];
         var stack = new Stack<int>();
         var calls = new Stack<(int State, int Edge)>();
@@ -126,33 +126,38 @@ internal sealed class StateGraph
                 continue;
             }
 
-            calls.Push((root, _first[root]));
+            calls.Push((root, _firstStepOfState[root]));
             while (calls.TryPop(out var call))
             {
                 var (state, edge) = call;
-                if (edge == _first[state] && index[state] == 0)
+                if (edge == _firstStepOfState[state] && index[state] == 0)
                 {
-                    index[state] = low[state] = ++counter;
+                    counter++;
+                    index[state] = counter;
+                    lowLink[state] = counter;
                     stack.Push(state);
                     onStack[state] = true;
                 }
 
                 var isDone = true;
-                for (; edge < _first[state + 1]; edge++)
+                for (; edge < _firstStepOfState[state + 1]; edge++)
                 {
                     var to = _steps[edge].To;
                     if (allowed[to] && index[to] == 0)
                     {
                         calls.Push((state, edge));
-                        calls.Push((to, _first[to]));
+                        calls.Push((to, _firstStepOfState[to]));
                         isDone = false;
                         break;
                     }
 
-                    low[state] = allowed[to] && onStack[to] ? Math.Min(low[state], low[to]) : low[state];
+                    if (allowed[to] && onStack[to])
+                    {
+                        lowLink[state] = Math.Min(lowLink[state], lowLink[to]);
+                    }
                 }
 
-                if (isDone && low[state] == index[state])
+                if (isDone && lowLink[state] == index[state])
                 {
                     var component = new List<int>();
                     int member;

@@ -16,17 +16,17 @@ internal sealed class StateLog(bool isWide, int maxChunks) : IDisposable
     private readonly int _words = isWide ? 2 : 1;
     private readonly List<ulong[]?> _chunks = [];
     private FileStream? _file;
-    private int _spilled;
-    private (int Chunk, ulong[] States) _read = (-1, []);
+    private int _spilledChunks;
+    private (int Chunk, ulong[] States) _lastReadChunk = (-1, []);
 
     /// <summary>Number of states.</summary>
     public long Count { get; private set; }
 
     /// <summary>Bytes in memory.</summary>
-    public long Bytes => 8L * _words * ChunkStates * (_chunks.Count - _spilled);
+    public long Bytes => 8L * _words * ChunkStates * (_chunks.Count - _spilledChunks);
 
     /// <summary>Bytes in the file.</summary>
-    public long SpilledBytes => 8L * _words * ChunkStates * _spilled;
+    public long SpilledBytes => 8L * _words * ChunkStates * _spilledChunks;
 
     /// <summary>Appends a state.</summary>
     public void Add(ulong low, ulong high)
@@ -35,7 +35,7 @@ internal sealed class StateLog(bool isWide, int maxChunks) : IDisposable
         if (offset == 0)
         {
             _chunks.Add(new ulong[_words * ChunkStates]);
-            if (_chunks.Count - _spilled > maxChunks)
+            if (_chunks.Count - _spilledChunks > maxChunks)
             {
                 Spill();
             }
@@ -75,26 +75,28 @@ internal sealed class StateLog(bool isWide, int maxChunks) : IDisposable
             return kept;
         }
 
-        if (_read.Chunk != number)
+        if (_lastReadChunk.Chunk != number)
         {
-            var states = _read.States.Length == 0 ? new ulong[_words * ChunkStates] : _read.States;
+            var states = _lastReadChunk.States.Length == 0 ? new ulong[_words * ChunkStates] : _lastReadChunk.States;
             var bytes = MemoryMarshal.AsBytes(states.AsSpan());
             _file!.Position = (long)number * bytes.Length;
             _file.ReadExactly(bytes);
-            _read = (number, states);
+            _lastReadChunk = (number, states);
         }
 
-        return _read.States;
+        return _lastReadChunk.States;
     }
 
     private void Spill()
     {
         _file ??= new FileStream(Path.GetTempFileName(), new FileStreamOptions
         {
-            Mode = FileMode.Create, Access = FileAccess.ReadWrite, Options = FileOptions.DeleteOnClose,
+            Mode = FileMode.Create,
+            Access = FileAccess.ReadWrite,
+            Options = FileOptions.DeleteOnClose,
         });
         _file.Position = _file.Length;
-        _file.Write(MemoryMarshal.AsBytes(_chunks[_spilled].AsSpan()));
-        _chunks[_spilled++] = null;
+        _file.Write(MemoryMarshal.AsBytes(_chunks[_spilledChunks].AsSpan()));
+        _chunks[_spilledChunks++] = null;
     }
 }

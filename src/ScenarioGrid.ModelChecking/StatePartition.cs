@@ -38,20 +38,20 @@ public readonly record struct FoundState(int Level, ulong Low, ulong High, int A
 public sealed class StatePartition : IDisposable
 {
     private const int BatchSize = 256;
-    private const int SentBits = 15;
+    private const int SentCacheBits = 15;
 
     private readonly CheckModel _model;
     private readonly int _part;
     private readonly int _parts;
     private readonly StateSet _seen;
     private readonly StateLog _log;
-    private readonly List<long> _levels = [0];
-    private readonly Successors _next = new();
+    private readonly List<long> _levelStarts = [0];
+    private readonly Successors _successors = new();
     private readonly List<ulong>[] _outboxes;
 
-    // A cache of the states sent recently, because most successors are found many times. Slot 0 starts with a key
-    // that belongs to another slot, so that no slot matches a state before that state was sent.
-    private readonly (ulong Key, ulong High)[] _sent = new (ulong, ulong)[1 << SentBits];
+    // A cache of the states sent recently, because most successors are found many times. Entry 0 starts with a key that
+    // belongs to another entry, so that no entry matches a state before that state was sent.
+    private readonly (ulong Key, ulong High)[] _sent = new (ulong, ulong)[1 << SentCacheBits];
     private readonly SearchEvents _events;
     private readonly StateRule[] _rules;
     private readonly int[] _enabledEvents;
@@ -81,8 +81,8 @@ public sealed class StatePartition : IDisposable
         _enabledEvents = [.. model.DeclarationOfAction.Select(_events.Enabled)];
         _firstLevels = [.. Enumerable.Repeat(int.MaxValue, _events.Count)];
         _outboxes = [.. Enumerable.Range(0, parts).Select(_ => new List<ulong>())];
-        var chunk = (model.Layout.IsWide ? 16L : 8) * StateLog.ChunkStates;
-        _log = new StateLog(model.Layout.IsWide, (int)Math.Clamp(memory / chunk, 2, int.MaxValue));
+        var bytesPerChunk = (model.Layout.IsWide ? 16L : 8) * StateLog.ChunkStates;
+        _log = new StateLog(model.Layout.IsWide, (int)Math.Clamp(memory / bytesPerChunk, 2, int.MaxValue));
         Firsts = new FoundState?[_events.Count];
         var start = model.Layout.InitialState;
         var (low, high) = model.Canonicalise((ulong)start, (ulong)(start >> 64));
@@ -109,13 +109,13 @@ public sealed class StatePartition : IDisposable
     /// <summary>Ends the current level. The newly found states become the next frontier.</summary>
     public LevelSummary NextLevel()
     {
-        _cursor = _levels[^1];
-        _levels.Add(_log.Count);
+        _cursor = _levelStarts[^1];
+        _levelStarts.Add(_log.Count);
         return new LevelSummary(_log.Count - _cursor, Distinct, Generated, Bytes, Firsts);
     }
 
     /// <summary>Returns the number of states in a level.</summary>
-    public long GetLevelSize(int level) => _levels[level + 1] - _levels[level];
+    public long GetLevelSize(int level) => _levelStarts[level + 1] - _levelStarts[level];
 
     /// <summary>Expands up to the given number of frontier states.</summary>
     /// <returns>True if the current level has more states to expand.</returns>
@@ -126,28 +126,28 @@ public sealed class StatePartition : IDisposable
             outbox.Clear();
         }
 
-        for (var end = Math.Min(_levels[^1], _cursor + states); _cursor < end; _cursor++)
+        for (var end = Math.Min(_levelStarts[^1], _cursor + states); _cursor < end; _cursor++)
         {
             var (low, high) = _log[_cursor];
-            var level = _levels.Count - 2;
-            var error = _model.FindSuccessors(low, high, _next);
-            Generated += _next.Count;
-            if (_next.Count == 0)
+            var level = _levelStarts.Count - 2;
+            var error = _model.FindSuccessors(low, high, _successors);
+            Generated += _successors.Count;
+            if (_successors.Count == 0)
             {
                 Record(error is null ? _events.Deadlock : _events.Error, level, low, high);
             }
 
-            for (var i = 0; i < _next.Count; i++)
+            for (var i = 0; i < _successors.Count; i++)
             {
-                var (l, h, action) = _next[i];
+                var (nextLow, nextHigh, action) = _successors[i];
                 Record(_enabledEvents[action], level, low, high);
-                (l, h) = _model.Canonicalise(l, h);
-                Send(StateSet.ComputeKey(l, h), l, h);
+                (nextLow, nextHigh) = _model.Canonicalise(nextLow, nextHigh);
+                Send(StateSet.ComputeKey(nextLow, nextHigh), nextLow, nextHigh);
             }
         }
 
         Flush();
-        return _cursor < _levels[^1];
+        return _cursor < _levelStarts[^1];
     }
 
     /// <summary>Returns the successors that belong to another partition, as two words per state.</summary>
@@ -176,17 +176,18 @@ public sealed class StatePartition : IDisposable
     public FoundState? FindPredecessor(int level, ulong low, ulong high, long from, long maxCount)
     {
         FoundState? smallest = null;
-        var first = _levels[level] + from;
-        for (var s = first; s < _levels[level + 1] && s - first < maxCount; s++)
+        var first = _levelStarts[level] + from;
+        for (var index = first; index < _levelStarts[level + 1] && index - first < maxCount; index++)
         {
-            var (l, h) = _log[s];
-            _model.FindSuccessors(l, h, _next);
-            for (var i = 0; i < _next.Count; i++)
+            var (candidateLow, candidateHigh) = _log[index];
+            _model.FindSuccessors(candidateLow, candidateHigh, _successors);
+            for (var i = 0; i < _successors.Count; i++)
             {
-                var (a, b, action) = _next[i];
-                if (_model.Canonicalise(a, b) == (low, high))
+                var (nextLow, nextHigh, action) = _successors[i];
+                if (_model.Canonicalise(nextLow, nextHigh) == (low, high))
                 {
-                    smallest = FoundState.Earliest(smallest, new FoundState(level, l, h, action));
+                    var predecessor = new FoundState(level, candidateLow, candidateHigh, action);
+                    smallest = FoundState.Earliest(smallest, predecessor);
                 }
             }
         }
@@ -205,15 +206,17 @@ public sealed class StatePartition : IDisposable
         {
             Enqueue(key, low, high);
         }
-        else if (_sent[key >> (64 - SentBits)] != (key, high))
+        else if (_sent[key >> (64 - SentCacheBits)] != (key, high))
         {
-            _sent[key >> (64 - SentBits)] = (key, high);
+            _sent[key >> (64 - SentCacheBits)] = (key, high);
             _outboxes[owner].Add(low);
             _outboxes[owner].Add(high);
         }
     }
 
-    /// <summary>Buffers a state and prefetches its hash slot, so that batched insertion avoids cache misses.</summary>
+    /// <summary>
+    /// Buffers a state and prefetches its hash table entry, so that batched insertion avoids cache misses.
+    /// </summary>
     private void Enqueue(ulong key, ulong low, ulong high)
     {
         _seen.Prefetch(key);
@@ -244,7 +247,7 @@ public sealed class StatePartition : IDisposable
         }
 
         _log.Add(low, high);
-        var level = _levels.Count - 1;
+        var level = _levelStarts.Count - 1;
         for (var rule = 0; rule < _rules.Length; rule++)
         {
             try

@@ -4,18 +4,21 @@ using System.Runtime.Intrinsics.X86;
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>The exact set of visited states: a hash table with open addressing.</summary>
-/// <remarks>For a given high word, the key is a bijection of the low word. The key and the high word therefore identify
-/// a state, and two states are never confused.</remarks>
+/// <remarks>
+/// A state consists of a low and a high 64-bit word. For a given high word, the key is a bijection of the low word. The
+/// key and the high word therefore identify a state, and two states are never confused.
+/// </remarks>
 /// <param name="isWide">True for states of two words. Otherwise the high word is 0 and is not stored.</param>
 internal sealed class StateSet(bool isWide)
 {
     private const double MaxLoadFactor = 0.6;
+    private const int InitialIndexBits = 10;
 
     // The high words of the states whose key is 0, which marks an empty slot.
     private readonly HashSet<ulong> _zeroKeys = [];
-    private ulong[] _slots = new ulong[1024];
-    private ulong[]? _highs = isWide ? new ulong[1024] : null;
-    private int _shift = 64 - 10;
+    private ulong[] _slots = new ulong[1 << InitialIndexBits];
+    private ulong[]? _highs = isWide ? new ulong[1 << InitialIndexBits] : null;
+    private int _shift = 64 - InitialIndexBits;
     private long _count;
 
     /// <summary>States in the set.</summary>

@@ -154,6 +154,6 @@ internal sealed class SymmetryVerifier
         public FormulaException Rejection(string reason) => new(
             $"the symmetry of the arrays [{string.Join(", ", arrays.Order(StringComparer.Ordinal))}] cannot be "
             + $"verified: {reason}; use all, any, count or an action parameter over the whole array, or remove the "
-            + "symmetry", 0, "SYMMETRY");
+            + "symmetry", offset: 0, "SYMMETRY");
     }
 }

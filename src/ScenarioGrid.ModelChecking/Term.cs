@@ -101,12 +101,12 @@ internal sealed class Term
     /// <summary>True if every value and its negation fit a signed 64-bit integer.</summary>
     public bool FitsInt64 => Min >= -long.MaxValue && Max <= long.MaxValue;
 
-    public static Term Number(BigInteger value) => new(TermKind.Constant, false, (value, value));
+    public static Term Number(BigInteger value) => new(TermKind.Constant, isBoolean: false, (value, value));
 
-    public static Term Boolean(bool value) => new(TermKind.Constant, true, value ? (1, 1) : (0, 0));
+    public static Term Boolean(bool value) => new(TermKind.Constant, isBoolean: true, value ? (1, 1) : (0, 0));
 
     public static Term NamedValue(string name, int position) =>
-        new(TermKind.Constant, false, (position, position)) { Names = [name] };
+        new(TermKind.Constant, isBoolean: false, (position, position)) { Names = [name] };
 
     /// <summary>Creates a term that reads a scalar, or an element that is known to exist.</summary>
     public static Term Read(ModelVariable variable, int index = 1) =>
@@ -154,7 +154,7 @@ internal sealed class Term
             return condition.Min.IsOne ? whenTrue : whenFalse;
         }
 
-        var range = Hull(whenTrue.Min, whenTrue.Max, whenFalse.Min, whenFalse.Max);
+        var range = RangeOf(whenTrue.Min, whenTrue.Max, whenFalse.Min, whenFalse.Max);
         var hasNames = whenTrue.Names is not null && whenFalse.Names is not null;
         return new Term(TermKind.If, whenTrue.IsBoolean, range, condition, whenTrue, whenFalse)
         {
@@ -244,7 +244,7 @@ internal sealed class Term
             TermKind.Add => (left.Min + right.Min, left.Max + right.Max),
             TermKind.Subtract => (left.Min - right.Max, left.Max - right.Min),
             TermKind.Multiply =>
-                Hull(left.Min * right.Min, left.Min * right.Max, left.Max * right.Min, left.Max * right.Max),
+                RangeOf(left.Min * right.Min, left.Min * right.Max, left.Max * right.Min, left.Max * right.Max),
             TermKind.Divide => QuotientRange(left, right),
             TermKind.Remainder => RemainderRange(left, right),
             TermKind.Min => (BigInteger.Min(left.Min, right.Min), BigInteger.Min(left.Max, right.Max)),
@@ -264,7 +264,7 @@ internal sealed class Term
             .Where(value => !value.IsZero && value >= divisor.Min && value <= divisor.Max)
             .SelectMany(value => new[] { dividend.Min / value, dividend.Max / value })
             .DefaultIfEmpty()];
-        return Hull(quotients);
+        return RangeOf(quotients);
     }
 
     /// <summary>Bounds a remainder, which has the sign of the dividend and is smaller than the divisor.</summary>
@@ -275,7 +275,7 @@ internal sealed class Term
         return (BigInteger.Clamp(dividend.Min, -limit, 0), BigInteger.Clamp(dividend.Max, 0, limit));
     }
 
-    private static (BigInteger Min, BigInteger Max) Hull(params BigInteger[] values) => (values.Min(), values.Max());
+    private static (BigInteger Min, BigInteger Max) RangeOf(params BigInteger[] values) => (values.Min(), values.Max());
 }
 
 /// <summary>An action with one combination of parameter values.</summary>

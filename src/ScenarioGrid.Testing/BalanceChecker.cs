@@ -11,7 +11,7 @@ public sealed class BalanceChecker
     private readonly Lane[] _balances;
     private readonly Lane[] _inflows;
     private readonly Lane[] _outflows;
-    private readonly double[] _before;
+    private readonly double[] _openingBalances;
 
     /// <summary>Creates a check and records the current balances as the opening balances.</summary>
     /// <param name="component">A component whose lanes a <see cref="Harness"/> has allocated.</param>
@@ -25,7 +25,7 @@ public sealed class BalanceChecker
         _balances = LanesOf(p => p.BalanceAsset);
         _inflows = LanesOf(p => p.InflowAsset);
         _outflows = LanesOf(p => p.OutflowAsset);
-        _before = new double[paths];
+        _openingBalances = new double[paths];
         if (_balances.Length == 0)
         {
             throw new ArgumentException($"{component.GetType().Name} has no balance of '{asset}'.", nameof(asset));
@@ -40,9 +40,9 @@ public sealed class BalanceChecker
     /// <summary>Records the current balances as the opening balances.</summary>
     public void RecordBalances()
     {
-        for (var path = 0; path < _before.Length; path++)
+        for (var path = 0; path < _openingBalances.Length; path++)
         {
-            _before[path] = Total(_balances, path);
+            _openingBalances[path] = Total(_balances, path);
         }
     }
 
@@ -50,18 +50,19 @@ public sealed class BalanceChecker
     /// <exception cref="ComponentAssertionException">The asset is not conserved on some path.</exception>
     public void Check()
     {
-        for (var path = 0; path < _before.Length; path++)
+        for (var path = 0; path < _openingBalances.Length; path++)
         {
-            var now = Total(_balances, path);
+            var closingBalance = Total(_balances, path);
             var inflow = Total(_inflows, path);
             var outflow = Total(_outflows, path);
-            var residual = Math.Abs(now - _before[path] - (inflow - outflow));
+            var opening = _openingBalances[path];
+            var residual = Math.Abs(closingBalance - opening - (inflow - outflow));
             var allowed = ConservationCheck.FlowTolerance * (Math.Abs(inflow) + Math.Abs(outflow))
-                + ConservationCheck.BalanceTolerance * (Math.Abs(now) + Math.Abs(_before[path]));
+                + ConservationCheck.BalanceTolerance * (Math.Abs(closingBalance) + Math.Abs(opening));
             if (double.IsNaN(residual) || residual > allowed)
             {
                 throw new ComponentAssertionException(
-                    $"On path {path}, the balance changed from {_before[path]:R} to {now:R}, "
+                    $"On path {path}, the balance changed from {opening:R} to {closingBalance:R}, "
                     + $"but the inflow was {inflow:R} and the outflow was {outflow:R}.");
             }
         }
@@ -70,5 +71,5 @@ public sealed class BalanceChecker
     }
 
     private double Total(Lane[] lanes, int path) =>
-        lanes.Sum(l => Enumerable.Range(0, l.Rows).Sum(row => l.AllRows[row * _before.Length + path]));
+        lanes.Sum(l => Enumerable.Range(0, l.Rows).Sum(row => l.AllRows[row * _openingBalances.Length + path]));
 }

@@ -49,9 +49,9 @@ public class CasesTests
     public void Liquidations_on_a_rollup_are_delayed_while_its_sequencer_is_down()
     {
         var cells = Run("life-on-a-rollup", paths: 64).Frontier.Cells;
-        var steady = cells[0].Objectives[1].Value;
-        var halting = cells[1].Objectives[1].Value;
-        Assert.True(halting < 0.5 * steady, $"{steady} and {halting} USD liquidated");
+        var withoutHalt = cells[0].Objectives[1].Value;
+        var withHalt = cells[1].Objectives[1].Value;
+        Assert.True(withHalt < 0.5 * withoutHalt, $"{withoutHalt} and {withHalt} USD liquidated");
     }
 
     private static RunOutcome Run(string name, int paths) =>

@@ -58,17 +58,19 @@ public class ExampleTests
         var campaign = Read("coupled-crisis") with { Paths = Paths, StressCases = StressCaseSet.None };
         double LateLiquidations(double severity)
         {
-            var shocks = campaign.Shocks.Select(s => s.Name != "rush" ? s
-                : s with { Time = s.Time with { Severity = severity } }).ToList();
-            var result = Run(campaign with { Shocks = shocks }, [22]).Single();
+            // The shock named "rush" raises the demand for gas.
+            var shocks = campaign.Shocks
+                .Select(s => s.Name == "rush" ? s with { Time = s.Time with { Severity = severity } } : s)
+                .ToList();
+            var result = Run(campaign with { Shocks = shocks }, cells: [22]).Single();
             var measure = campaign.IndexOfMeasure("vaults.lateLiquidations");
             var mean = campaign.Statistics.ToList().IndexOf("mean");
             return result.At(measure, mean, campaign.Statistics.Count).Value;
         }
 
-        var calm = LateLiquidations(0);
-        var expensive = LateLiquidations(2);
-        Assert.True(expensive > 1.01 * calm, $"late liquidations {calm} with calm gas, {expensive} with expensive gas");
+        var normal = LateLiquidations(severity: 0);
+        var expensive = LateLiquidations(severity: 2);
+        Assert.True(expensive > 1.01 * normal, $"late liquidations: {normal} normally, {expensive} with expensive gas");
     }
 
     private static string Describe(Campaign campaign, IReadOnlyList<CellResult> results)

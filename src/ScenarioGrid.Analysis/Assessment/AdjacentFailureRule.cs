@@ -3,7 +3,10 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Finds the single step of a numeric parameter from the recommendation that exceeds a limit most.</summary>
+/// <summary>
+/// Warns if moving one numeric parameter of the recommendation by one level makes a limit fail. It reports the move
+/// with the largest violation.
+/// </summary>
 internal sealed class AdjacentFailureRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context)

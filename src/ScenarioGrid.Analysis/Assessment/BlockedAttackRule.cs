@@ -38,15 +38,15 @@ internal sealed class BlockedAttackRule : IFindingRule
         double? GetValue(long? inCell, string port, string statistic) =>
             context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
 
-        var obstacle = (AttackBlocker)(int)(GetValue(cell, WellKnownNames.Ports.BlockedBy, "p50") ?? 0);
+        var blocker = (AttackBlocker)(int)(GetValue(cell, WellKnownNames.Ports.BlockedBy, "p50") ?? 0);
         var attemptRate = GetValue(cell, WellKnownNames.Ports.Attempted, "mean") ?? 0;
-        if (attemptRate > 0 && obstacle < AttackBlocker.Unreachable)
+        if (attemptRate > 0 && blocker < AttackBlocker.Unreachable)
         {
             return null;
         }
 
         var current = context.Campaign.Current;
-        var finding = new Finding(GetCode(obstacle), GetSeverity(obstacle)) { Subject = attack.Name, Cell = cell };
+        var finding = new Finding(GetCode(blocker), GetSeverity(blocker)) { Subject = attack.Name, Cell = cell };
         var cost = GetValue(cell, WellKnownNames.Ports.ExpectedCost, "p50");
         var potentialGain = GetValue(cell, WellKnownNames.Ports.PotentialGain, "p50");
         return finding
@@ -57,7 +57,7 @@ internal sealed class BlockedAttackRule : IFindingRule
             .With("currentSuccessRate", GetValue(current, WellKnownNames.Ports.Success, "mean"));
     }
 
-    private static FindingCode GetCode(AttackBlocker obstacle) => obstacle switch
+    private static FindingCode GetCode(AttackBlocker blocker) => blocker switch
     {
         AttackBlocker.InsufficientBudget => FindingCode.AttackOverBudget,
         AttackBlocker.Cost => FindingCode.AttackUnprofitable,
@@ -68,6 +68,6 @@ internal sealed class BlockedAttackRule : IFindingRule
     };
 
     /// <summary>Returns Info if the configuration itself deters the attack, and Warning for any other reason.</summary>
-    private static FindingSeverity GetSeverity(AttackBlocker obstacle) =>
-        obstacle is AttackBlocker.Cost or AttackBlocker.Unreachable ? FindingSeverity.Info : FindingSeverity.Warning;
+    private static FindingSeverity GetSeverity(AttackBlocker blocker) =>
+        blocker is AttackBlocker.Cost or AttackBlocker.Unreachable ? FindingSeverity.Info : FindingSeverity.Warning;
 }

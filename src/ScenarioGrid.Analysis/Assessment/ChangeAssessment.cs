@@ -42,8 +42,8 @@ public sealed record ChangeAssessment(IReadOnlyList<ComparedMeasure> Measures, I
             .OfType<ComparedMeasure>()
             .Select(m => haveSameSettings && m.From == m.To ? m with { Difference = Estimate.Exact(0, m.To.Paths) } : m)
             .ToList();
-        var verdicts = limits.Select(
-            limit => limit.Evaluate(measures.First(m => m.Measure == limit.Measure && m.Statistic == limit.Statistic)));
+        var verdicts = limits.Select(limit =>
+            limit.Evaluate(measures.First(m => m.Measure == limit.Measure && m.Statistic == limit.Statistic)));
         return new ChangeAssessment(measures, [.. verdicts]);
     }
 

@@ -24,6 +24,10 @@ public sealed record ChangeLimit(
 {
     private const string Option = "--fail-if";
 
+    // Errors are located at the start of the command-line option, as if it were a file.
+    private const int Line = 1;
+    private const int Column = 1;
+
     /// <summary>Parses a condition. If it is invalid, adds an error to the diagnostics and returns null.</summary>
     /// <param name="text">The condition.</param>
     /// <param name="campaign">The campaign that defines the measures and their units.</param>
@@ -37,7 +41,7 @@ public sealed record ChangeLimit(
         var dot = words.Length == 3 ? words[0].LastIndexOf('.') : -1;
         if (dot < 0 || words[1] is not (">" or "<") || words[2][0] is not ('+' or '-'))
         {
-            diagnostics.Add(Option, 1, 1, "EXPRESSION",
+            diagnostics.Add(Option, Line, Column, "EXPRESSION",
                 $"{Diagnostic.Quote(text)}: write the failing change as 'instance.measure.statistic > +5 %'");
             return null;
         }
@@ -46,7 +50,7 @@ public sealed record ChangeLimit(
         var statistic = words[0][(dot + 1)..];
         if (ReferenceRenamer.Create(campaign).RenameMeasure(measure) is { } renamed)
         {
-            diagnostics.Warn(Option, 1, 1, Rename.WarningCode, renamed.Rename.Warning);
+            diagnostics.Warn(Option, Line, Column, Rename.WarningCode, renamed.Rename.Warning);
             measure = renamed.Text;
         }
 
@@ -54,14 +58,14 @@ public sealed record ChangeLimit(
         if (index < 0 || !campaign.Statistics.Contains(statistic))
         {
             string[] known = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(s => $"{m.Name}.{s}"))];
-            diagnostics.Add(Option, 1, 1, "UNKNOWN_MEASURE",
+            diagnostics.Add(Option, Line, Column, "UNKNOWN_MEASURE",
                 $"the run has no {Diagnostic.Quote(words[0])}{Suggestion.Text(words[0], known)}");
             return null;
         }
 
         // A percentage is relative to the baseline value: a share of 75 % that may fall by 4 % may fall to 72 %.
         var isRelative = words[2].EndsWith('%');
-        var amount = new SpecScalar(null, "", Option, 1, 1, words[2][1..].Trim(), true, 0);
+        var amount = new SpecScalar(null, "", Option, Line, Column, words[2][1..].Trim(), true, 0);
         var unit = isRelative ? Fraction.Info : campaign.GetUnit(index, statistic);
         if (new ValueReader(diagnostics).ReadQuantity(amount, "the change", unit, out _) is not { } size)
         {

@@ -17,11 +17,15 @@ public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult R
     /// <summary>Returns the estimate of a statistic of a measure, or null if the campaign does not have it.</summary>
     public Estimate? Find(string measure, string statistic)
     {
-        var (m, s) = GetIndices(measure, statistic);
-        return m < 0 || s < 0 ? null : Result.At(m, s, Campaign.Statistics.Count);
+        var (measureIndex, statisticIndex) = GetIndices(measure, statistic);
+        return measureIndex < 0 || statisticIndex < 0
+            ? null
+            : Result.At(measureIndex, statisticIndex, Campaign.Statistics.Count);
     }
 
-    /// <summary>Returns the batch residuals of a statistic, or null if no objective or limit uses it.</summary>
+    /// <summary>
+    /// Returns the <see cref="BatchResiduals"/> of a statistic, or null if no objective or limit uses it.
+    /// </summary>
     internal float[]? FindResiduals(string measure, string statistic) => Result.Residuals.ElementAtOrDefault(
         Campaign.CriterionStatistics().ToList().IndexOf(GetIndices(measure, statistic)));
 

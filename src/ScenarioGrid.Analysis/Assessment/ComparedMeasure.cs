@@ -15,8 +15,8 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="To">The estimate in the other cell.</param>
 /// <param name="Difference">To - From, paired by path where the cells share random numbers.</param>
 /// <param name="Change">
-/// The direction of the change. It is null for a material change if no objective or limit defines which direction is
-/// better.
+/// The direction of the change. It is null if the change is large enough to matter (see
+/// <see cref="Pareto.Difference"/>), but no objective or limit defines which direction is better.
 /// </param>
 public sealed record ComparedMeasure(
     string Measure, string Statistic, string Label, UnitInfo Unit, Estimate From, Estimate To, Estimate Difference,

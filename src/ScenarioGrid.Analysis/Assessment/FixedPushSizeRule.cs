@@ -3,7 +3,10 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Finds oracle attacks that try only one size of push against a configuration that passes.</summary>
+/// <summary>
+/// Warns if a configuration passes, but an oracle attack tries only one size of price manipulation (push). A different
+/// size might succeed.
+/// </summary>
 internal sealed class FixedPushSizeRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context)

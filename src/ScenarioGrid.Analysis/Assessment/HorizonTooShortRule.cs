@@ -39,9 +39,10 @@ internal sealed class HorizonTooShortRule : IFindingRule
         }
     }
 
-    private static bool IsAskedToDecide(Campaign campaign, string governance) => campaign.Instances.Any(instance =>
-        !instance.Kind.IsAttack && instance.Slots.GetValueOrDefault(WellKnownNames.Slots.Governance)?.Contains(
-            governance) == true);
+    private static bool IsAskedToDecide(Campaign campaign, string governance) => campaign.Instances
+        .Where(instance => !instance.Kind.IsAttack)
+        .Select(instance => instance.Slots.GetValueOrDefault(WellKnownNames.Slots.Governance))
+        .Any(names => names?.Contains(governance) == true);
 
     private static Finding Warn(FindingCode code, string subject, long cell) =>
         new(code, FindingSeverity.Warning) { Subject = subject, Cell = cell };

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <remarks>The figures are base-case means, because means add up and quantiles do not.</remarks>
 internal sealed class LossAttributionRule : IFindingRule
 {
-    /// <summary>Bad debt below one dollar is rounding.</summary>
+    /// <summary>Bad debt below one dollar is treated as rounding error.</summary>
     private const double MinBadDebt = 1;
 
     public IEnumerable<Finding> Apply(AssessmentContext context)
@@ -17,10 +17,10 @@ internal sealed class LossAttributionRule : IFindingRule
             return [];
         }
 
+        Finding DescribeAttackBadDebt(string lender) => CreateFinding(
+            context, FindingCode.AttackBadDebt, lender, $"{lender}.{WellKnownNames.Ports.AttackBadDebt}", factor: 1);
         var attackBadDebts = context.Campaign.Instances
-            .Select(lender =>
-                Measure(context, FindingCode.AttackBadDebt, lender.Name,
-                    $"{lender.Name}.{WellKnownNames.Ports.AttackBadDebt}", 1))
+            .Select(instance => DescribeAttackBadDebt(instance.Name))
             .Where(finding => GetSize(finding) >= MinBadDebt);
         return GetSums(context.Campaign).SelectMany(sum => GetTerms(context, sum)).Concat(attackBadDebts);
     }
@@ -42,12 +42,12 @@ internal sealed class LossAttributionRule : IFindingRule
     /// <summary>Returns the terms that are not zero, largest first.</summary>
     private static IEnumerable<Finding> GetTerms(AssessmentContext context, MeasureSpec sum) => sum.Terms
         .Select(term => context.Campaign.Measures[term].Name)
-        .Zip(sum.Factors, (term, factor) => Measure(context, FindingCode.LossContribution, term, term, factor))
+        .Zip(sum.Factors, (term, factor) => CreateFinding(context, FindingCode.LossContribution, term, term, factor))
         .Select(finding => finding with { Parent = sum.Name })
         .Where(finding => GetSize(finding) > 0)
         .OrderByDescending(GetSize);
 
-    private static Finding Measure(
+    private static Finding CreateFinding(
         AssessmentContext context, FindingCode code, string subject, string measure, double factor)
     {
         var cell = context.Reported!.Index;

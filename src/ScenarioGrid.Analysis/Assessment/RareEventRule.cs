@@ -23,6 +23,8 @@ internal sealed class RareEventRule : IFindingRule
         {
             Subject = campaign.Measures[rareEvent.Measure].Name,
         };
+        // Such an event may have occurred on none of the paths. The bound is for 0 occurrences, with the number of
+        // paths reduced by the largest weight.
         var probability = Proportion.UpperBound(0, campaign.InitialPaths / MaxPathWeight, Estimate.OneSidedLevel);
         yield return finding.With("probability", probability);
     }

@@ -7,8 +7,8 @@ namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>Derives the status of a run from its results. No other code decides a run's verdict.</summary>
 /// <remarks>
-/// Results are added one at a time and in any order, each cell once. Memory use is constant, so reports, runs with
-/// millions of cells and the audit on a cluster all use this class. It is not thread-safe.
+/// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
+/// runs with millions of cells. It is not thread-safe.
 /// </remarks>
 /// <param name="cellCount">The number of cells of the campaign.</param>
 /// <param name="currentCell">The cell of the current configuration; null if the campaign names none.</param>
@@ -34,7 +34,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
 
     /// <summary>Assesses a run whose cells are all in memory, and applies every <see cref="IFindingRule"/>.</summary>
     /// <param name="context">The campaign with its results and recommendation.</param>
-    /// <param name="isFinished">True if the run has completed, including the audit on a cluster.</param>
+    /// <param name="isFinished">
+    /// True if the run has completed, including a cluster's recomputation of some cells as a check.
+    /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     public static RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
     {
@@ -103,7 +105,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     }
 
     /// <summary>Returns the assessment of the results added so far.</summary>
-    /// <param name="isFinished">True if the run has completed, including the audit on a cluster.</param>
+    /// <param name="isFinished">
+    /// True if the run has completed, including a cluster's recomputation of some cells as a check.
+    /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     public RunAssessment Assess(bool isFinished, long disputedCells)
     {

@@ -64,8 +64,10 @@ public sealed record CostBenefit(long From, long To, IReadOnlyList<CostLine> Lin
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(frontier);
-        if (campaign.Costs.Count == 0 || frontier.Recommendation?.Cell is not { } choice
-            || frontier.Cells.FirstOrDefault(c => c.Index == campaign.Current) is not { } current || current == choice)
+        if (campaign.Costs.Count == 0
+            || frontier.Recommendation?.Cell is not { } choice
+            || frontier.Cells.FirstOrDefault(c => c.Index == campaign.Current) is not { } current
+            || current == choice)
         {
             return [];
         }

@@ -31,8 +31,8 @@ public static class DiagnosticReruns
         var charted = SelectChartedCells(campaign, frontier);
         var current = frontier.Cells.Select(c => c.Index).Where(c => c == campaign.Current);
         var neighbours = frontier.Recommendation?.Steps.Select(step => step.Neighbour.Index) ?? [];
-        return [.. charted.Take(1).Concat(current).Concat(charted).Concat(neighbours).Distinct().Take(
-            MaxFeedbackCells)];
+        var byPriority = charted.Take(1).Concat(current).Concat(charted).Concat(neighbours);
+        return [.. byPriority.Distinct().Take(MaxFeedbackCells)];
     }
 
     /// <summary>
@@ -47,10 +47,10 @@ public static class DiagnosticReruns
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(frontier);
         var monitored = new ScenarioPlan(ServiceCurve.AddMonitor(plan.Campaign), plan.BlockPaths);
-        var service = ServiceCurve.IndexOfLevel(monitored.Campaign);
+        var serviceMeasure = ServiceCurve.IndexOfLevel(monitored.Campaign);
         var charted = SelectChartedCells(plan.Campaign, frontier);
         var measures = SelectMeasures(plan.Campaign);
-        int[] recorded = service < 0 ? measures : [.. measures, service];
+        int[] recorded = serviceMeasure < 0 ? measures : [.. measures, serviceMeasure];
         var noImpact = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
         var changes = CostBenefit.FindChanges(plan.Campaign, frontier);
         int[] GetRecordedMeasures(long cell) => charted.Contains(cell) ? recorded : [];
@@ -70,7 +70,7 @@ public static class DiagnosticReruns
         var costs = changes.Select(
             c => CostBenefit.Compute(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
         ServiceCurve? curve = null;
-        if (charted is [var recommended, ..] && service >= 0)
+        if (charted is [var recommended, ..] && serviceMeasure >= 0)
         {
             var levels = CreateSeries(plan, recommended, ServiceCurve.Name, GetPaths(recommended), measures.Length);
             curve = ServiceCurve.Create(monitored.Campaign, levels, GetPaths(recommended));
@@ -95,11 +95,19 @@ public static class DiagnosticReruns
     /// <summary>
     /// Returns the recommended cell and one to compare it with: the current configuration or the runner-up.
     /// </summary>
-    private static long[] SelectChartedCells(Campaign campaign, Frontier frontier) =>
-        frontier.Recommendation is { } choice
-        ? [choice.Cell.Index, .. frontier.Cells.Where(c => c.Index == campaign.Current)
-            .Concat(choice.RunnersUp.Select(r => r.Cell)).Select(c => c.Index)
-            .Where(c => c != choice.Cell.Index).Take(1)] : [];
+    private static long[] SelectChartedCells(Campaign campaign, Frontier frontier)
+    {
+        if (frontier.Recommendation is not { } choice)
+        {
+            return [];
+        }
+
+        var alternatives = frontier.Cells.Where(cell => cell.Index == campaign.Current)
+            .Concat(choice.RunnersUp.Select(runnerUp => runnerUp.Cell))
+            .Select(cell => cell.Index)
+            .Where(index => index != choice.Cell.Index);
+        return [choice.Cell.Index, .. alternatives.Take(1)];
+    }
 
     /// <summary>Returns the measures to chart: those of the objectives and limits, then the market prices.</summary>
     private static int[] SelectMeasures(Campaign campaign)
@@ -108,7 +116,7 @@ public static class DiagnosticReruns
             campaign.Instances[campaign.Measures[m].Instance].Kind.Stage == Stage.Market
                 && campaign.Measures[m].Port.Name == WellKnownNames.Ports.Price);
         return [.. campaign.Objectives.Select(o => o.Measure)
-            .Concat(campaign.Limits.Select(t => t.Measure))
+            .Concat(campaign.Limits.Select(limit => limit.Measure))
             .Concat(prices)
             .Distinct().Take(MaxMeasures)];
     }
@@ -121,10 +129,11 @@ public static class DiagnosticReruns
         Enumerable.Range(0, measures.Length).Where(m => !paths.Values[m].Any(v => v.Any(double.IsNaN)))
             .Select(m => CreateSeries(plan, cell, plan.Campaign.Measures[measures[m]].Name, paths, m));
 
-    private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure) =>
-        new(
-        cell, name, [.. paths.Ticks.Select(t => (t + 1) * plan.Campaign.TickSeconds)],
-        Quantiles(paths.Values[measure]));
+    private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure)
+    {
+        double[] seconds = [.. paths.Ticks.Select(tick => (tick + 1) * plan.Campaign.TickSeconds)];
+        return new CellSeries(cell, name, seconds, Quantiles(paths.Values[measure]));
+    }
 
     private static double[][] Quantiles(double[][] points)
     {

@@ -19,7 +19,8 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
     /// The additional liquidations per dollar that is liquidated without price impact. It is infinite if only the price
     /// impact causes liquidations.
     /// </summary>
-    public double Gain => Liquidated.WithImpact == Liquidated.WithoutImpact ? 0 : Liquidated.WithImpact / Liquidated.WithoutImpact - 1;
+    public double Gain =>
+        Liquidated.WithImpact == Liquidated.WithoutImpact ? 0 : Liquidated.WithImpact / Liquidated.WithoutImpact - 1;
 
     /// <summary>True if the loop adds a material amount of liquidations, at 95 % confidence.</summary>
     public bool AddsLiquidations => Liquidated.AddedLowerBound > MinMaterialShare * Liquidated.WithoutImpact;
@@ -44,9 +45,9 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
         Campaign campaign, long cell, double[][] withImpact, double[][] withoutImpact)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return FindLoops(campaign).Select(m => new FeedbackAttribution(cell, m.Instance,
-            LoopEffect.Compute(withImpact[m.Forced], withoutImpact[m.Forced]), LoopEffect.Compute(
-                withImpact[m.Loss], withoutImpact[m.Loss])));
+        LoopEffect Compare(int measure) => LoopEffect.Compute(withImpact[measure], withoutImpact[measure]);
+        return FindLoops(campaign)
+            .Select(loop => new FeedbackAttribution(cell, loop.Instance, Compare(loop.Forced), Compare(loop.Loss)));
     }
 
     private static IEnumerable<LoopMeasures> FindLoops(Campaign campaign) =>
@@ -65,7 +66,7 @@ public sealed record FeedbackAttribution(long Cell, string Instance, LoopEffect 
 
 /// <summary>A measure with and without the price impact of forced sales.</summary>
 /// <param name="WithImpact">The mean with price impact.</param>
-/// <param name="WithoutImpact">The mean over the same paths if forced sales are filled without moving the price.</param>
+/// <param name="WithoutImpact">The mean over the same paths if forced sales do not move the price.</param>
 /// <param name="AddedLowerBound">The lower 95 % confidence bound of the difference, paired by path.</param>
 public readonly record struct LoopEffect(double WithImpact, double WithoutImpact, double AddedLowerBound)
 {

@@ -25,17 +25,19 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
 
     /// <summary>Computes the paired difference of an objective between two cells in the base case.</summary>
     public static Difference Compute(
-        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int o) =>
-        Between(cell.Objectives[o], cell.Residuals, other.Objectives[o], other.Residuals, objectives, o);
+        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index) =>
+        Between(cell.Objectives[index], cell.Residuals, other.Objectives[index], other.Residuals, objectives, index);
 
     /// <summary>
     /// Computes the paired difference of an objective's mean over all cases. If the cells were evaluated in different
     /// numbers of stress cases, it uses the base case instead.
     /// </summary>
     public static Difference ComputeForMeans(
-        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int o) =>
-        cell.StressCases.Count != other.StressCases.Count ? Compute(cell, other, objectives, o)
-            : Between(cell.Means[o], cell.MeanResiduals, other.Means[o], other.MeanResiduals, objectives, o);
+        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index) =>
+        cell.StressCases.Count != other.StressCases.Count
+            ? Compute(cell, other, objectives, index)
+            : Between(
+                cell.Means[index], cell.MeanResiduals, other.Means[index], other.MeanResiduals, objectives, index);
 
     /// <summary>
     /// Returns each estimate's standard error plus half of its indifference margin. The sum for two cells is an upper
@@ -54,10 +56,15 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
 
     /// <summary>Returns half of the indifference margin, so that it can be added to a standard error.</summary>
     public static double GetHalfMargin(double value, double highest) => double.IsFinite(value)
-        ? IndifferenceShare / BatchResiduals.CriticalValue * Math.Min(Math.Abs(value), Math.Abs(highest - value)) : 0;
+        ? IndifferenceShare / BatchResiduals.CriticalValue * Math.Min(Math.Abs(value), Math.Abs(highest - value))
+        : 0;
 
     private static Difference Between(
         Estimate a, IReadOnlyList<float[]> residualsA, Estimate b, IReadOnlyList<float[]> residualsB,
-        IReadOnlyList<Objective> objectives, int o) => new(a, b, BatchResiduals.Difference(
-            a, residualsA.ElementAtOrDefault(o), b, residualsB.ElementAtOrDefault(o)), objectives[o].UpperBound);
+        IReadOnlyList<Objective> objectives, int index)
+    {
+        var difference =
+            BatchResiduals.Difference(a, residualsA.ElementAtOrDefault(index), b, residualsB.ElementAtOrDefault(index));
+        return new Difference(a, b, difference, objectives[index].UpperBound);
+    }
 }

@@ -2,10 +2,12 @@ namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>Pareto dominance and the computation of the non-dominated set.</summary>
 /// <remarks>
-/// A point dominates another when it is at least as good on every objective and better on at least one. In the
-/// lexicographic order only an earlier point can dominate a later one, so one sweep suffices: with a running minimum
-/// for two objectives and a prefix-minimum tree over the second for three (Kung, Luccio and Preparata, JACM 22, 1975).
-/// For more, a tree of bounding boxes finds a dominating point if there is one.
+/// <para>A point dominates another when it is at least as good on every objective and better on at least one.</para>
+/// <para>
+/// If the points are sorted lexicographically, only an earlier point can dominate a later one, so one scan in that
+/// order is enough. The scan keeps a running minimum for two objectives, and a tree of prefix minima for three (Kung,
+/// Luccio and Preparata, JACM 22, 1975). For more objectives, it searches a k-d tree for a dominating point.
+/// </para>
 /// </remarks>
 internal static class Dominance
 {
@@ -25,8 +27,9 @@ internal static class Dominance
     /// Returns true if the first point is at least as good on every objective and better on at least one.
     /// </summary>
     public static bool Dominates(double[] first, double[] second, IReadOnlyList<Direction> directions) =>
-        Dominates(ObjectiveMatrix.ToMinimisation(first, directions, 0),
-            ObjectiveMatrix.ToMinimisation(second, directions, 1));
+        Dominates(
+            ObjectiveMatrix.ToMinimisation(first, directions, number: 0),
+            ObjectiveMatrix.ToMinimisation(second, directions, number: 1));
 
     /// <summary>Marks the non-dominated rows, where lower is better in every column.</summary>
     internal static bool[] FindNonDominated(double[][] rows, bool keepDuplicates)
@@ -37,27 +40,27 @@ internal static class Dominance
             return kept;
         }
 
-        ISweep sweep = rows[0].Length switch
+        IScan scan = rows[0].Length switch
         {
-            <= 2 => new PlaneSweep(),
-            3 => new SpaceSweep(rows),
-            _ => new TreeSweep(rows),
+            <= 2 => new TwoObjectiveScan(),
+            3 => new ThreeObjectiveScan(rows),
+            _ => new TreeScan(rows),
         };
         var order = ObjectiveMatrix.Order(rows);
         for (var i = 0; i < order.Length;)
         {
             // Equal rows are adjacent and do not dominate each other, so they share one result.
             var row = rows[order[i]];
-            var isKept = !sweep.IsDominated(row);
+            var isKept = !scan.IsDominated(row);
             if (isKept)
             {
-                sweep.Add(row);
+                scan.Add(row);
             }
 
-            var group = i;
+            var firstOfEqualRows = i;
             for (; i < order.Length && ObjectiveMatrix.Compare(rows[order[i]], row) == 0; i++)
             {
-                kept[order[i]] = isKept && (keepDuplicates || i == group);
+                kept[order[i]] = isKept && (keepDuplicates || i == firstOfEqualRows);
             }
         }
 
@@ -81,7 +84,7 @@ internal static class Dominance
     }
 
     /// <summary>A structure that tests whether any of the rows added so far dominates a row.</summary>
-    private interface ISweep
+    private interface IScan
     {
         bool IsDominated(double[] row);
 
@@ -89,44 +92,44 @@ internal static class Dominance
     }
 
     /// <summary>
-    /// The sweep for one or two objectives. An earlier row dominates if its last value is not greater.
+    /// The scan for one or two objectives. An earlier row dominates if its last value is not greater.
     /// </summary>
-    private sealed class PlaneSweep : ISweep
+    private sealed class TwoObjectiveScan : IScan
     {
         private double _min;
-        private bool _any;
+        private bool _hasMin;
 
-        public bool IsDominated(double[] row) => _any && _min <= row[^1] || _any && row.Length == 1;
+        public bool IsDominated(double[] row) => _hasMin && _min <= row[^1] || _hasMin && row.Length == 1;
 
         public void Add(double[] row)
         {
-            _min = _any ? Math.Min(_min, row[^1]) : row[^1];
-            _any = true;
+            _min = _hasMin ? Math.Min(_min, row[^1]) : row[^1];
+            _hasMin = true;
         }
     }
 
     /// <summary>
-    /// The sweep for three objectives. A Fenwick tree yields the minimum third value among the rows whose second value
+    /// The scan for three objectives. A Fenwick tree yields the minimum third value among the rows whose second value
     /// is not greater.
     /// </summary>
-    private sealed class SpaceSweep : ISweep
+    private sealed class ThreeObjectiveScan : IScan
     {
         private readonly double[] _secondValues;
         private readonly double[] _min;
-        private readonly bool[] _any;
+        private readonly bool[] _hasMin;
 
-        public SpaceSweep(double[][] rows)
+        public ThreeObjectiveScan(double[][] rows)
         {
             _secondValues = [.. rows.Select(r => r[1]).Distinct().Order()];
             _min = new double[_secondValues.Length + 1];
-            _any = new bool[_secondValues.Length + 1];
+            _hasMin = new bool[_secondValues.Length + 1];
         }
 
         public bool IsDominated(double[] row)
         {
             for (var i = Array.BinarySearch(_secondValues, row[1]) + 1; i > 0; i -= i & -i)
             {
-                if (_any[i] && _min[i] <= row[2])
+                if (_hasMin[i] && _min[i] <= row[2])
                 {
                     return true;
                 }
@@ -139,14 +142,14 @@ internal static class Dominance
         {
             for (var i = Array.BinarySearch(_secondValues, row[1]) + 1; i < _min.Length; i += i & -i)
             {
-                _min[i] = _any[i] ? Math.Min(_min[i], row[2]) : row[2];
-                _any[i] = true;
+                _min[i] = _hasMin[i] ? Math.Min(_min[i], row[2]) : row[2];
+                _hasMin[i] = true;
             }
         }
     }
 
-    /// <summary>The sweep for four or more objectives, which searches a k-d tree for a dominating row.</summary>
-    private sealed class TreeSweep(double[][] rows) : ISweep
+    /// <summary>The scan for four or more objectives, which searches a k-d tree for a dominating row.</summary>
+    private sealed class TreeScan(double[][] rows) : IScan
     {
         private readonly KdTree _tree = new(rows);
 

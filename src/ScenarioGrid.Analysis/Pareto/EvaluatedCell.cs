@@ -33,7 +33,7 @@ public sealed record EvaluatedCell(
     /// True if every limit passes at 95 % confidence in the base case and in the required number of user-defined stress
     /// cases. It is also true if there are no limits.
     /// </summary>
-    public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, t => t.Verdict == Verdict.Pass);
+    public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
     /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
@@ -60,14 +60,16 @@ public sealed record EvaluatedCell(
                 return Verdict.Pass;
             }
 
-            var fails = FailsRequiredCases || Array.Exists(Limits, t => t.Verdict == Verdict.Fail);
+            var fails = FailsRequiredCases || Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
             return fails ? Verdict.Fail : Verdict.Undecided;
         }
     }
 
     /// <summary>Smallest headroom of any limit in any case, relative to the limit's magnitude.</summary>
-    public double Margin => Limits.Concat(StressCases.SelectMany(w => w.Limits))
-        .Select(t => t.Margin).DefaultIfEmpty().Min();
+    public double Margin => Limits.Concat(StressCases.SelectMany(result => result.Limits))
+        .Select(limit => limit.Margin)
+        .DefaultIfEmpty()
+        .Min();
 
     /// <summary>
     /// Returns the objective estimates, indexed by case, cell and objective. The base case comes first, followed by the
@@ -76,12 +78,14 @@ public sealed record EvaluatedCell(
     public static IReadOnlyList<Estimate[][]> GetObjectivesByCase(IReadOnlyList<EvaluatedCell> cells)
     {
         ArgumentNullException.ThrowIfNull(cells);
-        var byName = cells.Select(c => c.StressCases.ToDictionary(w => w.Name, w => w.Objectives)).ToArray();
+        var byName = cells.Select(cell => cell.StressCases.ToDictionary(c => c.Name, c => c.Objectives)).ToArray();
+        var sharedCases = cells[0].StressCases
+            .Select(result => result.Name)
+            .Where(name => Array.TrueForAll(byName, ofCell => ofCell.ContainsKey(name)));
         return
         [
-            [.. cells.Select(c => c.Objectives)],
-            .. cells[0].StressCases.Where(w => Array.TrueForAll(byName, m => m.ContainsKey(w.Name)))
-                .Select(w => byName.Select(m => m[w.Name]).ToArray()),
+            [.. cells.Select(cell => cell.Objectives)],
+            .. sharedCases.Select(name => byName.Select(ofCell => ofCell[name]).ToArray()),
         ];
     }
 
@@ -100,22 +104,23 @@ public sealed record EvaluatedCell(
             && a.Result.Objectives.SequenceEqual(b.Result.Objectives)
             && a.Result.Limits.SequenceEqual(b.Result.Limits);
 
-        var byCase = cells.SelectMany(c => c.StressCases.Select(w => (Cell: c.Index, Result: w)))
+        var byCase = cells.SelectMany(c => c.StressCases.Select(result => (Cell: c.Index, Result: result)))
             .GroupBy(r => r.Result.Name);
         var passed = byCase.Where(g => g.All(r => IsClearPass(r.Result)) && g.Any(r => IsRandom(r.Result)))
             .Select(g => g.ToArray()).ToArray();
         var ineffective = passed
             .Where(a => passed.Any(b => b != a && b.Length == a.Length && a.Zip(b, AreEqual).All(same => same)))
             .Select(results => results[0].Result.Name).ToHashSet();
-        return ineffective.Count == 0 ? cells
-            : cells.Select(c => c with { StressCases = [.. c.StressCases.Where(w => !ineffective.Contains(w.Name))] });
+        return ineffective.Count == 0
+            ? cells
+            : cells.Select(c => c with { StressCases = [.. c.StressCases.Where(r => !ineffective.Contains(r.Name))] });
     }
 
     /// <summary>
     /// Number of stress cases passed. A case in which a point estimate violates its limit does not count, even if the
     /// violation is not significant.
     /// </summary>
-    public int PassedCaseCount => StressCases.Count(w => w.IsAccepted && !w.IsInconclusive);
+    public int PassedCaseCount => StressCases.Count(result => result.IsAccepted && !result.IsInconclusive);
 
     /// <summary>
     /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="BatchResiduals"/>), or empty if unavailable.
@@ -155,7 +160,8 @@ public sealed record StressCaseResult(string Name, Estimate[] Objectives, LimitV
     /// it is not accepted although no limit fails significantly.
     /// </summary>
     public bool IsInconclusive => IsAccepted
-        ? Array.Exists(Limits, t => t.Margin < 0) : !Array.Exists(Limits, t => t.Verdict == Verdict.Fail);
+        ? Array.Exists(Limits, limit => limit.Margin < 0)
+        : !Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
 
     /// <summary>True if a limit fails at 95 % confidence.</summary>
     public bool Fails => !IsAccepted && !IsInconclusive;

@@ -16,6 +16,7 @@ public static class FrontierProbability
     private const uint NormalDraws = 1;
     private const uint WeightDraws = 2;
     private const uint SharedDraws = 3;
+    private const double TwoToMinus52 = 2.220446049250313e-16;
 
     /// <summary>Returns the share of bootstrap draws in which each cell is on the frontier, from 0 to 1.</summary>
     /// <param name="cells">Objective estimates of each cell; a cell with an infinite standard error stays at its
@@ -27,7 +28,7 @@ public static class FrontierProbability
     /// <param name="seed">Seed of the campaign.</param>
     /// <param name="shared">The batch residuals of each cell's objectives, or null for independent cells.</param>
     /// <param name="indifference">
-    /// Half of the indifference margin for each cell and objective, or null for none.
+    /// Half of the indifference margin (see <see cref="Difference"/>) for each cell and objective, or null for none.
     /// </param>
     public static double[] Compute(
         IReadOnlyList<Estimate[]> cells, IReadOnlyList<Direction> directions, int draws, ulong seed,
@@ -37,12 +38,12 @@ public static class FrontierProbability
         var key = PhiloxKey.Create(seed, "frontier-membership");
         var counts = new int[cells.Count];
         var resampled = cells.Select(c => new double[c.Length]).ToArray();
-        var batches = new double[BatchResiduals.BatchCount];
+        var batchNormals = new double[BatchResiduals.BatchCount];
         for (var draw = 0; draw < draws; draw++)
         {
-            for (var g = 0; g < batches.Length; g++)
+            for (var batch = 0; batch < batchNormals.Length; batch++)
             {
-                batches[g] = Gaussian.Inverse(Uniform(g, 0, draw, SharedDraws, key));
+                batchNormals[batch] = Gaussian.Inverse(Uniform(batch, objective: 0, draw, SharedDraws, key));
             }
 
             for (var i = 0; i < resampled.Length; i++)
@@ -53,22 +54,22 @@ public static class FrontierProbability
                     var noise = 0.0;
                     if (shared?[i].ElementAtOrDefault(j) is { } residuals && Array.Exists(residuals, n => n != 0))
                     {
-                        for (var g = 0; g < batches.Length; g++)
+                        for (var batch = 0; batch < batchNormals.Length; batch++)
                         {
-                            noise += residuals[g] * batches[g];
+                            noise += residuals[batch] * batchNormals[batch];
                         }
                     }
                     else if (estimate.StandardError is > 0 and < double.PositiveInfinity)
                     {
-                        noise = estimate.StandardError
-                            * Gaussian.Inverse(Uniform(i, j, draw, NormalDraws, key));
+                        noise = estimate.StandardError * Gaussian.Inverse(Uniform(i, j, draw, NormalDraws, key));
                     }
 
                     resampled[i][j] = estimate.Value + noise;
                 }
             }
 
-            var kept = indifference is null ? Dominance.FindNonDominated(resampled, directions)
+            var kept = indifference is null
+                ? Dominance.FindNonDominated(resampled, directions)
                 : UncertainDominance.FindNonDominated(resampled, indifference, directions);
             for (var i = 0; i < kept.Length; i++)
             {
@@ -98,9 +99,9 @@ public static class FrontierProbability
         var rows = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(values, directions));
         var weights = new double[directions.Count];
         Array.Fill(weights, 1.0);
-        var equal = Scores(rows, weights);
+        var equalWeightScores = Scores(rows, weights);
         var sum = 0.0;
-        var first = new double[rows.Length];
+        var firstPlaces = new double[rows.Length];
         for (var draw = 0; draw < draws; draw++)
         {
             for (var j = 0; j < weights.Length; j++)
@@ -111,11 +112,11 @@ public static class FrontierProbability
             }
 
             var scores = Scores(rows, weights);
-            sum += KendallTau(equal, scores);
-            first[Array.IndexOf(scores, scores.Min())]++;
+            sum += KendallTau(equalWeightScores, scores);
+            firstPlaces[Array.IndexOf(scores, scores.Min())]++;
         }
 
-        return (sum / draws, [.. first.Select(f => f / draws)]);
+        return (sum / draws, [.. firstPlaces.Select(f => f / draws)]);
     }
 
     /// <summary>
@@ -126,16 +127,16 @@ public static class FrontierProbability
     /// </remarks>
     internal static double KendallTau(double[] a, double[] b)
     {
-        long balance = 0;
+        long concordance = 0;
         for (var i = 1; i < a.Length; i++)
         {
             for (var k = 0; k < i; k++)
             {
-                balance += a[i].CompareTo(a[k]) * b[i].CompareTo(b[k]);
+                concordance += a[i].CompareTo(a[k]) * b[i].CompareTo(b[k]);
             }
         }
 
-        return a.Length < 2 ? 1 : balance / (0.5 * a.Length * (a.Length - 1));
+        return a.Length < 2 ? 1 : concordance / (0.5 * a.Length * (a.Length - 1));
     }
 
     private static double[] Scores(double[][] rows, double[] weights)
@@ -152,10 +153,10 @@ public static class FrontierProbability
         return scores;
     }
 
-    /// <summary>Returns a uniform variate in (0, 1) on the grid (k + 1/2) 2^-52.</summary>
+    /// <summary>Returns a uniform variate in (0, 1), from 52 random bits.</summary>
     private static double Uniform(int cell, int objective, int draw, uint purpose, PhiloxKey key)
     {
         var words = Philox.Generate(new((uint)cell, (uint)objective, (uint)draw, purpose), key);
-        return ((((ulong)words.W0 << 20) | (words.W1 >> 12)) + 0.5) * 2.220446049250313e-16;
+        return ((((ulong)words.W0 << 20) | (words.W1 >> 12)) + 0.5) * TwoToMinus52;
     }
 }

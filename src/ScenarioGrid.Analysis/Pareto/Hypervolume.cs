@@ -4,9 +4,10 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// The hypervolume indicator of a frontier's quality: the volume that its points dominate, up to a reference point.
 /// </summary>
 /// <remarks>
-/// The computation is exact. Two objectives need one sweep. Three are swept in slices over a two-dimensional staircase.
-/// More use the exclusive volumes of While, Bradstreet and Barone, "A fast way of calculating exact hypervolumes"
-/// (IEEE TEC 16, 2012). A point that is not better than the reference on every objective contributes nothing.
+/// The computation is exact. With two objectives, the dominated area is a staircase. With three, the volume is a sum of
+/// slices, each with such a staircase as its base. More objectives use the WFG algorithm of While, Bradstreet and
+/// Barone, "A fast way of calculating exact hypervolumes" (IEEE TEC 16, 2012). A point that is not better than the
+/// reference on every objective contributes nothing.
 /// </remarks>
 internal static class Hypervolume
 {
@@ -94,14 +95,14 @@ internal static class Hypervolume
     /// </summary>
     private static double ComputeNonDominatedVolume(double[][] rows, double[] corner) =>
         (rows.Length, corner.Length) switch
-    {
-        (0, _) => 0,
-        (1, _) => ComputeBoxVolume(rows[0], corner),
-        (_, 1) => corner[0] - rows.Min(r => r[0]),
-        (_, 2) => Compute2D(rows, corner),
-        (_, 3) => Compute3D(rows, corner),
-        _ => SumExclusiveVolumes(rows, corner),
-    };
+        {
+            (0, _) => 0,
+            (1, _) => ComputeBoxVolume(rows[0], corner),
+            (_, 1) => corner[0] - rows.Min(r => r[0]),
+            (_, 2) => Compute2D(rows, corner),
+            (_, 3) => Compute3D(rows, corner),
+            _ => SumExclusiveVolumes(rows, corner),
+        };
 
     private static double ComputeBoxVolume(double[] row, double[] corner)
     {
@@ -133,13 +134,14 @@ internal static class Hypervolume
 
     /// <summary>
     /// Sums slices along the third objective, from its best value to the reference point. The area of a slice is the
-    /// area dominated by the rows swept so far.
+    /// area dominated by the rows visited so far.
     /// </summary>
     private static double Compute3D(double[][] rows, double[] corner)
     {
         var order = Enumerable.Range(0, rows.Length).ToArray();
         Array.Sort(order, (a, b) => rows[a][2] != rows[b][2]
-            ? rows[a][2].CompareTo(rows[b][2]) : ObjectiveMatrix.Compare(rows[a], rows[b]));
+            ? rows[a][2].CompareTo(rows[b][2])
+            : ObjectiveMatrix.Compare(rows[a], rows[b]));
         var stairs = new List<(double X, double Y)>();
         var volume = 0.0;
         var area = 0.0;
@@ -154,7 +156,9 @@ internal static class Hypervolume
         return volume;
     }
 
-    /// <summary>Adds a step to the staircase (x up, y down) and returns the area that this adds.</summary>
+    /// <summary>
+    /// Adds a step to the staircase, which is sorted by ascending x and descending y. Returns the added area.
+    /// </summary>
     private static double AddStep(List<(double X, double Y)> stairs, double x, double y, double[] corner)
     {
         var at = 0;
@@ -199,24 +203,25 @@ internal static class Hypervolume
 
     private static double SumExclusiveVolumes(double[][] rows, double[] corner)
     {
-        // Sorting by the last objective keeps the limit sets of the WFG algorithm small.
+        // The WFG algorithm adds the box of each row, minus its overlap with the boxes of the earlier rows. Sorting by
+        // the last objective keeps the number of distinct overlaps small.
         var order = ObjectiveMatrix.Order([.. rows.Select(r => Enumerable.Reverse(r).ToArray())]);
         var volume = 0.0;
         for (var i = order.Length - 1; i >= 0; i--)
         {
             var row = rows[order[i]];
-            var limited = new double[i][];
+            var overlaps = new double[i][];
             for (var k = 0; k < i; k++)
             {
                 var other = rows[order[k]];
-                limited[k] = new double[row.Length];
+                overlaps[k] = new double[row.Length];
                 for (var j = 0; j < row.Length; j++)
                 {
-                    limited[k][j] = Math.Max(row[j], other[j]);
+                    overlaps[k][j] = Math.Max(row[j], other[j]);
                 }
             }
 
-            volume += ComputeBoxVolume(row, corner) - Volume(limited, corner);
+            volume += ComputeBoxVolume(row, corner) - Volume(overlaps, corner);
         }
 
         return volume;

@@ -2,7 +2,7 @@ namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>
 /// A k-d tree over the objective values of cells. Each node stores the minimum values, the range of standard errors and
-/// the earliest sort position of its cells.
+/// the earliest position of its cells in the order in which <see cref="UncertainDominance"/> examines them.
 /// </summary>
 internal sealed class KdTree
 {
@@ -78,7 +78,7 @@ internal sealed class KdTree
             }
         }
 
-        return new Node(begin, end, 0, 0, first, minValues, errorMin, errorMax);
+        return new Node(begin, end, Left: 0, Right: 0, first, minValues, errorMin, errorMax);
     }
 
     internal readonly record struct Node(

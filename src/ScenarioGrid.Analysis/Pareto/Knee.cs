@@ -4,9 +4,14 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// The knee of a Pareto frontier: the point beyond which a small gain in one objective causes a large loss in another.
 /// </summary>
 /// <remarks>
-/// The frontier is normalised to [0, 1] per objective, best 0. Its extremes are then the unit corners, and the plane
-/// through them is sum x_i = 1 (the line through both ends for two objectives). The knee lies furthest below that
-/// plane: distance (1 - sum x_i) / sqrt(k) (Das, "On characterizing the knee of the Pareto curve", 1999).
+/// <para>
+/// Each of the k objectives is normalised to [0, 1], where 0 is best. The extremes of the frontier then lie in the
+/// plane in which the normalised values sum to 1. For two objectives, this is the line through both ends. The knee is
+/// the point furthest below that plane (Das, "On characterizing the knee of the Pareto curve", 1999):
+/// </para>
+/// <code>
+/// distance = (1 - sum of the normalised values) / sqrt(k)
+/// </code>
 /// </remarks>
 internal static class Knee
 {
@@ -21,15 +26,14 @@ internal static class Knee
     /// <param name="points">The points of a frontier, one row each.</param>
     /// <param name="directions">Direction of each objective.</param>
     public static double[] Distances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
-        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(
-            GetDistanceBelowPlane)];
+        [.. Normalise(points, directions).Select(GetDistanceBelowPlane)];
 
     /// <summary>
     /// Returns the Euclidean distance of each normalised point to the ideal point, which has the best value of every
     /// objective.
     /// </summary>
     public static double[] IdealDistances(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
-        [.. ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions)).Select(Length)];
+        [.. Normalise(points, directions).Select(Length)];
 
     /// <summary>
     /// Finds the point furthest below the plane or, if the frontier has no knee, the point nearest to the ideal.
@@ -64,6 +68,9 @@ internal static class Knee
 
         return rates;
     }
+
+    private static double[][] Normalise(IReadOnlyList<double[]> points, IReadOnlyList<Direction> directions) =>
+        ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(points, directions));
 
     private static double GetDistanceBelowPlane(double[] row)
     {

@@ -19,7 +19,9 @@ internal static class ObjectiveMatrix
         return rows;
     }
 
-    /// <summary>Copies one row with maximised columns negated.</summary>
+    /// <summary>
+    /// Copies one row with maximised columns negated. The row's number appears only in error messages.
+    /// </summary>
     public static double[] ToMinimisation(double[] point, IReadOnlyList<Direction> directions, int number)
     {
         if (point.Length != directions.Count)
@@ -77,7 +79,7 @@ internal static class ObjectiveMatrix
     /// range.</remarks>
     public static double[][] Normalise(double[][] rows)
     {
-        var normal = rows.Select(r => new double[r.Length]).ToArray();
+        var normalised = rows.Select(r => new double[r.Length]).ToArray();
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)
         {
             var best = double.PositiveInfinity;
@@ -93,15 +95,15 @@ internal static class ObjectiveMatrix
                 var value = rows[i][j];
                 if (double.IsInfinity(value))
                 {
-                    normal[i][j] = value > 0 ? 1 : 0;
+                    normalised[i][j] = value > 0 ? 1 : 0;
                 }
                 else
                 {
-                    normal[i][j] = worst > best ? (value - best) / (worst - best) : 0;
+                    normalised[i][j] = worst > best ? (value - best) / (worst - best) : 0;
                 }
             }
         }
 
-        return normal;
+        return normalised;
     }
 }

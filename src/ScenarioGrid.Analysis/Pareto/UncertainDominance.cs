@@ -8,7 +8,8 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Lower is better here. With the tolerance e_i(a, b) = 2 s.e. of f_i(a) - f_i(b), cell b dominates cell a if
+/// Let f_i(a) be objective i of cell a, where lower is better. Let e_i(a, b) be two standard errors of the difference
+/// f_i(a) - f_i(b). Cell b dominates cell a if
 /// </para>
 /// <code>
 /// f_i(b) &lt;= f_i(a) + e_i(a, b)     for every objective i, and
@@ -24,9 +25,9 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// more, ambiguous cells are kept. Without sampling error, the result is the ordinary non-dominated set.
 /// </para>
 /// <para>
-/// The errors of two cells are treated as independent, sqrt(s_a^2 + s_b^2), unless the caller supplies the error of the
-/// paired difference (<see cref="BatchResiduals"/>). A k-d tree finds the dominating cell, so that 100,000 cells do not
-/// need n^2 comparisons.
+/// The errors of two cells are treated as independent, unless the caller supplies the error of the paired difference
+/// (<see cref="BatchResiduals"/>). A k-d tree finds the dominating cell, so that not every pair of cells has to be
+/// compared.
 /// </para>
 /// </remarks>
 internal static class UncertainDominance
@@ -81,31 +82,31 @@ internal static class UncertainDominance
     /// <summary>Sorts the cells in the fixed order that resolves cycles (see the remarks on the class).</summary>
     private static int[] Order(double[][] rows, IReadOnlyList<double[]> errors)
     {
-        var exact = new double[rows.Length];
-        var noisy = new double[rows.Length];
-        var normal = ObjectiveMatrix.Normalise(rows);
+        var exactSum = new double[rows.Length];
+        var estimatedSum = new double[rows.Length];
+        var normalised = ObjectiveMatrix.Normalise(rows);
         for (var j = 0; rows.Length > 0 && j < rows[0].Length; j++)
         {
             var isExact = errors.All(e => e[j] is 0 or double.PositiveInfinity);
-            var steps = isExact ? [] : ToErrorUnits([.. rows.Select(r => r[j])], [.. errors.Select(e => e[j])]);
+            var distances = isExact ? [] : ToErrorUnits([.. rows.Select(r => r[j])], [.. errors.Select(e => e[j])]);
             for (var i = 0; i < rows.Length; i++)
             {
-                exact[i] += isExact ? normal[i][j] : 0;
-                noisy[i] += isExact ? 0 : steps[i];
+                exactSum[i] += isExact ? normalised[i][j] : 0;
+                estimatedSum[i] += isExact ? 0 : distances[i];
             }
         }
 
         var order = Enumerable.Range(0, rows.Length).ToArray();
         Array.Sort(order, (a, b) =>
         {
-            if (exact[a] != exact[b])
+            if (exactSum[a] != exactSum[b])
             {
-                return exact[a].CompareTo(exact[b]);
+                return exactSum[a].CompareTo(exactSum[b]);
             }
 
-            if (noisy[a] != noisy[b])
+            if (estimatedSum[a] != estimatedSum[b])
             {
-                return noisy[a].CompareTo(noisy[b]);
+                return estimatedSum[a].CompareTo(estimatedSum[b]);
             }
 
             var byValues = ObjectiveMatrix.Compare(rows[a], rows[b]);
@@ -120,7 +121,7 @@ internal static class UncertainDominance
     /// </summary>
     private static double[] ToErrorUnits(double[] values, double[] errors)
     {
-        var steps = new double[values.Length];
+        var distances = new double[values.Length];
         var sum = 0.0;
         var ascending = Enumerable.Range(0, values.Length).OrderBy(i => values[i]).ToArray();
         for (var k = 1; k < ascending.Length; k++)
@@ -128,13 +129,14 @@ internal static class UncertainDominance
             var last = ascending[k - 1];
             var next = ascending[k];
             var width = values[next] - values[last];
-            var error = double.IsFinite(errors[last] + errors[next]) ? (errors[last] + errors[next]) / 2
+            var error = double.IsFinite(errors[last] + errors[next])
+                ? (errors[last] + errors[next]) / 2
                 : Math.Min(errors[last], errors[next]);
             sum += width > 0 ? Math.Min(width / error, MaxGap) : 0;
-            steps[next] = sum;
+            distances[next] = sum;
         }
 
-        return steps;
+        return distances;
     }
 
     private sealed class Search(

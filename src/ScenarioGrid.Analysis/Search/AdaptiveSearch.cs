@@ -24,9 +24,10 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// cells, with a shrinking step size, until there are no new neighbours. Finally it runs the promising cells and all
 /// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
 /// </para>
-/// <code>
-/// promising = the recommendation, its runners-up, nearly equal cells, and the frontier of cells that may pass
-/// </code>
+/// <para>
+/// The promising cells are the recommendation, its runners-up, the cells that are nearly as good, and the frontier of
+/// the cells that may pass.
+/// </para>
 /// <para>
 /// The selection of cells depends only on results, so the search is deterministic. All cells use common random numbers,
 /// so a few paths are enough to rank two cells even though each estimate is imprecise.
@@ -43,10 +44,10 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <summary>Minimum number of paths in a screening run.</summary>
     private const int MinScreeningPaths = 8;
 
-    /// <summary>Size budget of the coarse design, as a share of the grid.</summary>
+    /// <summary>Target size of the first, coarse sample of the grid, as a share of all cells.</summary>
     private const double CoarseShare = 0.03;
 
-    /// <summary>Smallest size budget of the coarse design, in cells.</summary>
+    /// <summary>Smallest target size of the coarse sample, in cells.</summary>
     private const int MinCoarseCells = 64;
 
     /// <summary>
@@ -68,7 +69,8 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     public static int GetScreeningPaths(Campaign campaign)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return campaign.RareEvent is not null ? campaign.InitialPaths
+        return campaign.RareEvent is not null
+            ? campaign.InitialPaths
             : Math.Min(campaign.InitialPaths, Math.Max(MinScreeningPaths, campaign.InitialPaths / ScreeningDivisor));
     }
 
@@ -78,39 +80,44 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     {
         if (_grid.Count <= MaxExhaustiveCells)
         {
-            await RunMissingAsync(
-                Enumerable.Range(0, (int)_grid.Count).Select(c => (long)c), isScreening: false, SearchPhase.WholeGrid);
+            var allCells = Enumerable.Range(0, (int)_grid.Count).Select(cell => (long)cell);
+            await RunMissingAsync(allCells, isScreening: false, SearchPhase.WholeGrid);
             return _full.Values;
         }
 
         // The verdict is about the current configuration, so it is always evaluated, however unpromising it is.
-        var named = campaign.Sweep.Presets.Select(preset => preset.Cell).ToList();
+        var requiredCells = campaign.Sweep.Presets.Select(preset => preset.Cell).ToList();
         if (campaign.Current is { } current)
         {
-            named.Add(current);
+            requiredCells.Add(current);
         }
 
         var levels = GetCoarseLevels();
-        await RunMissingAsync(GetCoarseCells(levels).Concat(named), isScreening: true, SearchPhase.CoarseDesign);
+        var coarseCells = GetCoarseCells(levels).Concat(requiredCells);
+        await RunMissingAsync(coarseCells, isScreening: true, SearchPhase.CoarseDesign);
+
+        // A stride is the number of levels between two neighbours. It starts at the spacing of the coarse sample.
         int[] strides =
             [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
         do
         {
             strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
-            while (await RunMissingAsync(
-                FindPromising(_screened).SelectMany(c => GetNeighbours(c, strides)), isScreening: true,
-                SearchPhase.PromisingNeighbours))
+            bool foundNewCells;
+            do
             {
+                var neighbours = FindPromising(_screened).SelectMany(cell => GetNeighbours(cell, strides));
+                foundNewCells = await RunMissingAsync(neighbours, isScreening: true, SearchPhase.PromisingNeighbours);
             }
+            while (foundNewCells);
         }
         while (strides.Any(s => s > 1));
 
-        await RunMissingAsync(
-            FindPromising(_screened).Concat(FindExtremes()).Concat(
-                named), isScreening: false, SearchPhase.Finalists);
+        var finalists = FindPromising(_screened).Concat(FindExtremes()).Concat(requiredCells);
+        await RunMissingAsync(finalists, isScreening: false, SearchPhase.Finalists);
         while (await RunMissingAsync(
             FindRecommendationNeighbours(), isScreening: false, SearchPhase.RecommendationNeighbours))
         {
+            // The new results can change the recommendation, whose neighbours are then run too.
         }
 
         return _full.Values;
@@ -120,11 +127,11 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <returns>True if any cell was run.</returns>
     private async Task<bool> RunMissingAsync(IEnumerable<long> cells, bool isScreening, SearchPhase phase)
     {
-        var known = isScreening ? _screened : _full;
-        long[] missing = [.. cells.Distinct().Where(c => !known.ContainsKey(c)).Order()];
+        var results = isScreening ? _screened : _full;
+        long[] missing = [.. cells.Distinct().Where(c => !results.ContainsKey(c)).Order()];
         foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, phase))
         {
-            known[result.Cell] = result;
+            results[result.Cell] = result;
         }
 
         return missing.Length > 0;
@@ -138,12 +145,12 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     {
         EvaluatedCell[] cells = [.. Frontier.Recommend(campaign, _grid, _screened.Values).Cells
             .Where(c => c.Verdict != Verdict.Fail)];
-        var safest = cells.Where(c => c.PassedCaseCount == cells.Max(o => o.PassedCaseCount)).ToArray();
-        return safest.Length == 0 ? [] : EvaluatedCell.GetObjectivesByCase(safest).SelectMany(estimates =>
+        var mostRobust = cells.Where(c => c.PassedCaseCount == cells.Max(o => o.PassedCaseCount)).ToArray();
+        return mostRobust.Length == 0 ? [] : EvaluatedCell.GetObjectivesByCase(mostRobust).SelectMany(estimates =>
             Enumerable.Range(0, campaign.Objectives.Count).SelectMany(o => new[]
             {
-                safest[Enumerable.Range(0, safest.Length).MinBy(c => estimates[c][o].Value)].Index,
-                safest[Enumerable.Range(0, safest.Length).MaxBy(c => estimates[c][o].Value)].Index,
+                mostRobust[Enumerable.Range(0, mostRobust.Length).MinBy(c => estimates[c][o].Value)].Index,
+                mostRobust[Enumerable.Range(0, mostRobust.Length).MaxBy(c => estimates[c][o].Value)].Index,
             }));
     }
 
@@ -175,9 +182,9 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     }
 
     /// <summary>Returns the cells that could be recommended or lie on the frontier.</summary>
-    private IEnumerable<long> FindPromising(SortedDictionary<long, CellResult> known)
+    private IEnumerable<long> FindPromising(SortedDictionary<long, CellResult> results)
     {
-        var frontier = Frontier.Recommend(campaign, _grid, known.Values);
+        var frontier = Frontier.Recommend(campaign, _grid, results.Values);
         if (frontier.Recommendation is not { } choice)
         {
             return [];
@@ -243,14 +250,14 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 
     /// <summary>
     /// Returns the cells that differ in one parameter. A numeric parameter moves by its stride in both directions, and
-    /// a categorical parameter takes every other level.
+    /// a categorical parameter takes each of its other levels.
     /// </summary>
     private IEnumerable<long> GetNeighbours(long cell, int[] strides) =>
         GetNeighbours(cell, (a, level) => _grid.Axes[a] switch
-    {
-        { Unit: null, Levels: var all } => Enumerable.Range(0, all),
-        { Levels: var all } => [Math.Max(0, level - strides[a]), Math.Min(all - 1, level + strides[a])],
-    });
+        {
+            { Unit: null, Levels: var count } => Enumerable.Range(0, count),
+            { Levels: var count } => [Math.Max(0, level - strides[a]), Math.Min(count - 1, level + strides[a])],
+        });
 
     /// <summary>
     /// Returns the cells that differ in one parameter, which takes the levels that the function returns.

@@ -34,12 +34,16 @@ public sealed record BreakingPoint(StressEvaluation Evaluation, double LastPassD
 
 /// <summary>A reverse stress test, which finds the smallest stress at which a configuration violates a limit.</summary>
 /// <remarks>
-/// <code>
-/// single     increase each stress d until an estimate violates its limit, at r_d times the declared severity
-/// combined   find the failing case with the smallest distance = sqrt(sum_d severity_d^2). If the failure boundary
-///            were a plane, the severities would be proportional to 1 / r_d. The search starts in that direction
-///            and rotates it to reduce the distance.
-/// </code>
+/// <para>
+/// The search first increases each stress alone until an estimate violates its limit. The severity at which this
+/// happens is the breaking point of that stress.
+/// </para>
+/// <para>
+/// It then looks for the failing combination of stresses with the smallest distance from the base case, which is the
+/// square root of the sum of the squared severities. If the boundary between passing and failing were a plane, each
+/// severity of that combination would be inversely proportional to the breaking point of its stress. The search starts
+/// in this direction and rotates it to reduce the distance.
+/// </para>
 /// <para>
 /// All cases use common random numbers, so the breaking point is stable. Each direction is scanned outwards from the
 /// base case and the first failure is reported, although more severe cases may pass again.
@@ -55,7 +59,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// <summary>Smallest step size for rotating the direction.</summary>
     private const double MinRotation = 0.1;
 
-    /// <summary>Number of points inserted into a bracket in each round.</summary>
+    /// <summary>Number of points that each round tries between the last pass and the first failure.</summary>
     private const int PointsPerBracket = 4;
 
     /// <summary>Number of rounds per direction.</summary>
@@ -81,49 +85,56 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// <param name="single">The result of <see cref="SearchSingleAsync"/>.</param>
     public async Task<BreakingPoint?> SearchCombinedAsync(IReadOnlyList<BreakingPoint?> single)
     {
-        double[] line = [.. single.Select(p => p is null ? 0 : 1 / p.Evaluation.Distance)];
-        line = line.Any(s => s > 0) ? line : [.. maxSeverities.Select(_ => 1.0)];
-        var best = (await SearchAlongAsync([Normalise(line)], SearchPhase.CombinedStress))[0];
-        for (var turn = InitialRotation; best is not null && turn >= MinRotation; turn /= 2)
+        double[] direction = [.. single.Select(p => p is null ? 0 : 1 / p.Evaluation.Distance)];
+        direction = direction.Any(s => s > 0) ? direction : [.. maxSeverities.Select(_ => 1.0)];
+        var best = (await SearchAlongAsync([Normalise(direction)], SearchPhase.CombinedStress))[0];
+        for (var rotation = InitialRotation; best is not null && rotation >= MinRotation; rotation /= 2)
         {
             var current = Normalise(best.Evaluation.Severities);
             double[] Rotate(int axis, double step) =>
                 Normalise([.. current.Select((value, i) => i == axis ? Math.Max(0, value + step) : value)]);
             double[][] rotated = [.. Enumerable.Range(0, current.Length)
-                .SelectMany(axis => new[] { Rotate(axis, turn), Rotate(axis, -turn) })
+                .SelectMany(axis => new[] { Rotate(axis, rotation), Rotate(axis, -rotation) })
                 .Where(l => l.All(double.IsFinite))];
-            var nearer = (await SearchAlongAsync(rotated, SearchPhase.OtherCombinations)).OfType<BreakingPoint>()
-                .Where(p => p.Evaluation.Distance < best.Evaluation.Distance).MinBy(p => p.Evaluation.Distance);
+            var points = await SearchAlongAsync(rotated, SearchPhase.OtherCombinations);
+            var nearer = points.OfType<BreakingPoint>()
+                .Where(p => p.Evaluation.Distance < best.Evaluation.Distance)
+                .MinBy(p => p.Evaluation.Distance);
             best = nearer ?? best;
         }
 
         return best;
     }
 
-    private static double[] Normalise(double[] line)
+    private static double[] Normalise(double[] direction)
     {
-        var length = Math.Sqrt(line.Sum(s => s * s));
-        return [.. line.Select(s => s / length)];
+        var length = Math.Sqrt(direction.Sum(s => s * s));
+        return [.. direction.Select(s => s / length)];
     }
 
-    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] lines, SearchPhase phase)
+    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] directions, SearchPhase phase)
     {
-        var tried = lines.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
+        var tried = directions.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
         for (var round = 0; round < Rounds; round++)
         {
-            (int Line, double At)[] requests =
-                [.. lines.Index().SelectMany(l => GetNextDistances(l.Item, tried[l.Index], round)
-                .Select(at => (l.Index, at)))];
+            (int Direction, double Distance)[] requests =
+            [
+                .. from index in Enumerable.Range(0, directions.Length)
+                   from distance in GetNextDistances(directions[index], tried[index], round)
+                   select (index, distance),
+            ];
             if (requests.Length == 0)
             {
                 break;
             }
 
-            double[][] severities = [.. requests.Select(a => lines[a.Line].Select(s => s * a.At).ToArray())];
+            double[][] severities =
+                [.. requests.Select(r => directions[r.Direction].Select(share => share * r.Distance).ToArray())];
             var cases = await run(severities, phase);
-            foreach (var ((line, at), evaluation) in requests.Zip(cases).Where(w => w.Second.Result.Error is null))
+            var computed = requests.Zip(cases).Where(pair => pair.Second.Result.Error is null);
+            foreach (var ((direction, distance), evaluation) in computed)
             {
-                tried[line][at] = evaluation;
+                tried[direction][distance] = evaluation;
             }
         }
 
@@ -135,20 +146,21 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// between the last pass and the first failure.
     /// </summary>
     private IEnumerable<double> GetNextDistances(
-        double[] line, SortedDictionary<double, StressEvaluation> tried, int round)
+        double[] direction, SortedDictionary<double, StressEvaluation> tried, int round)
     {
         if (round == 0)
         {
-            var end = line.Zip(maxSeverities).Where(l => l.First > 0).Min(l => l.Second / l.First);
-            return ScanDistances.Where(at => at < end).Append(Math.Min(end, ScanDistances[^1])).Distinct();
+            var end = direction.Zip(maxSeverities).Where(l => l.First > 0).Min(l => l.Second / l.First);
+            var scan = ScanDistances.Where(distance => distance < end);
+            return scan.Append(Math.Min(end, ScanDistances[^1])).Distinct();
         }
 
         var failing = FindFirstFailure(tried)?.Key ?? 0;
-        var passing = tried.Keys.Where(at => at < failing).DefaultIfEmpty(0).Last();
+        var passing = tried.Keys.Where(distance => distance < failing).DefaultIfEmpty(0).Last();
         return failing == 0
             ? []
-            : Enumerable.Range(1, PointsPerBracket).Select(
-                i => passing + (failing - passing) * i / (PointsPerBracket + 1));
+            : Enumerable.Range(1, PointsPerBracket)
+                .Select(i => passing + (failing - passing) * i / (PointsPerBracket + 1));
     }
 
     /// <summary>
@@ -158,12 +170,12 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     private static KeyValuePair<double, StressEvaluation>? FindFirstFailure(
         SortedDictionary<double, StressEvaluation> tried)
     {
-        foreach (var (at, evaluation) in tried.Where(t => t.Value.ViolatesLimit))
+        foreach (var (distance, evaluation) in tried.Where(t => t.Value.ViolatesLimit))
         {
             if (evaluation.Limits.Any(t => t.Verdict == Verdict.Fail)
-                || tried.All(t => t.Key < at || t.Value.ViolatesLimit))
+                || tried.All(t => t.Key < distance || t.Value.ViolatesLimit))
             {
-                return new(at, evaluation);
+                return new(distance, evaluation);
             }
         }
 
@@ -172,14 +184,14 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
 
     private static BreakingPoint? FindBreakingPoint(SortedDictionary<double, StressEvaluation> tried)
     {
-        if (FindFirstFailure(tried) is not var (at, failing))
+        if (FindFirstFailure(tried) is not var (distance, failing))
         {
             return null;
         }
 
         var lastPass = tried.TakeWhile(t => t.Value.Limits.All(v => v.Verdict == Verdict.Pass))
-            .Select(t => t.Key).Where(d => d < at).DefaultIfEmpty(0).Last();
-        var firstFailure = tried.Where(t => t.Key >= at && t.Value.Limits.Any(v => v.Verdict == Verdict.Fail))
+            .Select(t => t.Key).Where(d => d < distance).DefaultIfEmpty(0).Last();
+        var firstFailure = tried.Where(t => t.Key >= distance && t.Value.Limits.Any(v => v.Verdict == Verdict.Fail))
             .Select(t => t.Key).DefaultIfEmpty(double.PositiveInfinity).First();
         return new BreakingPoint(failing, lastPass, firstFailure);
     }

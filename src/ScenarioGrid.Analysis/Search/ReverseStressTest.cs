@@ -87,7 +87,7 @@ public sealed class ReverseStressTest
         return assessor.Assess(isFinished: true, disputedCells: 0);
     }
 
-    private static IReadOnlyList<LimitVerdict> EvaluateLimits(Campaign round, CellResult result)
+    private static LimitVerdict[] EvaluateLimits(Campaign round, CellResult result)
     {
         if (result.Error is not null)
         {

@@ -22,17 +22,17 @@ internal static class AttackFeasibility
             campaign.Statistics.ToList().IndexOf("p50"),
             campaign.Statistics.Count).Value;
 
-        var obstacle = (AttackBlocker)(int)GetMedian(WellKnownNames.Ports.BlockedBy);
+        var blocker = (AttackBlocker)(int)GetMedian(WellKnownNames.Ports.BlockedBy);
 
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
-        return obstacle is AttackBlocker.Arbitrage or AttackBlocker.Horizon
-            || (obstacle == AttackBlocker.InsufficientBudget && GetMedian(WellKnownNames.Ports.Attempted) == 0
-                && !HasChosenBudget(
-                campaign, attack));
+        return blocker is AttackBlocker.Arbitrage or AttackBlocker.Horizon
+            || (blocker == AttackBlocker.InsufficientBudget
+                && GetMedian(WellKnownNames.Ports.Attempted) == 0
+                && !HasChosenBudget(campaign, attack));
     }
 
     private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>
-        !attack.HasDefaultBudget || campaign.Sweep.Axes.Any(
-            axis => axis.Name == $"{attack.Name}.{WellKnownNames.Parameters.Budget}");
+        !attack.HasDefaultBudget
+        || campaign.Sweep.Axes.Any(axis => axis.Name == $"{attack.Name}.{WellKnownNames.Parameters.Budget}");
 }

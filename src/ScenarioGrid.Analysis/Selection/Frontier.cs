@@ -26,8 +26,7 @@ namespace ScenarioGrid.Analysis.Selection;
 public sealed record Frontier(
     IReadOnlyList<Objective> Objectives, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<bool> IsOnFrontier,
     IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation,
-    IReadOnlyList<SensitivityAnalysis?> Effects,
-    IReadOnlyList<CellResult> Failed)
+    IReadOnlyList<SensitivityAnalysis?> Effects, IReadOnlyList<CellResult> Failed)
 {
     /// <summary>Number of bootstrap draws for the membership probabilities.</summary>
     private const int MembershipDraws = 200;
@@ -58,9 +57,9 @@ public sealed record Frontier(
             values, errors, directions, (a, b, o) => Difference.Compute(cells[a], cells[b], objectives, o).Error);
         double[] EstimateMembership()
         {
-            double[][] indifference =
-                [.. values.Select(
-                    v => v.Select((o, j) => Difference.GetHalfMargin(o, objectives[j].UpperBound)).ToArray())];
+            double GetHalfMargin(double value, int index) =>
+                Difference.GetHalfMargin(value, objectives[index].UpperBound);
+            double[][] indifference = [.. values.Select(row => row.Select(GetHalfMargin).ToArray())];
             return FrontierProbability.Compute(
                 [.. cells.Select(c => c.Objectives)], directions, MembershipDraws, campaign.Seed,
                 [.. cells.Select(c => c.Residuals)], indifference);
@@ -112,14 +111,15 @@ public sealed record Frontier(
     /// <summary>Evaluates a cell's result against the objectives and limits of the campaign.</summary>
     public static EvaluatedCell EvaluateCell(Campaign campaign, CellGrid grid, CellResult result)
     {
-        Estimate[] criteria = [.. campaign.CriterionStatistics().Select(
-            j => result.At(j.Measure, j.Statistic, campaign.Statistics.Count))];
+        Estimate[] criteria = [.. campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
         var cases = new List<StressCaseResult>();
-        foreach (var (w, estimates) in result.StressCases.Index().Where(w => w.Item.Length > 0))
+        foreach (var (index, estimates) in result.StressCases.Index().Where(stressCase => stressCase.Item.Length > 0))
         {
             var limits = StressCaseVerdict.Evaluate(campaign, estimates);
-            cases.Add(new StressCaseResult(campaign.StressCases.All[w].Name, estimates[..campaign.Objectives.Count],
-                limits, StressCaseVerdict.Passes(campaign.StressCases, limits)));
+            cases.Add(new StressCaseResult(
+                campaign.StressCases.All[index].Name, estimates[..campaign.Objectives.Count], limits,
+                StressCaseVerdict.Passes(campaign.StressCases, limits)));
         }
 
         var objectives = criteria[..campaign.Objectives.Count];
@@ -132,13 +132,13 @@ public sealed record Frontier(
             StressCases = cases,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
-            PassesRequiredCases = !isUserDefined || cases.Count(w => !w.IsAccepted) <= campaign.StressCases.MaxFailures,
+            PassesRequiredCases = !isUserDefined || cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
             Means = isUserDefined
-                ? [.. objectives.Select((o, j) => Mean([o, .. cases.Select(w => w.Objectives[j])]))]
+                ? [.. objectives.Select((o, j) => Mean([o, .. cases.Select(c => c.Objectives[j])]))]
                 : objectives,
             MeanResiduals = [.. result.Residuals.Skip(isUserDefined ? criteria.Length : 0).Take(objectives.Length)],
-            FailsRequiredCases = isUserDefined && campaign.StressCases.MaxFailures
-                < cases.Count(w => w.Limits.Any(t => t.Verdict == Verdict.Fail)),
+            FailsRequiredCases = isUserDefined
+                && cases.Count(c => c.Limits.Any(l => l.Verdict == Verdict.Fail)) > campaign.StressCases.MaxFailures,
         };
     }
 
@@ -178,12 +178,13 @@ public sealed record Frontier(
         var byCell = Enumerable.Repeat(double.NaN, (int)grid.SweptCount).ToArray();
         cells.ForEach(c => byCell[c.Index] = c.Objectives[objective].Value);
         var indices = SobolIndices.Compute(byCell, swept.Count);
-        return indices.Count == 0 ? effect : effect with
+        if (indices.Count == 0)
         {
-            Axes = [.. effect.Axes.Zip(indices, (a, i) => a with
-            {
-                Share = i.First.Value, TotalShare = i.Total.Value, Indices = i,
-            })],
-        };
+            return effect;
+        }
+
+        var axes = effect.Axes.Zip(indices, (axis, sobol) =>
+            axis with { Share = sobol.First.Value, TotalShare = sobol.Total.Value, Indices = sobol });
+        return effect with { Axes = [.. axes] };
     }
 }

@@ -34,8 +34,11 @@ public sealed class Neighbourhood
             above++;
         }
 
-        return new[] { below, above }.Where(i => i >= 0 && i < line.Length
-            && !line[i].Settings.Where((s, p) => p != parameter && s != cell.Settings[p]).Any()).Select(i => line[i]);
+        bool DiffersInOtherParameter(EvaluatedCell other) =>
+            other.Settings.Where((setting, p) => p != parameter && setting != cell.Settings[p]).Any();
+        return new[] { below, above }
+            .Where(i => i >= 0 && i < line.Length && !DiffersInOtherParameter(line[i]))
+            .Select(i => line[i]);
     }
 
     /// <summary>

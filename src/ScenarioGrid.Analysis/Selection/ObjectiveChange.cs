@@ -6,10 +6,10 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The direction in which an objective changes from one cell to another.</summary>
 public enum Change
 {
-    /// <summary>A material improvement.</summary>
+    /// <summary>An improvement that is large enough to matter (see <see cref="Difference.IsMaterial"/>).</summary>
     Better,
 
-    /// <summary>A material deterioration.</summary>
+    /// <summary>A deterioration that is large enough to matter.</summary>
     Worse,
 
     /// <summary>The difference is within sampling error, or too small to affect a choice.</summary>

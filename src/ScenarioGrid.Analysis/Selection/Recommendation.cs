@@ -79,6 +79,7 @@ public sealed record Recommendation(
 
     /// <summary>The reason for preferring a nearly equal cell to the rule's choice, or null if it was kept.</summary>
     public TieBreak? TieBreak { get; init; }
+
     /// <summary>Chooses a cell.</summary>
     /// <param name="cells">All evaluated cells, at least one.</param>
     /// <param name="parameters">Names of the swept parameters, in the order of the settings.</param>
@@ -104,21 +105,23 @@ public sealed record Recommendation(
         // A cell that passes only because an attack cannot work in it must not displace one that withstood the attack.
         var eligible = passing.Any(c => c.IsTested) ? [.. passing.Where(c => c.IsTested)] : passing;
         var mostCasesPassed = eligible.Select(p => p.PassedCaseCount).DefaultIfEmpty().Max();
-        var safest = eligible.Where(c => c.PassedCaseCount == mostCasesPassed).ToArray();
-        var (rule, ranked, deciding) = safest.Length > 0
-            ? RankByBalance(safest, objectives)
+        var mostRobust = eligible.Where(c => c.PassedCaseCount == mostCasesPassed).ToArray();
+        var (rule, ranked, discriminating) = mostRobust.Length > 0
+            ? RankByBalance(mostRobust, objectives)
             : RankByViolation(ordered, objectives);
-        var rest = eligible.Except(safest).ToArray();
+        var rest = eligible.Except(mostRobust).ToArray();
         var others = rest.Length > 0 ? RankByBalance(rest, objectives).Ranked : [];
-        var near = new Neighbourhood(ordered, parameters.Count);
-        int[] ordinal = [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
-        var (chosen, tieBreak) = safest.Length > 0
-            ? TieBreaker.Choose(ranked[0], safest, objectives, current, c => near.CountPassingNeighbours(c, ordinal))
+        var neighbourhood = new Neighbourhood(ordered, parameters.Count);
+        int[] orderedParameters =
+            [.. Enumerable.Range(0, parameters.Count).Where(p => hasOrder is null || hasOrder[p])];
+        int CountPassingNeighbours(EvaluatedCell cell) => neighbourhood.CountPassingNeighbours(cell, orderedParameters);
+        var (chosen, tieBreak) = mostRobust.Length > 0
+            ? TieBreaker.Choose(ranked[0], mostRobust, objectives, current, CountPassingNeighbours)
             : (ranked[0], null);
         long[] candidates = [.. ranked.Append(chosen).Select(c => c.Index).Distinct().Order()];
         var steps =
             from parameter in parameters.Index()
-            from neighbour in near.GetNeighbours(chosen, parameter.Index)
+            from neighbour in neighbourhood.GetNeighbours(chosen, parameter.Index)
             select new ParameterStep(parameter.Item, neighbour, ObjectiveChange.Compare(chosen, neighbour, objectives));
         var runnersUp = ranked.Where(c => c != chosen).Concat(others).Take(MaxRunnersUp)
             .Select(c => RunnerUp.Compare(c, chosen, objectives));
@@ -127,7 +130,7 @@ public sealed record Recommendation(
             CellCount = ordered.Length,
             EquallyRobustCount = passing.Count(c => c.PassedCaseCount == chosen.PassedCaseCount),
             FrontierSize = ranked.Count,
-            DiscriminatingObjectives = deciding,
+            DiscriminatingObjectives = discriminating,
             TieBreak = tieBreak,
         };
     }
@@ -142,11 +145,11 @@ public sealed record Recommendation(
         }
 
         var candidates = NonDominated(passing, objectives);
-        var deciding = FindDiscriminatingObjectives(candidates, objectives);
-        int[] used = deciding.Length > 0 ? deciding : [.. Enumerable.Range(0, objectives.Count)];
+        var discriminating = FindDiscriminatingObjectives(candidates, objectives);
+        int[] used = discriminating.Length > 0 ? discriminating : [.. Enumerable.Range(0, objectives.Count)];
         directions = [.. used.Select(j => directions[j])];
         double[][] points = [.. candidates.Select(c => used.Select(j => c.Means[j].Value).ToArray())];
-        return RankByKnee(candidates, points, directions, deciding);
+        return RankByKnee(candidates, points, directions, discriminating);
     }
 
     /// <summary>
@@ -160,38 +163,39 @@ public sealed record Recommendation(
     private static Ranking RankAcrossStressCases(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
-        var means = cells.Select(_ => new double[directions.Length]).ToArray();
+        var scores = cells.Select(_ => new double[directions.Length]).ToArray();
         foreach (var estimates in EvaluatedCell.GetObjectivesByCase(cells))
         {
             var scaled = ObjectiveMatrix.Normalise(
                 ObjectiveMatrix.ToMinimisation([.. estimates.Select(Values)], directions));
             bool[] isMaterial = [.. objectives.Select(
                 (o, j) => Difference.HasMaterialRange([.. estimates.Select(e => e[j].Value)], o))];
-            means = [.. means.Zip(scaled, (sum, row) =>
+            scores = [.. scores.Zip(scaled, (sum, row) =>
                 sum.Select((a, j) => a + (isMaterial[j] ? row[j] : 0)).ToArray())];
         }
 
-        var kept = Dominance.FindNonDominated(means, keepDuplicates: true);
-        means = [.. means.Where((_, i) => kept[i])];
+        var kept = Dominance.FindNonDominated(scores, keepDuplicates: true);
+        scores = [.. scores.Where((_, i) => kept[i])];
         EvaluatedCell[] candidates = [.. cells.Where((_, i) => kept[i])];
-        var order = Enumerable.Range(0, candidates.Length).OrderBy(i => means[i].Sum()).ThenBy(i => i);
-        int[] deciding = [.. Enumerable.Range(0, directions.Length).Where(j => means.Any(m => m[j] != means[0][j]))];
-        return new Ranking(ChoiceRule.LowestNormalisedSum, [.. order.Select(i => candidates[i])], deciding);
+        var order = Enumerable.Range(0, candidates.Length).OrderBy(i => scores[i].Sum()).ThenBy(i => i);
+        int[] discriminating =
+            [.. Enumerable.Range(0, directions.Length).Where(j => scores.Any(row => row[j] != scores[0][j]))];
+        return new Ranking(ChoiceRule.LowestNormalisedSum, [.. order.Select(i => candidates[i])], discriminating);
     }
 
     /// <summary>
     /// Ranks the candidates by knee distance or, if there is no knee, by distance to the ideal point.
     /// </summary>
     private static Ranking RankByKnee(
-        EvaluatedCell[] candidates, double[][] points, Direction[] directions, int[] deciding)
+        EvaluatedCell[] candidates, double[][] points, Direction[] directions, int[] discriminating)
     {
-        var hasKnee = deciding.Length > 1 && Knee.Find(points, directions).IsBend;
+        var hasKnee = discriminating.Length > 1 && Knee.Find(points, directions).IsBend;
         var scores = hasKnee
             ? [.. Knee.Distances(points, directions).Select(d => -d)]
             : Knee.IdealDistances(points, directions);
         var rule = hasKnee ? ChoiceRule.Knee : ChoiceRule.NearestToIdeal;
         var order = Enumerable.Range(0, candidates.Length).OrderBy(i => scores[i]).ThenBy(i => i);
-        return new Ranking(rule, [.. order.Select(i => candidates[i])], deciding);
+        return new Ranking(rule, [.. order.Select(i => candidates[i])], discriminating);
     }
 
     /// <summary>
@@ -214,13 +218,13 @@ public sealed record Recommendation(
     /// </summary>
     private static Ranking RankByViolation(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives)
     {
-        static double SumViolations(IEnumerable<LimitVerdict> limits) => limits.Sum(t => t.BoundViolation);
+        static double SumViolations(IEnumerable<LimitVerdict> limits) => limits.Sum(limit => limit.BoundViolation);
         var groups = cells.GroupBy(c => (
-            c.Limits.Any(t => t.Verdict == Verdict.Fail),
+            c.Limits.Any(limit => limit.Verdict == Verdict.Fail),
             SumViolations(c.Limits),
             -c.PassedCaseCount,
-            c.StressCases.Sum(w => w.IsAccepted ? 0 : SumViolations(w.Limits)),
-            c.Limits.Sum(t => t.EstimateViolation)));
+            c.StressCases.Sum(result => result.IsAccepted ? 0 : SumViolations(result.Limits)),
+            c.Limits.Sum(limit => limit.EstimateViolation)));
         var ranked = groups.OrderBy(g => g.Key).SelectMany(tied =>
         {
             var best = RankByBalance([.. tied], objectives).Ranked;

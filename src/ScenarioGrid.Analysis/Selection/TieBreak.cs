@@ -3,7 +3,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The criteria that decide between nearly equal cells, in order of priority.</summary>
 public enum TieBreakCriterion
 {
-    /// <summary>The cell is materially better on other objectives.</summary>
+    /// <summary>The cell is clearly better on other objectives.</summary>
     MaterialGain,
 
     /// <summary>The cell has more headroom to its nearest limit.</summary>

@@ -12,11 +12,12 @@ namespace ScenarioGrid.Analysis.Selection;
 /// as good as the best cell b if, for every objective,
 /// </para>
 /// <code>
-/// v(c) - v(b) &lt;= t size(v(b))     t = 0.05, or 0.15 if the difference is not material
+/// v(c) - v(b) &lt;= tolerance * size(v(b))
 /// </code>
 /// <para>
-/// The size of a value is its magnitude or, if smaller, its distance to the measure's upper bound. The tolerances are
-/// assumed, not calibrated.
+/// The tolerance is 0.05, or 0.15 if the difference is not material (see <see cref="Difference"/>). The size of a value
+/// is its magnitude or, if smaller, its distance to the measure's upper bound. The tolerances are assumed, not
+/// calibrated.
 /// </para>
 /// </remarks>
 internal static class TieBreaker
@@ -40,8 +41,9 @@ internal static class TieBreaker
         EvaluatedCell best, EvaluatedCell[] cells, IReadOnlyList<Objective> objectives, double[]? current,
         Func<EvaluatedCell, int> countPassingNeighbours)
     {
+        // In the local functions, c is the index of a cell and o is the index of an objective.
         var cases = EvaluatedCell.GetObjectivesByCase(cells);
-        double Mean(int c, int o) => cases.Average(w => w[c][o].Value);
+        double Mean(int c, int o) => cases.Average(estimates => estimates[c][o].Value);
         var bestIndex = Array.IndexOf(cells, best);
         double[] reference = [.. objectives.Select((_, o) => Mean(bestIndex, o))];
         double Gain(int c, int o) => RelativeGain(Mean(c, o), reference[o], objectives[o]);
@@ -60,18 +62,18 @@ internal static class TieBreaker
         ];
 
         // The best balanced cell comes first, so that it wins a complete tie.
-        var merits = Score(bestIndex);
+        var bestScores = Score(bestIndex);
         var candidates = Enumerable.Range(0, cells.Length).Where(IsNearlyAsGood)
-            .Select(c => (Cell: cells[c], Merits: Score(c)))
-            .Prepend((Cell: best, Merits: merits));
+            .Select(c => (Cell: cells[c], Scores: Score(c)))
+            .Prepend((Cell: best, Scores: bestScores));
         var lexicographic = Comparer<double[]>.Create((a, b) => a.AsSpan().SequenceCompareTo(b));
-        var chosen = candidates.MaxBy(c => c.Merits, lexicographic);
+        var chosen = candidates.MaxBy(c => c.Scores, lexicographic);
         if (chosen.Cell == best)
         {
             return (best, null);
         }
 
-        var criterion = (TieBreakCriterion)chosen.Merits.AsSpan().CommonPrefixLength(merits);
+        var criterion = (TieBreakCriterion)chosen.Scores.AsSpan().CommonPrefixLength(bestScores);
         return (chosen.Cell, new TieBreak(best.Index, criterion));
     }
 

@@ -44,13 +44,13 @@ public sealed record TradeOffs(
                 .Where(o => o.Cell != choice);
         var eligible = cells.Where(c => c.Passes && c.PassedCaseCount == choice.PassedCaseCount).ToArray();
         var withoutLimit = FindChanged(
-            campaign.Limits.Count, t => Choose([.. cells.Select(c => RemoveLimit(campaign, c, t))], objectives));
+            campaign.Limits.Count,
+            limit => Choose([.. cells.Select(cell => RemoveLimit(campaign, cell, limit))], objectives));
         var withDoubleWeight = FindChanged(
             objectives.Count > 1 ? objectives.Count : 0,
             o => Choose([.. eligible.Select(c => DuplicateObjective(c, o))], [.. objectives, objectives[o]]));
-        return new TradeOffs(
-            [.. withoutLimit.Where(o => !o.Cell.Passes)], [.. withDoubleWeight], FindMaxRegret(
-                eligible, choice, objectives));
+        var regret = FindMaxRegret(eligible, choice, objectives);
+        return new TradeOffs([.. withoutLimit.Where(o => !o.Cell.Passes)], [.. withDoubleWeight], regret);
     }
 
     /// <summary>
@@ -61,8 +61,8 @@ public sealed record TradeOffs(
     public static (double Regret, int Case)[] ComputeRegrets(double[][] losses)
     {
         ArgumentNullException.ThrowIfNull(losses);
-        return [.. losses.Select(
-            row => row.Select((loss, w) => (loss - losses.Min(l => l[w]), w)).MaxBy(r => r.Item1))];
+        (double Regret, int Case) GetRegret(double loss, int column) => (loss - losses.Min(row => row[column]), column);
+        return [.. losses.Select(row => row.Select(GetRegret).MaxBy(entry => entry.Regret))];
     }
 
     private static EvaluatedCell Choose(EvaluatedCell[] cells, IReadOnlyList<Objective> objectives) =>
@@ -71,14 +71,24 @@ public sealed record TradeOffs(
     /// <summary>Returns a copy of a cell with one limit removed.</summary>
     private static EvaluatedCell RemoveLimit(Campaign campaign, EvaluatedCell cell, int limit)
     {
-        LimitVerdict[] Remove(LimitVerdict[] all) => [.. all.Where((_, t) => t != limit)];
-        StressCaseResult[] cases = [.. cell.StressCases.Select(w => Remove(w.Limits) is var rest
-            ? w with { Limits = rest, IsAccepted = StressCaseVerdict.Passes(campaign.StressCases, rest) } : w)];
+        LimitVerdict[] Remove(LimitVerdict[] all) => [.. all.Where((_, index) => index != limit)];
+        StressCaseResult RemoveFromCase(StressCaseResult result)
+        {
+            var remaining = Remove(result.Limits);
+            return result with
+            {
+                Limits = remaining,
+                IsAccepted = StressCaseVerdict.Passes(campaign.StressCases, remaining),
+            };
+        }
+
+        StressCaseResult[] cases = [.. cell.StressCases.Select(RemoveFromCase)];
         return cell with
         {
-            Limits = Remove(cell.Limits), StressCases = cases,
-            PassesRequiredCases = !campaign.StressCases.IsUserDefined || cases.Count(w => !w.IsAccepted)
-                <= campaign.StressCases.MaxFailures,
+            Limits = Remove(cell.Limits),
+            StressCases = cases,
+            PassesRequiredCases = !campaign.StressCases.IsUserDefined
+                || cases.Count(result => !result.IsAccepted) <= campaign.StressCases.MaxFailures,
         };
     }
 
@@ -88,9 +98,11 @@ public sealed record TradeOffs(
         T[] Extend<T>(IReadOnlyList<T> all) => all.Count == 0 ? [] : [.. all, all[objective]];
         return cell with
         {
-            Objectives = Extend(cell.Objectives), Means = Extend(cell.Means), Residuals = Extend(cell.Residuals),
+            Objectives = Extend(cell.Objectives),
+            Means = Extend(cell.Means),
+            Residuals = Extend(cell.Residuals),
             MeanResiduals = Extend(cell.MeanResiduals),
-            StressCases = [.. cell.StressCases.Select(w => w with { Objectives = Extend(w.Objectives) })],
+            StressCases = [.. cell.StressCases.Select(c => c with { Objectives = Extend(c.Objectives) })],
         };
     }
 
@@ -102,17 +114,24 @@ public sealed record TradeOffs(
         EvaluatedCell[] cells, EvaluatedCell choice, IReadOnlyList<Objective> objectives)
     {
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
-        double[][] cases = [.. EvaluatedCell.GetObjectivesByCase(cells).Select(
-            estimates => ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
-            [.. estimates.Select(e => e.Select(o => o.Value).ToArray())], directions)).Select(r => r.Sum()).ToArray())];
-        double[][] losses = [.. cells.Select((_, c) => cases.Select(w => w[c]).ToArray())];
+        double[] GetLosses(Estimate[][] estimates)
+        {
+            double[][] values = [.. estimates.Select(ofCell => ofCell.Select(e => e.Value).ToArray())];
+            var normalised = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(values, directions));
+            return [.. normalised.Select(row => row.Sum())];
+        }
+
+        double[][] lossesByCase = [.. EvaluatedCell.GetObjectivesByCase(cells).Select(GetLosses)];
+        double[][] losses = [.. cells.Select((_, cell) => lossesByCase.Select(ofCase => ofCase[cell]).ToArray())];
         var (regret, worstCase) = ComputeRegrets(losses)[Array.IndexOf(cells, choice)];
         var best = cells[Enumerable.Range(0, cells.Length).MinBy(c => losses[c][worstCase])];
-        var shared = cells[0].StressCases.Where(w => cells.All(c => c.StressCases.Any(o => o.Name == w.Name))).ToList();
+        var shared = cells[0].StressCases
+            .Where(result => cells.All(cell => cell.StressCases.Any(other => other.Name == result.Name)))
+            .ToList();
         var name = worstCase == 0 ? null : shared[worstCase - 1].Name;
         EvaluatedCell InCase(EvaluatedCell cell) => cell with
         {
-            Means = cell.StressCases.FirstOrDefault(w => w.Name == name)?.Objectives ?? cell.Objectives,
+            Means = cell.StressCases.FirstOrDefault(result => result.Name == name)?.Objectives ?? cell.Objectives,
             MeanResiduals = name is null ? cell.Residuals : [],
         };
         return regret <= 0 || best == choice ? null : new MaxRegret(name, InCase(best), InCase(choice));

@@ -27,13 +27,13 @@ public sealed record Interaction(string First, string Second, double Share);
 /// <summary>The variance-based sensitivity analysis of an objective with respect to the swept parameters.</summary>
 /// <remarks>
 /// <para>
-/// On a full grid the indices are exact (functional analysis of variance with equal weight per cell). With V the total
-/// variance:
+/// On a full grid the indices are exact (functional analysis of variance with equal weight per cell). Let Y be the
+/// objective, V its variance over all cells, and x_i parameter i:
 /// </para>
 /// <code>
-/// first order  S_i  = Var(mean given x_i) / V
-/// pair         S_ij = Var(mean given x_i, x_j - mean given x_i - mean given x_j + mean) / V
-/// total        T_i  = 1 - Var(mean given all but x_i) / V
+/// first order = Var(E[Y | x_i]) / V
+/// pair        = Var(E[Y | x_i, x_j] - E[Y | x_i] - E[Y | x_j] + E[Y]) / V
+/// total       = 1 - Var(E[Y | all parameters except x_i]) / V
 /// </code>
 /// <para>
 /// For a sampled design (Sobol, Latin hypercube), the values of each parameter are divided into bins of equal count.
@@ -98,9 +98,9 @@ public sealed record SensitivityAnalysis(
             _levels =
                 [.. Enumerable.Range(0, axes).Select(a => settings.Select(s => s[a]).Distinct().Order().ToArray())];
             _levelOf = [.. settings.Select(s => s.Select((v, a) => Array.BinarySearch(_levels[a], v)).ToArray())];
-            var product = _levels.Aggregate(1.0, (p, l) => p * l.Length);
-            _isNearlyGrid = product <= 2.0 * settings.Count;
-            IsGrid = product == settings.Count
+            var gridSize = _levels.Aggregate(1.0, (p, l) => p * l.Length);
+            _isNearlyGrid = gridSize <= 2.0 * settings.Count;
+            IsGrid = gridSize == settings.Count
                 && Groups(Enumerable.Range(0, axes).ToArray()).Count == settings.Count;
         }
 
@@ -119,7 +119,7 @@ public sealed record SensitivityAnalysis(
         [
             .. from i in Enumerable.Range(0, _levels.Length)
                from j in Enumerable.Range(i + 1, _levels.Length - i - 1)
-               select new Interaction(parameters[i], parameters[j], Share(Pair(i, j))),
+               select new Interaction(parameters[i], parameters[j], Share(GetInteractionVariance(i, j))),
         ];
 
         public AxisEffect Binned(string name, int axis)
@@ -128,7 +128,7 @@ public sealed record SensitivityAnalysis(
             var order = Enumerable.Range(0, n).OrderBy(c => _settings[c][axis]).ThenBy(c => c).ToArray();
             var bins = Bins(order, axis);
             var levels = new List<(double, double)>();
-            var between = 0.0;
+            var betweenBins = 0.0;
             foreach (var (begin, end) in bins)
             {
                 var setting = 0.0;
@@ -140,15 +140,15 @@ public sealed record SensitivityAnalysis(
                 }
 
                 var count = end - begin;
-                between += sum * sum / count;
+                betweenBins += sum * sum / count;
                 levels.Add((setting / count, _mean + sum / count));
             }
 
             // Within-bin variance inflates the between-bin sum of squares by (bins - 1) times the within-bin mean
             // square.
             var total = _variance * n;
-            var within = n > bins.Count ? (total - between) / (n - bins.Count) : 0;
-            var share = total > 0 ? Math.Clamp((between - (bins.Count - 1) * within) / total, 0, 1) : 0;
+            var withinBins = n > bins.Count ? (total - betweenBins) / (n - bins.Count) : 0;
+            var share = total > 0 ? Math.Clamp((betweenBins - (bins.Count - 1) * withinBins) / total, 0, 1) : 0;
             return new AxisEffect(name, share, double.NaN, levels);
         }
 
@@ -177,7 +177,7 @@ public sealed record SensitivityAnalysis(
             return bins;
         }
 
-        private double Pair(int i, int j)
+        private double GetInteractionVariance(int i, int j)
         {
             var rows = Means([i]);
             var columns = Means([j]);

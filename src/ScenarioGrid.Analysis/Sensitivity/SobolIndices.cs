@@ -6,18 +6,22 @@ namespace ScenarioGrid.Analysis.Sensitivity;
 /// <remarks>
 /// <para>
 /// For k parameters, the design has rows of k + 2 cells. Each row contains two independent points a and b and, for each
-/// parameter i, the point ab_i, which is a with parameter i taken from b. With n rows, and V the variance over a and b:
+/// parameter i, the point ab_i, which is a with parameter i taken from b. Let f be the objective and V its variance
+/// over all points a and b. The means are taken over the rows:
 /// </para>
 /// <code>
-/// first order  S_i = 1 - mean (f(b) - f(ab_i))^2 / 2V
-/// total        T_i =     mean (f(a) - f(ab_i))^2 / 2V
-/// s.e.             = sqrt(sum over rows of (d - ratio v)^2 / (n (n - 1))) / V        d / v the ratio of a row
+/// first order = 1 - mean((f(b) - f(ab_i))^2) / (2 * V)
+/// total       = mean((f(a) - f(ab_i))^2) / (2 * V)
 /// </code>
-/// <para>The intervals use Student's t and are clamped to [0, 1]. They are conservative, because Sobol points are
-/// spread more evenly than random points.
-/// Sources: M. J. W. Jansen, "Analysis of variance designs for model output", Computer
-/// Physics Communications 117 (1999); A. Saltelli et al., "Variance based sensitivity analysis of model output",
-/// Computer Physics Communications 181 (2010).</para>
+/// <para>
+/// Each index is a ratio of two means, and its standard error comes from the delta method. The intervals use Student's
+/// t and are clamped to [0, 1]. They are conservative, because Sobol points are spread more evenly than random points.
+/// </para>
+/// <para>
+/// Sources: M. J. W. Jansen, "Analysis of variance designs for model output", Computer Physics Communications 117
+/// (1999); A. Saltelli et al., "Variance based sensitivity analysis of model output", Computer Physics Communications
+/// 181 (2010).
+/// </para>
 /// </remarks>
 internal static class SobolIndices
 {
@@ -48,16 +52,18 @@ internal static class SobolIndices
         return [.. Enumerable.Range(2, parameterCount).Select(i => (FirstOrder(i), TotalEffect(i)))];
     }
 
-    private static Estimate Ratio(double[] variances, double[] parts)
+    private static Estimate Ratio(double[] variances, double[] numerators)
     {
-        var n = (double)parts.Length;
-        var all = variances.Sum();
-        var ratio = parts.Sum() / all;
-        var error = Math.Sqrt(parts.Zip(variances, (d, v) => Square(d - ratio * v)).Sum() * n / (n - 1)) / all;
-        var estimate = Estimate.Symmetric(ratio, error, n - 1, parts.Length);
+        var n = (double)numerators.Length;
+        var totalVariance = variances.Sum();
+        var ratio = numerators.Sum() / totalVariance;
+        var squaredResiduals = numerators.Zip(variances, (numerator, variance) => Square(numerator - ratio * variance));
+        var error = Math.Sqrt(squaredResiduals.Sum() * n / (n - 1)) / totalVariance;
+        var estimate = Estimate.Symmetric(ratio, error, n - 1, numerators.Length);
         return estimate with
         {
-            Value = Math.Clamp(ratio, 0, 1), Low = Math.Clamp(estimate.Low, 0, 1),
+            Value = Math.Clamp(ratio, 0, 1),
+            Low = Math.Clamp(estimate.Low, 0, 1),
             High = Math.Clamp(estimate.High, 0, 1),
         };
     }

@@ -7,8 +7,8 @@ namespace ScenarioGrid.Analysis.Tracing;
 
 /// <summary>The values that were recorded while one path of a cell was replayed.</summary>
 /// <remarks>
-/// The recording covers stress inputs, losses, event indicators, states, market prices, the profits of attacks, and the
-/// measures of the objectives and limits.
+/// The recording covers stress inputs, losses, event indicators, statuses such as "is up", market prices, the profits
+/// of attacks, and the measures of the objectives and limits.
 /// </remarks>
 public sealed class PathRecording
 {
@@ -51,12 +51,12 @@ public sealed class PathRecording
         var recording = new PathRecording(plan, cell);
         try
         {
-            recording.Measures = PathTrace.Replay(plan, cell, path, (instances, lane, _) =>
+            recording.Measures = PathTrace.Replay(plan, cell, path, (instances, indexInBlock, _) =>
             {
                 stop.ThrowIfCancellationRequested();
                 foreach (var port in recording._ports)
                 {
-                    port.Track.Add(instances[port.Instance].Lanes[port.Index][0].Span[lane]);
+                    port.Track.Add(instances[port.Instance].Lanes[port.Index][0].Span[indexInBlock]);
                 }
             });
         }
@@ -72,7 +72,9 @@ public sealed class PathRecording
     public static IEnumerable<int> GetAssessedMeasures(Campaign campaign) =>
         campaign.Objectives.Select(o => o.Measure).Concat(campaign.Limits.Select(l => l.Measure)).Distinct();
 
-    /// <summary>Returns true if a port holds the degree, from 0 to 1, to which an instance is in a state.</summary>
+    /// <summary>
+    /// Returns true if a port describes a status of an instance, such as being up or paused, from 0 to 1.
+    /// </summary>
     public static bool IsState(PortInfo port) => port is { Low: 0, High: 1, MeanOver: null }
         && port.Unit.IsCompatibleWith(Fraction.Info)
         && (port.Aggregation == Aggregation.Mean || port.Name == WellKnownNames.Ports.IsUp);
@@ -82,8 +84,9 @@ public sealed class PathRecording
         port.Name == WellKnownNames.Ports.Price && _campaign.Instances[instance].Kind.Stage == Stage.Market;
 
     /// <summary>Returns true if a measure refers to a port of an instance in this cell.</summary>
-    public bool IsMeasured(int measure, int instance, PortInfo port) => _campaign.Measures[measure] is
-        { Terms.Count: 0 } spec && spec.Port.Name == port.Name
+    public bool IsMeasured(int measure, int instance, PortInfo port) =>
+        _campaign.Measures[measure] is { Terms.Count: 0 } spec
+        && spec.Port.Name == port.Name
         && _plan.WiringVariants.ResolveMeasure(spec, _plan.Cells.Settings(_cell)).Instance == instance;
 
     private IEnumerable<RecordedPort> SelectPorts(InstanceSpec spec, int instance)

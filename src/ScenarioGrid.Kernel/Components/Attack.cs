@@ -13,7 +13,7 @@ public abstract class Attack : Component
 
     /// <summary>
     /// Reason why the attack was blocked when the attacker last evaluated it, as the numeric value of an
-    /// <see cref="BlockedBy"/>.
+    /// <see cref="AttackBlocker"/>.
     /// </summary>
     [Bounds(0, (int)AttackBlocker.Horizon)]
     public Lane<Count> BlockedBy { get; } = Lane.Output<Count>(0, Aggregation.Final);

@@ -10,8 +10,9 @@ public static class AttackHorizon
     /// not succeeded.
     /// </summary>
     /// <remarks>
-    /// An attack that started too late counts as unfinished even on a path where a defence happened to stop it, because
-    /// the paths on which the defence fails cannot show their loss. A deterred attack does not count as unfinished.
+    /// An attack that started too late counts as unfinished on every path, even where a defence happened to stop it.
+    /// Otherwise the results would show the successes of the defence, but not the losses where it fails. An attack that
+    /// the attacker decided not to attempt does not count as unfinished.
     /// </remarks>
     /// <param name="attack">The attack, after its last tick.</param>
     /// <param name="i">Index of the vector of paths.</param>

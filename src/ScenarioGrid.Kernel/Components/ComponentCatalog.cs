@@ -74,7 +74,8 @@ public sealed class ComponentCatalog
         {
             var cause = e.GetBaseException();
             var message = cause is InvalidOperationException
-                ? cause.Message : $"{cause.GetType().Name}: {cause.Message}";
+                ? cause.Message
+                : $"{cause.GetType().Name}: {cause.Message}";
             throw new InvalidOperationException($"{type.FullName} is not a valid kind: {message}", e);
         }
     }

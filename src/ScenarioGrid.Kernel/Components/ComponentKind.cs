@@ -205,8 +205,8 @@ public sealed class ComponentKind
             return [];
         }
 
-        List<ParameterInfo> all = [.. ReadParameters(type, Activator.CreateInstance(record)!)
-            .OrderBy(p => p.Property.Name, StringComparer.Ordinal)];
+        var parameters = ReadParameters(type, Activator.CreateInstance(record)!);
+        List<ParameterInfo> all = [.. parameters.OrderBy(p => p.Property.Name, StringComparer.Ordinal)];
         if (all.GroupBy(p => p.Name).FirstOrDefault(p => p.Count() > 1) is { } duplicate)
         {
             var places = string.Join(" and ", duplicate.Select(p => $"in {p.Property.DeclaringType!.Name}"));
@@ -228,14 +228,16 @@ public sealed class ComponentKind
         var type = property.PropertyType;
         if (type == typeof(bool))
         {
-            return new ParameterInfo(name, null, 0, 1, true, null, (bool)value ? 1 : 0, property);
+            return new ParameterInfo(
+                name, Unit: null, Low: 0, High: 1, IsInteger: true, Choices: null, (bool)value ? 1 : 0, property);
         }
 
         if (type.IsEnum)
         {
             var choices = Enum.GetNames(type).Select(KebabCase.From).ToArray();
+            var defaultIndex = Convert.ToInt32(value, null);
             return new ParameterInfo(
-                name, null, 0, choices.Length - 1, true, choices, Convert.ToInt32(value, null), property);
+                name, Unit: null, Low: 0, High: choices.Length - 1, IsInteger: true, choices, defaultIndex, property);
         }
 
         if (!type.IsGenericType || type.GetGenericTypeDefinition() != typeof(Quantity<>))
@@ -256,8 +258,8 @@ public sealed class ComponentKind
         };
     }
 
-    private static UnitInfo UnitOf(Type generic) =>
-        (UnitInfo)generic.GetGenericArguments()[0].GetProperty(nameof(IUnit.Info))!.GetValue(null)!;
+    private static UnitInfo UnitOf(Type typeWithUnit) =>
+        (UnitInfo)typeWithUnit.GetGenericArguments()[0].GetProperty(nameof(IUnit.Info))!.GetValue(null)!;
 
     private static List<PortInfo> ReadPorts(Component sample) =>
         [.. ReadPorts(sample, []).OrderBy(p => p.Name, StringComparer.Ordinal)];
@@ -289,7 +291,7 @@ public sealed class ComponentKind
     private static PortInfo AsFlag(PortInfo port) => port with { IsFlag = true, Low = 0, High = 1 };
 
     private static PortInfo ReadPort(
-        PropertyInfo[] chain, LaneKind kind, UnitInfo unit, int rows, string? route, double? absent)
+        PropertyInfo[] chain, LaneKind kind, UnitInfo unit, int rows, string? route, double? fallback)
     {
         var lane = chain[^1];
         var bounds = lane.GetCustomAttribute<BoundsAttribute>();
@@ -305,8 +307,8 @@ public sealed class ComponentKind
             _ => Route.Parse(route),
         };
         return new PortInfo(
-            PortInfo.GetName(chain), chain, kind, unit, rows, false, parsedRoute, absent, Aggregation.None, low, high,
-            balanceAsset, inflowAsset, outflowAsset);
+            PortInfo.GetName(chain), chain, kind, unit, rows, IsList: false, parsedRoute, fallback, Aggregation.None,
+            low, high, balanceAsset, inflowAsset, outflowAsset);
     }
 
     private void CheckRedrawStreams()

@@ -1,8 +1,9 @@
 namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>
-/// Marks a port that describes events, and is undefined on paths where the named port counted none. Those paths are
-/// excluded from all statistics. If the attribute is applied several times, one positive count is enough.
+/// Marks a port that has a value only if some event occurred, such as the size of a liquidation. The attribute names a
+/// second port, which counts the events. Paths with a count of 0 are excluded from the statistics of the marked port.
+/// If the attribute is applied several times, one positive count is enough.
 /// </summary>
 /// <remarks>
 /// A port that is measured by its final value uses the final count. Any other port uses the count over all ticks.

@@ -17,8 +17,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="Property">Property of the parameter record that declares the parameter.</param>
 public sealed record ParameterInfo(
     string Name, UnitInfo? Unit, double Low, double High, bool IsInteger, IReadOnlyList<string>? Choices,
-    double Default,
-    PropertyInfo Property)
+    double Default, PropertyInfo Property)
 {
     /// <summary>True for a parameter that is on or off.</summary>
     public bool IsSwitch => Unit is null && Choices is null;

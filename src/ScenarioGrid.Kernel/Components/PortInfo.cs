@@ -28,9 +28,8 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="OutflowAsset">Asset of which the port is an outflow, or null.</param>
 public sealed record PortInfo(
     string Name, IReadOnlyList<PropertyInfo> PropertyChain, LaneKind Kind, UnitInfo Unit, int Rows, bool IsList,
-    Route? Route,
-    double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset, string? InflowAsset,
-    string? OutflowAsset)
+    Route? Route, double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset,
+    string? InflowAsset, string? OutflowAsset)
 {
     private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(PropertyChain));
 
@@ -78,9 +77,7 @@ public sealed record PortInfo(
     public bool IsMemoryless { get; } = PropertyChain[^1].IsDefined(typeof(MemorylessAttribute));
 
     /// <summary>The random stream from which a memoryless state is redrawn. The outermost attribute decides.</summary>
-    public int RedrawStream { get; } =
-        PropertyChain.Select(p => p.GetCustomAttribute<MemorylessAttribute>()).FirstOrDefault(a => a is not null)
-            ?.Stream ?? 0;
+    public int RedrawStream { get; } = FindOutermost<MemorylessAttribute>(PropertyChain)?.Stream ?? 0;
 
     /// <summary>
     /// True if only one instance of the kind may read a given source. See <see cref="ExclusiveReaderAttribute"/>.
@@ -97,22 +94,26 @@ public sealed record PortInfo(
     /// Name of the port that weights the mean, or null for a mean over time. See <see cref="MeanOverAttribute"/>.
     /// </summary>
     public string? MeanOver { get; } = PropertyChain[^1].GetCustomAttribute<MeanOverAttribute>() is { } mean
-        ? Sibling(PropertyChain, mean.Port) : null;
+        ? GetSiblingName(PropertyChain, mean.Port)
+        : null;
 
     /// <summary>
     /// Ports and rows that count the events without which this port is undefined. See
     /// <see cref="DefinedWhenAttribute"/>.
     /// </summary>
     public IReadOnlyList<(string Port, int Row)> DefinedWhen { get; } =
-        [.. PropertyChain[^1].GetCustomAttributes<DefinedWhenAttribute>().Select(
-            o => (Sibling(PropertyChain, o.Port), o.Row))];
+    [
+        .. PropertyChain[^1].GetCustomAttributes<DefinedWhenAttribute>()
+            .Select(condition => (GetSiblingName(PropertyChain, condition.Port), condition.Row)),
+    ];
 
     /// <summary>
     /// Name of the port that is positive while the measured episode lasts, or null. See
     /// <see cref="CensoredWhenAttribute"/>.
     /// </summary>
     public string? CensoredWhen { get; } = PropertyChain[^1].GetCustomAttribute<CensoredWhenAttribute>() is { } censored
-        ? Sibling(PropertyChain, censored.Port) : null;
+        ? GetSiblingName(PropertyChain, censored.Port)
+        : null;
 
     /// <summary>True if the port is undefined on paths where no relevant event occurred.</summary>
     public bool CanBeUndefined => MeanOver is not null || DefinedWhen.Count > 0;
@@ -121,24 +122,31 @@ public sealed record PortInfo(
     /// Names of the forced-sales and loss ports of the feedback loop that this push closes, or null. They come from a
     /// <see cref="FeedbackLoopAttribute"/> on the push or on the part that contains it.
     /// </summary>
-    public (string Forced, string Loss)? FeedbackLoop { get; } = Kind == LaneKind.Push
-        && PropertyChain.Select(p => p.GetCustomAttribute<FeedbackLoopAttribute>()).FirstOrDefault(
-            l => l is not null) is { } loop
-            ? (ComponentKind.ToCamelCase(loop.ForcedSales), ComponentKind.ToCamelCase(loop.Loss)) : null;
+    public (string Forced, string Loss)? FeedbackLoop { get; } =
+        Kind == LaneKind.Push && FindOutermost<FeedbackLoopAttribute>(PropertyChain) is { } loop
+            ? (ComponentKind.ToCamelCase(loop.ForcedSales), ComponentKind.ToCamelCase(loop.Loss))
+            : null;
 
     /// <summary>Returns the lane or lane list of this port on the given component.</summary>
     public object Read(Component component) => _read.Value(component);
 
     /// <summary>Returns the name of the port at the end of a property chain.</summary>
-    internal static string GetName(IReadOnlyList<PropertyInfo> chain) => ComponentKind.ToCamelCase(string.Concat(
-        chain.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]).Append(chain[^1])
-            .Select(p => p.Name)));
+    internal static string GetName(IReadOnlyList<PropertyInfo> chain)
+    {
+        // The name of a generic class ends in a backtick and the number of its type parameters.
+        var prefixes = chain.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]);
+        return ComponentKind.ToCamelCase(string.Concat(prefixes.Append(chain[^1]).Select(p => p.Name)));
+    }
+
+    /// <summary>Returns the attribute of the first property in the chain that has one, or null.</summary>
+    private static T? FindOutermost<T>(IReadOnlyList<PropertyInfo> chain)
+        where T : Attribute => chain.Select(p => p.GetCustomAttribute<T>()).FirstOrDefault(a => a is not null);
 
     /// <summary>
     /// Returns the name of another port of the same component or part. A lane of a nested part is written as
     /// "Part.Lane".
     /// </summary>
-    private static string Sibling(IReadOnlyList<PropertyInfo> chain, string lane)
+    private static string GetSiblingName(IReadOnlyList<PropertyInfo> chain, string lane)
     {
         var names = lane.Split('.');
         var first = chain[^1].ReflectedType!.GetProperty(names[0])!;

@@ -31,7 +31,9 @@ public sealed record ReferenceCase(
 {
     private const int Columns = 8;
 
-    /// <summary>True when only a test oracle computes the numbers, so that <see cref="Error"/> is the oracle's.
+    /// <summary>
+    /// True if the values come from an independent implementation in the tests (a test oracle, not a price oracle).
+    /// <see cref="Error"/> is then the error of that implementation.
     /// </summary>
     public bool UsesTestOracle => ComputedBy.StartsWith("oracle ", StringComparison.Ordinal);
 

@@ -95,7 +95,7 @@ public readonly struct Tick
     public int Vectors => Paths / Vec.Width;
 
     /// <summary>
-    /// Returns the random words of one draw of this instance for the paths of vector <paramref name="i"/>.
+    /// Returns the four random 32-bit words of one draw of this instance, for the paths of vector <paramref name="i"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public RandomWords Words(int draw, int i) => Words(draw, i, _key);
@@ -129,9 +129,12 @@ public readonly struct Tick
     /// that are fixed at the start.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec PathUniform(int draw, int i) =>
-        Philox.Generate(_ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width),
-            uint.MaxValue, (uint)draw, 1, _key).Uniform0;
+    public Vec PathUniform(int draw, int i)
+    {
+        // A clone uses the counter of its ancestor. The last counter word is 1 here and 0 in the draws of a tick.
+        var paths = _ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width);
+        return Philox.Generate(paths, uint.MaxValue, (uint)draw, 1, _key).Uniform0;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private RandomWords Words(int draw, int i, PhiloxKey key) =>

@@ -1,14 +1,17 @@
 namespace ScenarioGrid.Kernel.MarketData;
 
 /// <summary>
-/// The prices at which a venue publishes its depth. Each point is one row of the ports <c>sellDepths</c> and
-/// <c>buyDepths</c>.
+/// The fixed price levels at which a venue publishes its depth, which is the amount that can be traded before the price
+/// reaches the level. These levels form the venue's depth ladder. Each level (point) is one row of the ports
+/// <c>sellDepths</c> and <c>buyDepths</c>.
 /// </summary>
 public static class LadderPoints
 {
-    private static readonly double[] Moves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
-    private static readonly double[] SellPriceTable = [.. Moves.Select(m => 1 - m), 1 / 1.25, 1 / 2.0, 1 / 10.0];
-    private static readonly double[] BuyPriceTable = [.. Moves.Select(m => 1 + m), 1.25, 2, 10];
+    private static readonly double[] SmallPriceMoves = [10e-4, 50e-4, 100e-4, 200e-4, 1000e-4];
+    private static readonly double[] SellPriceTable =
+        [.. SmallPriceMoves.Select(move => 1 - move), 1 / 1.25, 1 / 2.0, 1 / 10.0];
+
+    private static readonly double[] BuyPriceTable = [.. SmallPriceMoves.Select(move => 1 + move), 1.25, 2, 10];
     private static readonly double[] SellRootTable = [.. SellPriceTable.Select(m => 1 / Math.Sqrt(m))];
     private static readonly double[] BuyRootTable = [.. BuyPriceTable.Select(Math.Sqrt)];
 

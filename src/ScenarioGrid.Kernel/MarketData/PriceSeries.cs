@@ -14,7 +14,7 @@ public sealed class PriceSeries
 {
     private const int MaxCachedScales = 1024;
 
-    private readonly Lazy<VolatilityRanking> _order;
+    private readonly Lazy<VolatilityRanking> _ranking;
 
     // Every block of paths needs the log growth, and computing it takes one pass over all bars.
     private readonly Dictionary<double, double> _logGrowthByScale = [];
@@ -50,7 +50,7 @@ public sealed class PriceSeries
             }
         }
 
-        _order = new Lazy<VolatilityRanking>(() => new VolatilityRanking([this]));
+        _ranking = new Lazy<VolatilityRanking>(() => new VolatilityRanking([this]));
         for (var bar = 0; bar < returns.Length; bar++)
         {
             Mean += returns[bar] / returns.Length;
@@ -58,14 +58,14 @@ public sealed class PriceSeries
         }
     }
 
-    private PriceSeries(PriceSeries series, Lazy<VolatilityRanking> order)
+    private PriceSeries(PriceSeries series, Lazy<VolatilityRanking> ranking)
     {
         BarSeconds = series.BarSeconds;
         Returns = series.Returns;
         HasRange = series.HasRange;
         Highs = series.Highs;
         Lows = series.Lows;
-        _order = order;
+        _ranking = ranking;
         Mean = series.Mean;
         MeanSquare = series.MeanSquare;
     }
@@ -95,14 +95,14 @@ public sealed class PriceSeries
     public double MeanSquare { get; }
 
     /// <summary>Ranking of the bars by trailing volatility.</summary>
-    public VolatilityRanking VolatilityRanking => _order.Value;
+    public VolatilityRanking VolatilityRanking => _ranking.Value;
 
     /// <summary>Returns copies of simultaneous series that share one volatility ranking.</summary>
     /// <param name="series">Series with the same bar count and bar length.</param>
     public static IReadOnlyList<PriceSeries> WithSharedRanking(IReadOnlyList<PriceSeries> series)
     {
-        var order = new Lazy<VolatilityRanking>(() => new VolatilityRanking(series));
-        return [.. series.Select(s => new PriceSeries(s, order))];
+        var ranking = new Lazy<VolatilityRanking>(() => new VolatilityRanking(series));
+        return [.. series.Select(s => new PriceSeries(s, ranking))];
     }
 
     /// <summary>Returns the log return, log high and log low of a bar.</summary>

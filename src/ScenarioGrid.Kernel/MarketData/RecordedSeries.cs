@@ -9,8 +9,11 @@ namespace ScenarioGrid.Kernel.MarketData;
 public static class RecordedSeries
 {
     private static readonly OrderedDictionary<string, PriceSeries> ByName = new(
-        Enum.GetValues<CrisisAsset>().SelectMany(a => Enum.GetValues<CrisisShape>().Where(s => CrisisPaths.Has(s, a))
-            .Select(s => KeyValuePair.Create(NameOf(s, a), CrisisPaths.Bars(s, a)))), StringComparer.Ordinal);
+        from asset in Enum.GetValues<CrisisAsset>()
+        from crisis in Enum.GetValues<CrisisShape>()
+        where CrisisPaths.Has(crisis, asset)
+        select KeyValuePair.Create(NameOf(crisis, asset), CrisisPaths.Bars(crisis, asset)),
+        StringComparer.Ordinal);
 
     /// <summary>Names of all series, such as "ftx-2022" for ether and "ftx-2022-btc" for bitcoin.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. ByName.Keys];

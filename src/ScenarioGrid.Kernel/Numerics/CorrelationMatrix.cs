@@ -2,11 +2,18 @@ namespace ScenarioGrid.Kernel.Numerics;
 
 /// <summary>Validation and Cholesky factorisation of correlation matrices.</summary>
 /// <remarks>
+/// <para>
+/// The Cholesky factor L of a correlation matrix rho turns a vector G of independent standard normal variates into a
+/// vector Z with these correlations. A prime marks the transpose.
+/// </para>
 /// <code>
-/// L L' = rho                                          for independent normals G, Z = L G has correlations rho
-/// smallest eigenvalue below -1e-10: the matrix is rejected
-/// below 1e-8:  rho = V diag(max(e, 1e-8)) V', rescaled to a unit diagonal and then factorised
+/// L * L' = rho
+/// Z = L * G
 /// </code>
+/// <para>
+/// A matrix with an eigenvalue below -1e-10 is rejected. Otherwise, eigenvalues below 1e-8 are clipped (raised to
+/// 1e-8), and the matrix is rebuilt from them and rescaled to a unit diagonal before it is factorised.
+/// </para>
 /// <para>
 /// With this clipping, perfectly correlated assets differ by 1e-4 standard deviations, and the factorisation needs no
 /// pivoting.
@@ -23,10 +30,10 @@ public static class CorrelationMatrix
     /// <summary>Eigenvalues below this are raised to it.</summary>
     public const double MinEigenvalue = 1e-8;
 
-    private const int Sweeps = 60;
+    private const int JacobiIterations = 60;
 
     /// <summary>
-    /// Computes the lower triangular Cholesky factor L, with L L' equal to the matrix. Very small eigenvalues are
+    /// Computes the lower triangular Cholesky factor L, with L * L' equal to the matrix. Very small eigenvalues are
     /// clipped first.
     /// </summary>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
@@ -50,8 +57,9 @@ public static class CorrelationMatrix
 
     /// <summary>Returns the pairs whose correlations make a matrix invalid, largest contribution first.</summary>
     /// <remarks>
-    /// The smallest eigenvalue is the sum of rho_ij w_i w_j over its eigenvector w. A pair is reported when its term is
-    /// below one tenth of the most negative term. Moving its correlation towards 0 would raise the eigenvalue.
+    /// If w is the eigenvector of the smallest eigenvalue, that eigenvalue is the sum of the terms matrix[i][j] * w[i]
+    /// * w[j]. A pair (i, j) is reported when its term is below one tenth of the most negative term. Moving its
+    /// correlation towards 0 would raise the eigenvalue.
     /// </remarks>
     /// <param name="matrix">Symmetric, unit diagonal, [n][n].</param>
     public static IReadOnlyList<(int First, int Second)> FindInconsistentPairs(double[][] matrix)
@@ -69,23 +77,23 @@ public static class CorrelationMatrix
     private static double[][] Cholesky(double[][] matrix)
     {
         var n = matrix.Length;
-        var root = new double[n][];
+        var factor = new double[n][];
         for (var row = 0; row < n; row++)
         {
-            root[row] = new double[n];
+            factor[row] = new double[n];
             for (var column = 0; column <= row; column++)
             {
                 var rest = matrix[row][column];
                 for (var k = 0; k < column; k++)
                 {
-                    rest -= root[row][k] * root[column][k];
+                    rest -= factor[row][k] * factor[column][k];
                 }
 
-                root[row][column] = row == column ? Math.Sqrt(Math.Max(rest, 0)) : rest / root[column][column];
+                factor[row][column] = row == column ? Math.Sqrt(Math.Max(rest, 0)) : rest / factor[column][column];
             }
         }
 
-        return root;
+        return factor;
     }
 
     private static double[][] ClipEigenvalues(double[] values, double[][] vectors)
@@ -124,7 +132,7 @@ public static class CorrelationMatrix
         double[][] a = [.. matrix.Select(r => r.ToArray())];
         double[][] vectors = [.. Enumerable.Range(0, n).Select(i =>
             Enumerable.Range(0, n).Select(j => i == j ? 1.0 : 0.0).ToArray())];
-        for (var sweep = 0; sweep < Sweeps; sweep++)
+        for (var iteration = 0; iteration < JacobiIterations; iteration++)
         {
             for (var p = 0; p < n; p++)
             {
@@ -138,6 +146,9 @@ public static class CorrelationMatrix
         return ([.. Enumerable.Range(0, n).Select(i => a[i][i])], vectors);
     }
 
+    /// <summary>
+    /// Applies the Jacobi rotation that makes a[p][q] zero. Its tangent, cosine and sine are t, c and s.
+    /// </summary>
     private static void Rotate(double[][] a, double[][] vectors, int p, int q)
     {
         if (Math.Abs(a[p][q]) < 1e-300)

@@ -33,13 +33,15 @@ public static class Counts
     public static Vec Poisson(Vec mean, Vec uniform)
     {
         var valid = HasQuantile(mean, double.MaxValue, uniform);
-        var small = valid & (mean <= MaxSummedMean);
-        var k = small.Any ? PoissonBySummation(mean, uniform, small, LaneMath.Exp(-Vec.Min(mean, MaxSummedMean))) : 0;
-        if (!small.All)
+        var isSummed = valid & (mean <= MaxSummedMean);
+        var k = isSummed.Any
+            ? PoissonBySummation(mean, uniform, isSummed, LaneMath.Exp(-Vec.Min(mean, MaxSummedMean)))
+            : 0;
+        if (!isSummed.All)
         {
             var z = Gaussian.Inverse(uniform);
-            var large = Vec.Max(Vec.Floor(CornishFisher(mean, mean, 1.0, 1.0, 1.0, z)), 0.0);
-            k = Vec.Select(small, k, Vec.Select(valid, large, double.NaN));
+            var expansion = Vec.Max(Vec.Floor(CornishFisher(mean, mean, 1.0, 1.0, 1.0, z)), 0.0);
+            k = Vec.Select(isSummed, k, Vec.Select(valid, expansion, double.NaN));
         }
 
         return k;
@@ -71,27 +73,29 @@ public static class Counts
     /// </remarks>
     public static Vec Binomial(Vec n, Vec p, Vec uniform)
     {
-        var valid = (n >= 0.0) & (n <= 4503599627370496.0) & Vec.Equal(Vec.Floor(n), n)
+        const double TwoTo52 = 4503599627370496.0;
+        var valid = (n >= 0.0) & (n <= TwoTo52) & Vec.Equal(Vec.Floor(n), n)
             & (p >= 0.0) & (p <= 1.0) & (uniform > 0.0) & (uniform < 1.0);
-        var failures = p > 0.5;
-        var rare = Vec.Select(failures, 1.0 - p, p);
-        var small = valid & (n * rare <= MaxSummedMean);
+        var countsFailures = p > 0.5;
+        var rarerProbability = Vec.Select(countsFailures, 1.0 - p, p);
+        var isSummed = valid & (n * rarerProbability <= MaxSummedMean);
         var k = Vec.Zero;
-        if (small.Any)
+        if (isSummed.Any)
         {
-            k = BinomialBySummation(n, rare, uniform, failures, small);
+            k = BinomialBySummation(n, rarerProbability, uniform, countsFailures, isSummed);
         }
 
-        if (!small.All)
+        if (!isSummed.All)
         {
-            var common = 1.0 - p;
-            var variance = n * p * common;
-            var skew = common - p;
-            var spread = p * common;
+            var q = 1.0 - p;
+            var variance = n * p * q;
+            var skew = q - p;
+            var trialVariance = p * q;
             var z = Gaussian.Inverse(uniform);
-            var large = Vec.Floor(
-                CornishFisher(n * p, variance, skew, 1.0 - 6.0 * spread, skew * (1.0 - 12.0 * spread), z));
-            k = Vec.Select(small, k, Vec.Select(valid, Vec.Clamp(large, 0.0, n), double.NaN));
+            var fourthCumulant = 1.0 - 6.0 * trialVariance;
+            var fifthCumulant = skew * (1.0 - 12.0 * trialVariance);
+            var expansion = Vec.Floor(CornishFisher(n * p, variance, skew, fourthCumulant, fifthCumulant, z));
+            k = Vec.Select(isSummed, k, Vec.Select(valid, Vec.Clamp(expansion, 0.0, n), double.NaN));
         }
 
         return k;
@@ -106,9 +110,9 @@ public static class Counts
     /// then keep the count in memory instead of a register.
     /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec PoissonBySummation(Vec mean, Vec uniform, Mask small, Vec pZero)
+    private static Vec PoissonBySummation(Vec mean, Vec uniform, Mask isSummed, Vec pZero)
     {
-        var search = new Search(Vec.Where(small, pZero), uniform, small);
+        var search = new Search(Vec.Where(isSummed, pZero), uniform, isSummed);
         for (Vec count = 1; search.Unfinished.Any; count += 1)
         {
             search.Add(mean, uniform, count);
@@ -135,16 +139,17 @@ public static class Counts
     private static Mask HasQuantile(Vec mean, double maxMean, Vec uniform) =>
         (mean >= 0.0) & (mean <= maxMean) & (uniform > 0.0) & (uniform < 1.0);
 
-    private static Vec BinomialBySummation(Vec n, Vec rare, Vec uniform, Mask failures, Mask small)
+    private static Vec BinomialBySummation(Vec n, Vec p, Vec uniform, Mask countsFailures, Mask isSummed)
     {
-        // k successes are n - j failures: P(successes <= k) >= u exactly when P(failures < n - k) <= 1 - u.
-        var target = Vec.Select(failures, 1.0 - uniform, uniform);
-        var odds = rare / (1.0 - rare);
+        // The search counts j outcomes of probability p. If these are failures, the result is k = n - j successes,
+        // because P(successes <= k) >= uniform exactly when P(failures < n - k) <= 1 - uniform.
+        var target = Vec.Select(countsFailures, 1.0 - uniform, uniform);
+        var odds = p / (1.0 - p);
         var j = Vec.Zero;
-        var term = Vec.Where(small, LaneMath.Exp(n * LaneMath.Log1p(-rare)));
+        var term = Vec.Where(isSummed, LaneMath.Exp(n * LaneMath.Log1p(-p)));
         var sum = term;
-        var unfinished = small & (j < n) & ((sum < target) | (failures & Vec.Equal(sum, target)));
-        var mean = n * rare;
+        var unfinished = isSummed & (j < n) & ((sum < target) | (countsFailures & Vec.Equal(sum, target)));
+        var mean = n * p;
         var count = Vec.Zero;
         while (unfinished.Any)
         {
@@ -154,12 +159,12 @@ public static class Counts
             j += unfinished.ToIndicator();
             term *= remaining / count * odds;
             var next = sum + term;
-            var below = (next < target) | (failures & Vec.Equal(next, target));
+            var below = (next < target) | (countsFailures & Vec.Equal(next, target));
             unfinished &= (count < n) & below & ((count < mean) | (next > sum));
             sum = next;
         }
 
-        return Vec.Select(failures, n - j, j);
+        return Vec.Select(countsFailures, n - j, j);
     }
 
     /// <summary>
@@ -176,13 +181,13 @@ public static class Counts
     {
         var z2 = z * z;
         var stdDev = Vec.Sqrt(variance);
-        var zero = third * (z2 - 1.0) / 6.0 + 0.5;
-        var first = z * (fourth * (z2 - 3.0) / 24.0 - third * third * (2.0 * z2 - 5.0) / 36.0 - 1.0 / 24.0);
-        var second = fifth * ((z2 - 6.0) * z2 + 3.0) / 120.0
+        var constantTerm = third * (z2 - 1.0) / 6.0 + 0.5;
+        var firstOrderTerm = z * (fourth * (z2 - 3.0) / 24.0 - third * third * (2.0 * z2 - 5.0) / 36.0 - 1.0 / 24.0);
+        var secondOrderTerm = fifth * ((z2 - 6.0) * z2 + 3.0) / 120.0
             - third * fourth * ((z2 - 5.0) * z2 + 2.0) / 24.0
             + third * third * third * ((12.0 * z2 - 53.0) * z2 + 17.0) / 324.0
             + third * (z2 - 1.0) / 72.0;
-        return mean + stdDev * z + zero + first / stdDev + second / variance;
+        return mean + stdDev * z + constantTerm + firstOrderTerm / stdDev + secondOrderTerm / variance;
     }
 
     /// <summary>

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
-using Lanes = System.Numerics.Vector<double>;
+using Doubles = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Kernel.Numerics;
 
@@ -14,20 +14,22 @@ public static class Gaussian
     /// </summary>
     private const double TailProbability = 0.0016873338452767833;
 
-    /// <summary>Constant term 6 R(5) of the polynomial in <see cref="Cdf(Vec)"/>, rounded to a double.</summary>
+    /// <summary>
+    /// Constant term of the polynomial in <see cref="Cdf(Vec)"/>, which is 6 * R(5), rounded to a double.
+    /// </summary>
     private const double MillsConstant = 0.46151582985003775;
 
     /// <summary>Remainder after rounding <see cref="MillsConstant"/>.</summary>
     private const double MillsConstantRest = 2.4845887367862178e-17;
 
     /// <summary>
-    /// Returns P(Z &lt;= x) for a standard normal Z. The error is below 1.5 ulp for all x, including the far lower
-    /// tail.
+    /// Returns P(Z &lt;= x) for a standard normal Z. The error is below 1.5 units in the last place for all x,
+    /// including the far lower tail.
     /// </summary>
     /// <remarks>
     /// <para>
-    /// The tail probability is exp(-x^2/2) R(|x|), where R(a) = P(Z &gt; a) exp(a^2/2) and the square is computed
-    /// exactly. On [0, 39], R(a) (a + 1) is approximated by a polynomial in (a - 5)/(a + 5) that was fitted for this
+    /// The tail probability is exp(-x^2/2) * R(|x|), where R(a) = P(Z &gt; a) * exp(a^2/2) and the square is computed
+    /// exactly. On [0, 39], R(a) * (a + 1) is approximated by a polynomial in (a - 5)/(a + 5) that was fitted for this
     /// library. The result is zero below -38.6.
     /// </para>
     /// <para>
@@ -43,7 +45,8 @@ public static class Gaussian
         var a = ConditionalSelect(LessThan<double>(magnitude, Create(39.0)), magnitude, Create(39.0));
         var mills = Mills(a, out var millsRest);
 
-        // Every factor is a pair of doubles, so that only the last operation rounds.
+        // Every factor is a pair of doubles, a rounded value and its remainder (the "rest"), so that only the last
+        // operation rounds.
         var square = a * a;
         var n = LaneMath.ExpPairReduced(square * -0.5, FusedMultiplyAdd(a, a, -square) * -0.5, out var expm1);
         var exponential = Create(1.0) + expm1;
@@ -53,7 +56,7 @@ public static class Gaussian
         if (LaneMath.All(LessThanOrEqual<double>(a, Create(37.0))))
         {
             var tail = LaneMath.AddExponent(reduced, n);
-            return new Vec(ConditionalSelect(GreaterThan<double>(x.Value, Lanes.Zero), Create(1.0) - tail, tail));
+            return new Vec(ConditionalSelect(GreaterThan<double>(x.Value, Doubles.Zero), Create(1.0) - tail, tail));
         }
 
         return CdfEdge(x, reduced, n - Create(LaneMath.RoundingShift));
@@ -106,7 +109,7 @@ public static class Gaussian
 
     /// <summary>Returns R(a) = P(Z &gt; a) exp(a^2/2) for a in [0, 39], as an unevaluated sum of two doubles.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes Mills(Lanes a, out Lanes rest)
+    private static Doubles Mills(Doubles a, out Doubles rest)
     {
         var b = a + Create(1.0);
         var bRest = a - (b - Create(1.0));
@@ -114,24 +117,24 @@ public static class Gaussian
         var cRest = a - (c - Create(5.0));
 
         // One division yields both 1/b and 1/c, and the rounding error of each is kept. (a - 5)/c equals 1 - 10/c.
-        var both = Create(1.0) / (b * c);
-        var inverse = both * c;
-        var inverseRest = FusedMultiplyAdd(-inverse, bRest, FusedMultiplyAdd(-inverse, b, Create(1.0)));
-        var second = both * b;
-        var secondRest = FusedMultiplyAdd(-second, cRest, FusedMultiplyAdd(-second, c, Create(1.0)));
-        var t = FusedMultiplyAdd(second, Create(-10.0), Create(1.0));
-        t = FusedMultiplyAdd(second * -10.0, secondRest, t);
+        var inverseBC = Create(1.0) / (b * c);
+        var inverseB = inverseBC * c;
+        var inverseBRest = FusedMultiplyAdd(-inverseB, bRest, FusedMultiplyAdd(-inverseB, b, Create(1.0)));
+        var inverseC = inverseBC * b;
+        var inverseCRest = FusedMultiplyAdd(-inverseC, cRest, FusedMultiplyAdd(-inverseC, c, Create(1.0)));
+        var t = FusedMultiplyAdd(inverseC, Create(-10.0), Create(1.0));
+        t = FusedMultiplyAdd(inverseC * -10.0, inverseCRest, t);
         var varying = MillsPolynomial(t);
         var polynomial = varying + Create(MillsConstant);
         var polynomialRest = Create(MillsConstant) - polynomial + varying + Create(MillsConstantRest);
-        var mills = polynomial * inverse;
-        var low = FusedMultiplyAdd(mills, inverseRest, polynomialRest * inverse);
-        rest = FusedMultiplyAdd(polynomial, inverse, -mills) + low;
+        var mills = polynomial * inverseB;
+        var low = FusedMultiplyAdd(mills, inverseBRest, polynomialRest * inverseB);
+        rest = FusedMultiplyAdd(polynomial, inverseB, -mills) + low;
         return mills;
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Vec CdfEdge(Vec x, Lanes reduced, Lanes n)
+    private static Vec CdfEdge(Vec x, Doubles reduced, Doubles n)
     {
         Vec tail = LaneMath.Scale(reduced, n);
         var y = Vec.Select(x > 0.0, 1.0 - tail, Vec.Where(x > -39.0, tail));
@@ -156,7 +159,7 @@ public static class Gaussian
     /// <summary>
     /// Evaluates AS 241 with coefficients c and d, for r = sqrt(-ln p) from 1.6 to 5 and t = r - 1.6.
     /// </summary>
-    private static Lanes NearTail(Lanes t)
+    private static Doubles NearTail(Doubles t)
     {
         var numerator = FusedMultiplyAdd(Create(7.74545014278341407640e-4), t, Create(2.27238449892691845833e-2));
         numerator = FusedMultiplyAdd(numerator, t, Create(2.41780725177450611770e-1));
@@ -175,7 +178,7 @@ public static class Gaussian
     }
 
     /// <summary>Evaluates AS 241 with coefficients e and f, for r above 5 and t = r - 5.</summary>
-    private static Lanes FarTail(Lanes t)
+    private static Doubles FarTail(Doubles t)
     {
         var numerator = FusedMultiplyAdd(Create(2.01033439929228813265e-7), t, Create(2.71155556874348757815e-5));
         numerator = FusedMultiplyAdd(numerator, t, Create(1.24266094738807843860e-3));
@@ -197,7 +200,7 @@ public static class Gaussian
     /// Approximates x / (p - 1/2) for t = -ln(4 p (1 - p)) - 2.5 in [-2.5, 2.5]. The error of the fit is 9e-17.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes CentralPolynomial(Lanes t)
+    private static Doubles CentralPolynomial(Doubles t)
     {
         var z = t * t;
         var even = FusedMultiplyAdd(Create(7.483655553132191e-18), z, Create(-2.9627599933840167e-16));
@@ -227,7 +230,7 @@ public static class Gaussian
     /// fit is 1e-17.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes MillsPolynomial(Lanes t)
+    private static Doubles MillsPolynomial(Doubles t)
     {
         var z = t * t;
         var even = FusedMultiplyAdd(Create(-1.610683123000945e-10), z, Create(2.159695254315168e-10));

@@ -23,7 +23,9 @@ public static class IncompleteBeta
             return x == 0 ? 0 : 1;
         }
 
-        return x < (a + 1) / (a + b + 2) ? Fraction(a, b, x, complement) : 1 - Fraction(b, a, complement, x);
+        return x < (a + 1) / (a + b + 2)
+            ? ContinuedFraction(a, b, x, complement)
+            : 1 - ContinuedFraction(b, a, complement, x);
     }
 
     /// <summary>
@@ -66,20 +68,22 @@ public static class IncompleteBeta
     }
 
     /// <summary>
-    /// Evaluates the continued fraction for x up to about the mean, where all its terms are positive while n &lt; b.
+    /// Evaluates the continued fraction for x up to about the mean, where its terms n are positive while n &lt; b. The
+    /// parameter y is 1 - x. As usual in Lentz's method, h is the value so far, and c and d are the ratios of
+    /// successive numerators and denominators.
     /// </summary>
-    private static double Fraction(double a, double b, double x, double y)
+    private static double ContinuedFraction(double a, double b, double x, double y)
     {
         const double Tiny = 1e-300;
-        var slack = a * y - b * x + 1;
-        var h = a / (a + 1) * slack;
+        var distanceFromMean = a * y - b * x + 1;
+        var h = a / (a + 1) * distanceFromMean;
         var c = h;
         var d = 0.0;
         for (var n = 1; ; n++)
         {
-            var even = a + 2 * n - 1;
-            var numerator = (a + n - 1) * (a + b + n - 1) * n * (b - n) * (x / even) * (x / even);
-            var denominator = n + n * (b - n) * x / even + (a + n) / (even + 2) * (slack + n * (1 + y));
+            var offset = a + 2 * n - 1;
+            var numerator = (a + n - 1) * (a + b + n - 1) * n * (b - n) * (x / offset) * (x / offset);
+            var denominator = n + n * (b - n) * x / offset + (a + n) / (offset + 2) * (distanceFromMean + n * (1 + y));
             d = 1 / NotZero(denominator + numerator * d, Tiny);
             c = NotZero(denominator + numerator / c, Tiny);
             var change = c * d;

@@ -46,6 +46,9 @@ public static class IncompleteGamma
         return LaneMath.Exp(Stirling.LogPoissonTerm(a, x)) * sum;
     }
 
+    /// <summary>
+    /// Returns ln Q(a, x) from the continued fraction. The variables b, c, d and h are named as in "Numerical Recipes".
+    /// </summary>
     private static double LogFraction(double a, double x)
     {
         const double Tiny = 1e-300;

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
-using Lanes = System.Numerics.Vector<double>;
+using Doubles = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Kernel.Numerics;
 
@@ -19,6 +19,10 @@ namespace ScenarioGrid.Kernel.Numerics;
 /// <para>
 /// The inner routines use the hardware vector type directly. The JIT compiler limits how many calls it inlines into one
 /// method. Every operator of <see cref="Vec"/> counts towards that limit, but hardware vector operators do not.
+/// </para>
+/// <para>
+/// A name that ends in "Rest" is the remainder that was lost when the value of the same name was rounded. A method that
+/// ends in "Edge" handles the edge cases, such as infinite, NaN and very small arguments.
 /// </para>
 /// <para>
 /// Sources: the argument reductions follow Cody and Waite, "Software Manual for the Elementary Functions" (1980), with
@@ -98,11 +102,11 @@ public static class LaneMath
         var u = v + Create(1.0);
 
         // Knuth's two-sum gives the exact rounding error of u, which is added as a relative correction.
-        var moved = u - Create(1.0);
-        var rest = Create(1.0) - (u - moved) + (v - moved);
-        var exponent = Split(u, out var m);
+        var roundedAddend = u - Create(1.0);
+        var rest = Create(1.0) - (u - roundedAddend) + (v - roundedAddend);
+        var exponent = SplitExponent(u, out var m);
         var y = LogParts(exponent, m - Create(1.0), FusedMultiplyAdd(exponent, Create(Ln2ShortRest), rest / u));
-        y = ConditionalSelect(Vector.Equals<double>(v, Lanes.Zero), v, y);
+        y = ConditionalSelect(Vector.Equals<double>(v, Doubles.Zero), v, y);
         var inRange = GreaterThan<double>(v, Create(-1.0)) & LessThanOrEqual<double>(v, Create(double.MaxValue));
         return All(inRange) ? new Vec(y) : Log1pEdge(x, new Mask(inRange), new Vec(y));
     }
@@ -116,9 +120,9 @@ public static class LaneMath
     {
         var v = x.Value;
         var inRange = GreaterThanOrEqual<double>(v, Create(-50.0)) & LessThanOrEqual<double>(v, Create(50.0));
-        var near = inRange & v;
-        var n = FusedMultiplyAdd(near, Create(Log2E), Create(RoundingShift)) - Create(RoundingShift);
-        var r = FusedMultiplyAdd(n, Create(-Ln2), near);
+        var clipped = inRange & v;
+        var n = FusedMultiplyAdd(clipped, Create(Log2E), Create(RoundingShift)) - Create(RoundingShift);
+        var r = FusedMultiplyAdd(n, Create(-Ln2), clipped);
         var rest = n * -Ln2Rest;
         var sum = r + rest;
         var tail = FusedMultiplyAdd(sum * sum, ExpTail(sum), rest);
@@ -128,8 +132,8 @@ public static class LaneMath
         var a = power * r;
         var b = power - Create(1.0);
         var high = a + b;
-        var moved = high - a;
-        var low = a - (high - moved) + (b - moved);
+        var roundedAddend = high - a;
+        var low = a - (high - roundedAddend) + (b - roundedAddend);
         var y = high + FusedMultiplyAdd(power, tail, low);
         y = ConditionalSelect(LessThan<double>(Abs(v), Create(1e-17)), v, y);
         return All(inRange) ? new Vec(y) : Expm1Edge(x, new Mask(inRange), new Vec(y));
@@ -139,11 +143,11 @@ public static class LaneMath
     public static double Expm1(double x) => Expm1(new Vec(x))[0];
 
     /// <summary>
-    /// Reduces x to n ln 2 + r with |r| at most ln(2)/2. Returns n plus <see cref="RoundingShift"/>, and sets
-    /// <paramref name="reduced"/> to e^r.
+    /// Reduces x to n * ln(2) + r, with an integer n and |r| at most ln(2)/2. Returns n plus
+    /// <see cref="RoundingShift"/>, and sets <paramref name="reduced"/> to e^r.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes ExpReduced(Lanes x, out Lanes reduced)
+    private static Doubles ExpReduced(Doubles x, out Doubles reduced)
     {
         var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(RoundingShift));
         var n = shifted - Create(RoundingShift);
@@ -156,7 +160,7 @@ public static class LaneMath
     /// Approximates (e^r - 1 - r) / r^2 for |r| at most ln(2)/2. The error of the fit is 1.3e-17 relative to e^r.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes ExpTail(Lanes r)
+    private static Doubles ExpTail(Doubles r)
     {
         var z = r * r;
         var even = FusedMultiplyAdd(Create(2.7631140150201755e-07), z, Create(2.4801490307638598e-05));
@@ -171,18 +175,18 @@ public static class LaneMath
     }
 
     /// <summary>
-    /// Returns y 2^n, which must be a normal number. The exponent is passed as n + <see cref="RoundingShift"/>.
+    /// Returns y * 2^n, which must be a normal number. The exponent is passed as n + <see cref="RoundingShift"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes AddExponent(Lanes y, Lanes shifted) =>
+    internal static Doubles AddExponent(Doubles y, Doubles shifted) =>
         (y.As<double, long>() + (shifted.As<double, long>() << 52)).As<long, double>();
 
     /// <summary>Returns 2^n for an integer n from -1022 to 1023.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes PowerOfTwo(Lanes n) => AddExponent(Create(1.0), n + Create(RoundingShift));
+    private static Doubles PowerOfTwo(Doubles n) => AddExponent(Create(1.0), n + Create(RoundingShift));
 
-    /// <summary>Returns y 2^n with a single rounding, for y near 1 and an integer n from -2044 to 2046.</summary>
-    internal static Lanes Scale(Lanes y, Lanes n)
+    /// <summary>Returns y * 2^n with a single rounding, for y near 1 and an integer n from -2044 to 2046.</summary>
+    internal static Doubles Scale(Doubles y, Doubles n)
     {
         var half = Floor(n * 0.5);
         return y * PowerOfTwo(half) * PowerOfTwo(n - half);
@@ -210,25 +214,25 @@ public static class LaneMath
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static bool All(Lanes mask) => mask.As<double, long>() == Vector<long>.AllBitsSet;
+    internal static bool All(Doubles mask) => mask.As<double, long>() == Vector<long>.AllBitsSet;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes IsNormal(Lanes x) =>
+    private static Doubles IsNormal(Doubles x) =>
         GreaterThanOrEqual<double>(x, Create(MinNormal)) & LessThanOrEqual<double>(x, Create(double.MaxValue));
 
     /// <summary>Returns ln x for a positive x that is a normal floating-point number.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes LogOfNormalNumber(Lanes x)
+    internal static Doubles LogOfNormalNumber(Doubles x)
     {
-        var exponent = Split(x, out var m);
+        var exponent = SplitExponent(x, out var m);
         return LogParts(exponent, m - Create(1.0), exponent * Ln2ShortRest);
     }
 
     /// <summary>
-    /// Splits a positive normal x into 2^exponent m with m in [sqrt(1/2), sqrt(2)), and returns the exponent.
+    /// Splits a positive normal x into 2^exponent * m with m in [sqrt(1/2), sqrt(2)), and returns the exponent.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes Split(Lanes x, out Lanes m)
+    private static Doubles SplitExponent(Doubles x, out Doubles m)
     {
         const long RootHalf = 0x3FE6A09E667F3BCD;
         const long One = 0x3FF0000000000000;
@@ -241,11 +245,13 @@ public static class LaneMath
         return shifted - Create(4503599627370496.0 + 1023);
     }
 
-    /// <summary>Returns exponent ln 2 + ln(1 + f) + rest, where rest includes the low part of the first term.</summary>
+    /// <summary>
+    /// Returns exponent * ln(2) + ln(1 + f) + rest, where rest includes the low part of the first term.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes LogParts(Lanes exponent, Lanes f, Lanes rest)
+    private static Doubles LogParts(Doubles exponent, Doubles f, Doubles rest)
     {
-        // ln(1+f) = f - h + s (h + R), with s = f / (2 + f), h = f^2 / 2 and R a polynomial in s^2.
+        // ln(1 + f) = f - h + s * (h + R), with s = f / (2 + f), h = f^2 / 2 and R a polynomial in s^2.
         var s = f / (f + Create(2.0));
         var z = s * s;
         var w = z * z;
@@ -263,7 +269,7 @@ public static class LaneMath
     private static Vec LogEdge(Vec x)
     {
         var small = x < MinNormal;
-        var exponent = Split(Vec.Select(small, x * TwoTo54, x).Value, out var m);
+        var exponent = SplitExponent(Vec.Select(small, x * TwoTo54, x).Value, out var m);
         exponent -= Vec.Where(small, 54.0).Value;
         Vec y = LogParts(exponent, m - Create(1.0), exponent * Ln2ShortRest);
         y = Vec.Select(Vec.Equal(x, 0.0), double.NegativeInfinity, y);
@@ -281,7 +287,7 @@ public static class LaneMath
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec Pow(Vec x, Vec y)
     {
-        var exponent = Split(x.Value, out var m);
+        var exponent = SplitExponent(x.Value, out var m);
         var log = LogPair(exponent, m, out var logRest);
         var product = y.Value * log;
         var rest = FusedMultiplyAdd(y.Value, log, -product) + y.Value * logRest;
@@ -301,7 +307,7 @@ public static class LaneMath
     private static Vec PowEdge(Vec x, Vec y)
     {
         var small = x < MinNormal;
-        var exponent = Split(Vec.Select(small, x * TwoTo54, x).Value, out var m) - Vec.Where(small, 54.0).Value;
+        var exponent = SplitExponent(Vec.Select(small, x * TwoTo54, x).Value, out var m) - Vec.Where(small, 54.0).Value;
         var log = LogPair(exponent, m, out var logRest);
         var product = y * log;
         var rest = Vec.Fma(y, log, -product) + y * logRest;
@@ -321,12 +327,12 @@ public static class LaneMath
     }
 
     /// <summary>
-    /// Returns exponent ln 2 + ln m as an unevaluated sum of two doubles, with a relative error of 2^-67.
+    /// Returns exponent * ln(2) + ln(m) as an unevaluated sum of two doubles, with a relative error of 2^-67.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes LogPair(Lanes exponent, Lanes m, out Lanes rest)
+    private static Doubles LogPair(Doubles exponent, Doubles m, out Doubles rest)
     {
-        // With s = (m - 1) / (m + 1), kept as a value and a remainder, ln m = 2 s (1 + s^2 (1/3 + s^2 Q(s^2))).
+        // ln(m) = 2 * s * (1 + s^2 * (1/3 + s^2 * AtanhTail(s^2))), where s = (m - 1) / (m + 1).
         var f = m - Create(1.0);
         var d = m + Create(1.0);
         var dRest = m - (d - Create(1.0));
@@ -361,7 +367,7 @@ public static class LaneMath
     /// Approximates (atanh(s)/s - 1 - z/3) / z^2 for z = s^2 at most 0.0295. The error of the fit is 4.6e-18.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes AtanhTail(Lanes z)
+    private static Doubles AtanhTail(Doubles z)
     {
         var w = z * z;
         var even = FusedMultiplyAdd(Create(0.05853097844940682), w, Create(0.07692297467298959));
@@ -377,7 +383,7 @@ public static class LaneMath
     /// Reduces the argument x + rest as <see cref="ExpReduced"/> does, and sets <paramref name="expm1"/> to e^r - 1.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static Lanes ExpPairReduced(Lanes x, Lanes rest, out Lanes expm1)
+    internal static Doubles ExpPairReduced(Doubles x, Doubles rest, out Doubles expm1)
     {
         var shifted = FusedMultiplyAdd(x, Create(Log2E), Create(RoundingShift));
         var n = shifted - Create(RoundingShift);

@@ -16,6 +16,8 @@ public sealed class LatinHypercube
     private const int Rounds = 6;
     private const uint PermutationDraws = 0;
     private const uint JitterDraws = 1;
+    private const double TwoToMinus32 = 2.3283064365386963e-10;
+    private const double LargestBelowOne = 1 - 1.1102230246251565e-16;
 
     private readonly PhiloxKey _key;
     private readonly int _halfBits;
@@ -31,7 +33,8 @@ public sealed class LatinHypercube
         Points = points;
         Dimensions = dimensions;
         _key = PhiloxKey.Create(seed, "latin-hypercube");
-        for (_halfBits = 1; 1L << (2 * _halfBits) < points;)
+        _halfBits = 1;
+        while (1L << (2 * _halfBits) < points)
         {
             _halfBits++;
         }
@@ -47,10 +50,9 @@ public sealed class LatinHypercube
     public double Coordinate(long point, int dimension)
     {
         var slice = Slice(point, dimension);
-        var words = Philox.Generate(
-            new((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), _key);
+        var words = Philox.Generate(new((uint)point, (uint)(point >> 32), (uint)dimension, JitterDraws), _key);
         // With a 32-bit offset and at most 2^40 slices, the sum is precise enough to stay within the slice.
-        return Math.Min((slice + (words.W0 + 0.5) * 2.3283064365386963e-10) / Points, 1 - 1.1102230246251565e-16);
+        return Math.Min((slice + (words.W0 + 0.5) * TwoToMinus32) / Points, LargestBelowOne);
     }
 
     /// <summary>Returns the index of a point's slice, from 0 to <see cref="Points"/> - 1.</summary>
@@ -60,7 +62,8 @@ public sealed class LatinHypercube
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(point, Points);
         ArgumentOutOfRangeException.ThrowIfNegative(dimension);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(dimension, Dimensions);
-        // The network permutes a power of four; following its cycle until it is below N permutes 0..N-1.
+        // The network permutes the numbers below a power of four. Repeating it until the result is below N gives a
+        // permutation of 0..N-1.
         do
         {
             point = Shuffle(point, dimension);

@@ -8,10 +8,10 @@ namespace ScenarioGrid.Kernel.Numerics;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Each point is computed independently. Bit k of the Gray code of i selects direction number k, and the selected
-/// numbers are combined by XOR. Take any 2^k consecutive points that start at a multiple of 2^k. In each dimension,
-/// every interval of length 2^-k contains exactly one of them, with or without scrambling. The number of points should
-/// therefore be a power of two.
+/// Each point is computed independently. Bit k of the Gray code of its index selects direction number k, and the
+/// selected numbers are combined by XOR. Take any 2^k consecutive points that start at a multiple of 2^k. In each
+/// dimension, every interval of length 2^-k contains exactly one of them, with or without scrambling. The number of
+/// points should therefore be a power of two.
 /// </para>
 /// <para>
 /// Scrambling is hash-based Owen (nested uniform) scrambling: reverse the bits, apply a hash in which each bit depends
@@ -33,9 +33,11 @@ public sealed class SobolSequence
     public const long MaxPoints = 1L << 32;
 
     private const int Bits = 32;
+    private const double TwoToMinus32 = 2.3283064365386963e-10;
 
     /// <summary>
-    /// One row per dimension, from the second: the inner coefficients a of the primitive polynomial, then m_1 to m_s.
+    /// Joe and Kuo's table, with one row per dimension from the second. A row holds the inner coefficients of the
+    /// primitive polynomial as the bits of one number, followed by the initial direction numbers.
     /// </summary>
     private static readonly uint[][] JoeKuo =
     [
@@ -70,8 +72,7 @@ public sealed class SobolSequence
         if (seed is { } value)
         {
             var key = PhiloxKey.Create(value, "sobol");
-            _seeds = [.. Enumerable.Range(0, dimensions).Select(d =>
-                Philox.Generate(new((uint)d, 0, 0, 0), key).W0)];
+            _seeds = [.. Enumerable.Range(0, dimensions).Select(d => Philox.Generate(new((uint)d, 0, 0, 0), key).W0)];
         }
     }
 
@@ -83,7 +84,7 @@ public sealed class SobolSequence
     /// </summary>
     /// <param name="point">Index of the point, from 0 to 2^32 - 1.</param>
     /// <param name="dimension">Zero-based index of the dimension.</param>
-    public double Coordinate(long point, int dimension) => (Word(point, dimension) + 0.5) * 2.3283064365386963e-10;
+    public double Coordinate(long point, int dimension) => (Word(point, dimension) + 0.5) * TwoToMinus32;
 
     /// <summary>Returns a coordinate of a point in units of 2^-32.</summary>
     /// <inheritdoc cref="Coordinate"/>
@@ -102,7 +103,7 @@ public sealed class SobolSequence
     }
 
     /// <summary>
-    /// Computes the direction numbers v_1 to v_32 by the recurrence of the dimension's primitive polynomial.
+    /// Computes the 32 direction numbers by the recurrence of the dimension's primitive polynomial.
     /// </summary>
     internal static uint[] Directions(int dimension)
     {

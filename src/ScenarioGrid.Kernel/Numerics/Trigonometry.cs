@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using static System.Numerics.Vector;
-using Lanes = System.Numerics.Vector<double>;
+using Doubles = System.Numerics.Vector<double>;
 
 namespace ScenarioGrid.Kernel.Numerics;
 
@@ -14,7 +14,8 @@ public static class Trigonometry
     public const double MaxAngle = 1e9;
 
     /// <summary>
-    /// Returns the sine of x in radians, with an error below 1 ulp for |x| up to <see cref="MaxAngle"/>.
+    /// Returns the sine of x in radians, with an error below one unit in the last place (ulp) for |x| up to
+    /// <see cref="MaxAngle"/>.
     /// </summary>
     /// <remarks>
     /// The kernels follow fdlibm k_sin.c and k_cos.c. The argument reduction splits pi/2 into three parts of 53 bits.
@@ -24,7 +25,7 @@ public static class Trigonometry
     {
         var quadrant = Reduce(x.Value, out var r, out var rest);
         var y = SinInQuadrant(quadrant, r, rest);
-        y = ConditionalSelect(Vector.Equals<double>(x.Value, Lanes.Zero), x.Value, y);
+        y = ConditionalSelect(Vector.Equals<double>(x.Value, Doubles.Zero), x.Value, y);
         return Vec.Select(Vec.Abs(x) <= MaxAngle, y, double.NaN);
     }
 
@@ -46,30 +47,34 @@ public static class Trigonometry
     /// <inheritdoc cref="Cos(Vec)"/>
     public static double Cos(double x) => Cos(new Vec(x))[0];
 
-    /// <summary>Reduces x to k pi/2 + r + rest with |r| at most pi/4, and returns k in the low bits.</summary>
+    /// <summary>
+    /// Reduces x to k * pi/2 + r + rest, with an integer k, |r| at most pi/4 and the rounding error of r in rest.
+    /// Returns k in the low bits.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector<long> Reduce(Lanes x, out Lanes r, out Lanes rest)
+    private static Vector<long> Reduce(Doubles x, out Doubles r, out Doubles rest)
     {
-        const double Part1 = 1.5707963267948966;
-        const double Part2 = 6.123233995736766e-17;
-        const double Part3 = -1.4973849048591698e-33;
-        var shifted = FusedMultiplyAdd(x, Create(0.6366197723675814), Create(LaneMath.RoundingShift));
+        const double HalfPiHigh = 1.5707963267948966;
+        const double HalfPiMiddle = 6.123233995736766e-17;
+        const double HalfPiLow = -1.4973849048591698e-33;
+        const double TwoOverPi = 0.6366197723675814;
+        var shifted = FusedMultiplyAdd(x, Create(TwoOverPi), Create(LaneMath.RoundingShift));
         var k = shifted - Create(LaneMath.RoundingShift);
 
         // The first step is exact. The second keeps both its own rounding error and that of its product.
-        var first = FusedMultiplyAdd(k, Create(-Part1), x);
-        var product = k * Part2;
-        var productRest = FusedMultiplyAdd(k, Create(Part2), -product);
+        var first = FusedMultiplyAdd(k, Create(-HalfPiHigh), x);
+        var product = k * HalfPiMiddle;
+        var productRest = FusedMultiplyAdd(k, Create(HalfPiMiddle), -product);
         r = first - product;
-        var moved = r - first;
-        var roundingError = first - (r - moved) - (product + moved);
-        rest = FusedMultiplyAdd(k, Create(-Part3), roundingError - productRest);
+        var roundedAddend = r - first;
+        var roundingError = first - (r - roundedAddend) - (product + roundedAddend);
+        rest = FusedMultiplyAdd(k, Create(-HalfPiLow), roundingError - productRest);
         return shifted.As<double, long>();
     }
 
-    /// <summary>Returns sin(r + rest + quadrant pi/2) for |r| at most pi/4.</summary>
+    /// <summary>Returns sin(r + rest + quadrant * pi/2) for |r| at most pi/4.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Lanes SinInQuadrant(Vector<long> quadrant, Lanes r, Lanes rest)
+    private static Doubles SinInQuadrant(Vector<long> quadrant, Doubles r, Doubles rest)
     {
         var z = r * r;
         var sineTail = FusedMultiplyAdd(Create(1.58969099521155010221e-10), z, Create(-2.50507602534068634195e-08));

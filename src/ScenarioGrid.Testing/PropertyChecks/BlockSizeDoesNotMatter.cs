@@ -17,10 +17,10 @@ internal sealed class BlockSizeDoesNotMatter : ComponentProperty
     public override string? Check(TestSubject subject, int seed)
     {
         var testCase = PropertyCase.DrawStandard(subject, seed, Paths);
-        var whole = new PropertyRun(testCase, Paths).Record();
+        var singleBlock = new PropertyRun(testCase, Paths).Record();
         return new[] { Vec.MaxWidth, 2 * Vec.MaxWidth }
             .Select(block => DescribeDivergence(testCase, $"one block of {Paths} and blocks of {block}",
-                whole.FindDifference(new PropertyRun(testCase, block).Record())))
-            .FirstOrDefault(b => b is not null);
+                singleBlock.FindDifference(new PropertyRun(testCase, block).Record())))
+            .FirstOrDefault(violation => violation is not null);
     }
 }

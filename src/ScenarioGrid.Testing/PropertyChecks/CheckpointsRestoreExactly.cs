@@ -11,8 +11,9 @@ internal sealed class CheckpointsRestoreExactly : ComponentProperty
     {
         var trial = subject.GetTrial(seed);
         var testCase = trial.Case;
-        var at = 1 + testCase.Random(1).Next(testCase.Ticks - 1);
-        return DescribeDivergence(testCase, $"without and with a checkpoint before tick {at}",
-            trial.Recording.FindDifference(new PropertyRun(testCase, testCase.Paths) { RestoreAt = at }.Record()));
+        var tick = 1 + testCase.Random(purpose: 1).Next(testCase.Ticks - 1);
+        var restored = new PropertyRun(testCase, testCase.Paths) { RestoreAt = tick }.Record();
+        return DescribeDivergence(
+            testCase, $"without and with a checkpoint before tick {tick}", trial.Recording.FindDifference(restored));
     }
 }

@@ -6,7 +6,7 @@ internal sealed class EveryParameterMatters : ComponentProperty
     private const int Attempts = 320;
     private const int Ticks = 60;
     private const int Paths = 16;
-    private const int LongestTick = 21_600;
+    private const int ExtraTickSeconds = 21_600;
 
     public override string Name => "every parameter matters";
 
@@ -19,11 +19,12 @@ internal sealed class EveryParameterMatters : ComponentProperty
         // One scenario with a difference is enough, so the slow scenarios are tried last.
         var attempts = Enumerable.Range(seed * 1000, Attempts)
             .OrderBy(number => PropertyCase.UsesExtraTickLength(kind, number))
-            .Select(number => new Trial(() => PropertyCase.Draw(subject, number, Ticks, Paths, LongestTick)))
+            .Select(number => new Trial(() => PropertyCase.Draw(subject, number, Ticks, Paths, ExtraTickSeconds)))
             .ToArray();
         var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts))
             .ToArray();
-        return unused.Length == 0 ? null
+        return unused.Length == 0
+            ? null
             : $"  {string.Join("\n  ", unused)}\n  tried in {Attempts} random scenarios";
     }
 
@@ -32,8 +33,8 @@ internal sealed class EveryParameterMatters : ComponentProperty
         var p = kind.Parameters[parameter];
         if (p.Choices is null)
         {
-            return attempts.Any(a => AffectsOutputs(a, parameter)) ? []
-                : [$"parameter {p.Name} affects no output or push"];
+            var isUsed = attempts.Any(attempt => AffectsOutputs(attempt, parameter));
+            return isUsed ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 
         // Every pair of choices must give different results in some scenario.
@@ -45,12 +46,15 @@ internal sealed class EveryParameterMatters : ComponentProperty
 
     private static bool AffectsOutputs(Trial attempt, int parameter)
     {
-        // The bounds usually have the largest effect. Other values are tried too, as a bound may disable a feature.
+        // The bounds usually have the largest effect. Other values are tried too, as a bound may disable a feature. So
+        // the scenarios take turns to try the lower bound, the upper bound and a random value.
         var testCase = attempt.Case;
         var p = testCase.Kind.Parameters[parameter];
         var value = testCase.Seed % 3 == 0 ? p.Low : p.High;
-        var values = testCase.Seed % 3 == 2 || value == testCase.Values[parameter]
-            || ParameterDraw.IsStructural(testCase.Kind, parameter)
+        var usesRandomValue = testCase.Seed % 3 == 2
+            || value == testCase.Values[parameter]
+            || ParameterDraw.IsStructural(testCase.Kind, parameter);
+        var values = usesRandomValue
             ? ParameterDraw.Redraw(testCase.Kind, testCase.Values, parameter, testCase.Random(parameter))
             : ParameterDraw.With(testCase.Kind, testCase.Values, parameter, value);
         return values is not null
@@ -60,16 +64,21 @@ internal sealed class EveryParameterMatters : ComponentProperty
     private static bool Differ(Trial attempt, int parameter, int first, int second)
     {
         var testCase = attempt.Case;
-        if (ParameterDraw.With(testCase.Kind, testCase.Values, parameter, first) is not { } one
-            || ParameterDraw.With(testCase.Kind, testCase.Values, parameter, second) is not { } two)
+        if (ParameterDraw.With(testCase.Kind, testCase.Values, parameter, first) is not { } firstValues
+            || ParameterDraw.With(testCase.Kind, testCase.Values, parameter, second) is not { } secondValues)
         {
             return false;
         }
 
         // If the scenario already uses one of the two choices, its recording can be reused.
-        (one, two) = testCase.Values[parameter] == second ? (two, one) : (one, two);
-        var recording = one.SequenceEqual(testCase.Values) ? attempt.Recording
-            : new PropertyRun(testCase with { Values = one }, Paths).Record();
-        return new PropertyRun(testCase with { Values = two }, Paths).OutputsDifferFrom(recording);
+        if (testCase.Values[parameter] == second)
+        {
+            (firstValues, secondValues) = (secondValues, firstValues);
+        }
+
+        var recording = firstValues.SequenceEqual(testCase.Values)
+            ? attempt.Recording
+            : new PropertyRun(testCase with { Values = firstValues }, Paths).Record();
+        return new PropertyRun(testCase with { Values = secondValues }, Paths).OutputsDifferFrom(recording);
     }
 }

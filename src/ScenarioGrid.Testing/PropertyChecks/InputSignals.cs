@@ -4,20 +4,20 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 /// Plausible random values on each path for a component's inputs, inboxes, stress inputs and risk factors.
 /// </summary>
 /// <remarks>
-/// All prices of a path follow one random walk and reserves are consistent with it, so the inputs resemble a market
-/// rather than independent noise. The values of a path depend only on the seed and the path number.
+/// All prices of a path follow one random walk, and pool reserves are consistent with it, so the inputs resemble a
+/// market rather than independent noise. The values of a path depend only on the seed and the path number.
 /// </remarks>
 internal sealed class InputSignals
 {
     private readonly ComponentKind _kind;
-    private readonly bool[] _present;
+    private readonly bool[] _isConnected;
     private readonly int _paths;
     private readonly double[][][] _values;
 
-    private InputSignals(ComponentKind kind, bool[] present, int paths, double[][][] values)
+    private InputSignals(ComponentKind kind, bool[] isConnected, int paths, double[][][] values)
     {
         _kind = kind;
-        _present = present;
+        _isConnected = isConnected;
         _paths = paths;
         _values = values;
     }
@@ -34,22 +34,26 @@ internal sealed class InputSignals
     {
         var kind = subject.Kind;
         var random = new Random(seed);
-        var slots = kind.Ports.Where(p => p.Route is not null).Select(p => GetSlotPath(p)).Distinct()
+
+        // Each optional slot is set with a probability of 70 %.
+        var isSlotSet = kind.Ports.Where(p => p.Route is not null).Select(p => GetSlotPath(p)).Distinct()
             .ToDictionary(s => s, _ => random.Next(10) < 7, StringComparer.Ordinal);
-        var present = kind.Ports.Select(p => p.Kind != LaneKind.Input || p.Fallback is null || slots[GetSlotPath(p)])
+        var isConnected = kind.Ports
+            .Select(p => p.Kind != LaneKind.Input || p.Fallback is null || isSlotSet[GetSlotPath(p)])
             .ToArray();
         var latency = 1 + random.Next(2);
-        var calm = random.NextDouble();
+        var quietness = random.NextDouble();
 
         // In half of the scenarios, all paths share an initial state, as in a campaign. Otherwise they are independent.
-        (double, double)? common = random.Next(2) == 0 ? null
+        (double Price, double Reserve)? sharedStart = random.Next(2) == 0
+            ? null
             : (Math.Pow(10, 5 * random.NextDouble()), Math.Pow(10, 2 + 5 * random.NextDouble()));
         var values = kind.Ports.Select((port, i) => Enumerable.Range(0, IsFed(port) ? listCounts[i] * port.Rows : 0)
             .Select(_ => new double[ticks * paths]).ToArray()).ToArray();
         for (var path = 0; path < paths; path++)
         {
             var pathRandom = new Random(unchecked(seed * 7919 + path));
-            var generator = new SignalGenerator(subject.Ranges, pathRandom, seconds, calm, latency, common);
+            var generator = new SignalGenerator(subject.Ranges, pathRandom, seconds, quietness, latency, sharedStart);
             for (var tick = 0; tick < ticks; tick++)
             {
                 generator.Advance();
@@ -66,11 +70,11 @@ internal sealed class InputSignals
             }
         }
 
-        return new InputSignals(kind, present, paths, values);
+        return new InputSignals(kind, isConnected, paths, values);
     }
 
     /// <summary>Returns true if a port is fed externally and its slot is filled.</summary>
-    public bool Feeds(int port) => _present[port] && IsFed(_kind.Ports[port]);
+    public bool Feeds(int port) => _isConnected[port] && IsFed(_kind.Ports[port]);
 
     /// <summary>
     /// Returns a row's values at a tick, starting at <paramref name="firstPath"/>. If parameters give the lane more
@@ -85,24 +89,27 @@ internal sealed class InputSignals
     /// <summary>Returns a copy whose odd paths are taken from other signals.</summary>
     public InputSignals WithOddPathsOf(InputSignals other)
     {
-        var mixed = _values.Select((port, p) => port.Select((lane, item) =>
+        var interleaved = _values.Select((port, p) => port.Select((lane, item) =>
             lane.Select((value, i) => i % _paths % 2 == 0 ? value : other._values[p][item][i]).ToArray())
             .ToArray()).ToArray();
-        return new InputSignals(_kind, _present, _paths, mixed);
+        return new InputSignals(_kind, _isConnected, _paths, interleaved);
     }
 
     /// <summary>Returns a copy that is rotated to start the given number of paths later.</summary>
     public InputSignals Rotate(int paths)
     {
-        var later = _values.Select(port => port.Select(lane => lane.Select((_, i) =>
+        var rotated = _values.Select(port => port.Select(lane => lane.Select((_, i) =>
             lane[i / _paths * _paths + (i + paths) % _paths]).ToArray()).ToArray()).ToArray();
-        return new InputSignals(_kind, _present, _paths, later);
+        return new InputSignals(_kind, _isConnected, _paths, rotated);
     }
 
     /// <summary>Formats the inputs of a path at a tick for a failure message.</summary>
-    public string Describe(int tick, int path) => string.Join(", ", Enumerable.Range(0, _kind.Ports.Count)
-        .Where(Feeds).Select(p =>
-            FormattableString.Invariant($"{_kind.Ports[p].Name} = {_values[p][0][tick * _paths + path]:R}")));
+    public string Describe(int tick, int path)
+    {
+        string Format(int port) =>
+            FormattableString.Invariant($"{_kind.Ports[port].Name} = {_values[port][0][tick * _paths + path]:R}");
+        return string.Join(", ", Enumerable.Range(0, _kind.Ports.Count).Where(Feeds).Select(Format));
+    }
 
     private static bool IsFed(PortInfo port) =>
         port.Kind is LaneKind.Input or LaneKind.Inbox or LaneKind.StressInput or LaneKind.Factor;

@@ -7,9 +7,10 @@ internal sealed class OutputsWithinBounds : ComponentProperty
 
     public override int Scenarios => 24;
 
-    public override string? Check(TestSubject subject, int seed) => ValueScan.First(
-        subject.GetTrial(seed), (port, value) =>
-            !(value >= port.Low && value <= port.High), DescribeBounds, IsBounded);
+    public override string? Check(TestSubject subject, int seed) =>
+        ValueScan.First(subject.GetTrial(seed), IsOutOfBounds, DescribeBounds, IsBounded);
+
+    private static bool IsOutOfBounds(PortInfo port, double value) => !(value >= port.Low && value <= port.High);
 
     private static string DescribeBounds(PortInfo port) =>
         FormattableString.Invariant($"is outside [{port.Low:R}, {port.High:R}]");

@@ -6,7 +6,10 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 /// <summary>The generator of random parameter values that satisfy a kind's bounds and constraints.</summary>
 internal static class ParameterDraw
 {
-    /// <summary>Maximum excess of a size parameter over its minimum, which keeps the tests fast.</summary>
+    /// <summary>
+    /// A parameter that sets the number of rows of a lane is drawn at most this far above its minimum, which keeps the
+    /// tests fast.
+    /// </summary>
     private const int MaxExtraRows = 8;
 
     private static readonly ConcurrentDictionary<Type, double[]> Caps = new();
@@ -14,19 +17,19 @@ internal static class ParameterDraw
     /// <summary>Generates values that satisfy all constraints.</summary>
     public static double[] Values(ComponentKind kind, Random random)
     {
-        var values = kind.Parameters.Select((_, i) => Value(kind, i, random)).ToArray();
+        var values = kind.Parameters.Select((_, i) => DrawValue(kind, i, random)).ToArray();
         for (var attempt = 0; attempt < 100; attempt++)
         {
-            var broken = kind.Check(values).Select(b => kind.IndexOf(b.Parameter)).Distinct().ToArray();
-            if (broken.Length == 0)
+            var violating = kind.Check(values).Select(b => kind.IndexOf(b.Parameter)).Distinct().ToArray();
+            if (violating.Length == 0)
             {
                 return values;
             }
 
             // Redraw the parameters that violate a constraint. Every eighth attempt uses their defaults instead.
-            foreach (var i in broken.Select(b => b < 0 ? random.Next(values.Length) : b))
+            foreach (var i in violating.Select(b => b < 0 ? random.Next(values.Length) : b))
             {
-                values[i] = attempt % 8 == 7 ? kind.Parameters[i].Default : Value(kind, i, random);
+                values[i] = attempt % 8 == 7 ? kind.Parameters[i].Default : DrawValue(kind, i, random);
             }
         }
 
@@ -38,7 +41,7 @@ internal static class ParameterDraw
     {
         for (var attempt = 0; attempt < 30; attempt++)
         {
-            var value = Value(kind, parameter, random);
+            var value = DrawValue(kind, parameter, random);
             if (value != values[parameter] && With(kind, values, parameter, value) is { } other)
             {
                 return other;
@@ -63,7 +66,7 @@ internal static class ParameterDraw
     private static double Cap(ComponentKind kind, int parameter) =>
         Caps.GetOrAdd(kind.Type, _ => StructuralCaps(kind))[parameter];
 
-    private static double Value(ComponentKind kind, int parameter, Random random)
+    private static double DrawValue(ComponentKind kind, int parameter, Random random)
     {
         var p = kind.Parameters[parameter];
         if (p.Unit is null)
@@ -78,18 +81,19 @@ internal static class ParameterDraw
             return Quantity.None;
         }
 
+        // The default (30 %), a value near it (40 %), any allowed value (20 %) or a bound (10 %).
         var value = choice switch
         {
             < 3 => p.Default,
-            < 7 => Near(p.Default is Quantity.None ? 0 : p.Default, p.Low, high, random),
-            < 9 => Anywhere(p.Low, high, random),
+            < 7 => DrawNear(p.Default is Quantity.None ? 0 : p.Default, p.Low, high, random),
+            < 9 => DrawFromRange(p.Low, high, random),
             _ => random.Next(2) == 0 ? p.Low : high,
         };
         value = Math.Clamp(value, p.Low, high);
         return p.IsInteger ? Math.Round(value) : value;
     }
 
-    private static double Near(double value, double low, double high, Random random)
+    private static double DrawNear(double value, double low, double high, Random random)
     {
         if (value != 0)
         {
@@ -100,7 +104,7 @@ internal static class ParameterDraw
         return low < 0 && random.Next(2) == 0 ? -magnitude : magnitude;
     }
 
-    private static double Anywhere(double low, double high, Random random)
+    private static double DrawFromRange(double low, double high, Random random)
     {
         var min = low > 0 ? low : high * 1e-6;
         return low < 0 || high / min < 100
@@ -112,8 +116,9 @@ internal static class ParameterDraw
     private static double[] StructuralCaps(ComponentKind kind)
     {
         double[] defaults = [.. kind.Parameters.Select(p => p.Default)];
-        return [.. kind.Parameters.Select(
-            (p, i) => IsStructural(p, i) ? Math.Min(p.High, p.Low + MaxExtraRows) : p.High)];
+        return [.. kind.Parameters.Select((p, i) => IsStructural(p, i) ? ReducedBound(p) : p.High)];
+
+        static double ReducedBound(ParameterInfo p) => Math.Min(p.High, p.Low + MaxExtraRows);
 
         bool IsStructural(ParameterInfo p, int i) =>
             p.IsInteger && p.Unit is not null && kind.Shock is null && Rows(i, p.Low) != Rows(i, p.High);

@@ -14,18 +14,17 @@ internal sealed class PathsAreIndependent : ComponentProperty
         var trial = subject.GetTrial(seed);
         var testCase = trial.Case;
         var reference = trial.Recording;
-        var otherSeed = testCase.Random(2).Next();
-        var other = InputSignals.Draw(
+        var otherSeed = testCase.Random(purpose: 2).Next();
+        var otherInputs = InputSignals.Draw(
             subject, testCase.ListCounts, otherSeed, testCase.Ticks, testCase.TickSeconds, testCase.Paths);
-        var mixed = new PropertyRun(testCase, testCase.Paths, testCase.Inputs.WithOddPathsOf(other)).Record();
+        var oddPathsChanged = new PropertyRun(testCase, testCase.Paths, testCase.Inputs.WithOddPathsOf(otherInputs));
+        var evenPathDifference = reference.FindDifference(oddPathsChanged.Record(), pathStep: 2);
 
         // Shifting the vector boundaries gives each path different neighbours but the same random numbers.
-        var shift = 1 + testCase.Random(3).Next(Vec.MaxWidth - 1);
-        var later = new PropertyRun(
-            testCase, testCase.Paths, testCase.Inputs.Rotate(shift)) { FirstPath = shift }.Record();
-        return DescribeDivergence(
-            testCase, "even paths, with only the odd paths' inputs changed", reference.FindDifference(mixed, 2))
-            ?? DescribeDivergence(
-                testCase, $"vectors from path 0 and from path {shift}", reference.FindDifference(later, shift: shift));
+        var shift = 1 + testCase.Random(purpose: 3).Next(Vec.MaxWidth - 1);
+        var shifted = new PropertyRun(testCase, testCase.Paths, testCase.Inputs.Rotate(shift)) { FirstPath = shift };
+        var shiftDifference = reference.FindDifference(shifted.Record(), shift: shift);
+        return DescribeDivergence(testCase, "even paths, with only the odd paths' inputs changed", evenPathDifference)
+            ?? DescribeDivergence(testCase, $"vectors from path 0 and from path {shift}", shiftDifference);
     }
 }

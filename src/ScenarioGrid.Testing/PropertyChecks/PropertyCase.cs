@@ -8,7 +8,9 @@ internal sealed record PropertyCase(
     ComponentKind Kind, int Seed, double[] Values, double Onset, double TickSeconds, int Ticks, int Paths,
     int[] ListCounts, InputSignals Inputs)
 {
-    /// <summary>Limit on the simulated time, because some components process long ticks block by block.</summary>
+    /// <summary>
+    /// Limit on the simulated time. Some components simulate each blockchain block of a long tick, which is slow.
+    /// </summary>
     private const int MaxSeconds = 36_000;
 
     private const int MinTicks = 12;
@@ -20,15 +22,17 @@ internal sealed record PropertyCase(
     /// <param name="seed">Number of the scenario.</param>
     /// <param name="ticks">Number of ticks, which is reduced if the ticks are long.</param>
     /// <param name="paths">Paths, a multiple of <see cref="Vec.MaxWidth"/>.</param>
-    /// <param name="longest">An extra tick length that is exempt from the time limit, for slow effects.</param>
-    public static PropertyCase Draw(TestSubject subject, int seed, int ticks, int paths, double longest = 60)
+    /// <param name="extraLength">
+    /// An extra tick length that is exempt from the time limit. It reveals effects that take a long time to appear.
+    /// </param>
+    public static PropertyCase Draw(TestSubject subject, int seed, int ticks, int paths, double extraLength = 60)
     {
         var kind = subject.Kind;
         var caseSeed = ComputeSeed(kind.Name, seed);
         var random = new Random(caseSeed);
-        var length = random.Next(TickLengths.Length + 1);
-        var seconds = length == TickLengths.Length ? longest : TickLengths[length];
-        ticks = seconds == longest ? ticks : Math.Min(ticks, Math.Max(MinTicks, (int)(MaxSeconds / seconds)));
+        var lengthIndex = random.Next(TickLengths.Length + 1);
+        var seconds = lengthIndex == TickLengths.Length ? extraLength : TickLengths[lengthIndex];
+        ticks = seconds == extraLength ? ticks : Math.Min(ticks, Math.Max(MinTicks, (int)(MaxSeconds / seconds)));
         var lists = kind.Slots.Where(s => s.IsList).ToDictionary(s => s.Name, _ => 1 + random.Next(4));
         int[] counts = [.. kind.Ports.Select(p => p.IsList ? lists[p.Route!.Slots[0]] : 1)];
         var values = ParameterDraw.Values(kind, random);
@@ -37,7 +41,7 @@ internal sealed record PropertyCase(
         return new PropertyCase(kind, seed, values, onset, seconds, ticks, paths, counts, inputs);
     }
 
-    /// <summary>Generates a scenario of the standard size, with a number of ticks that depends on the seed.</summary>
+    /// <summary>Generates a scenario of the standard size, with 40 to 160 ticks depending on the seed.</summary>
     public static PropertyCase DrawStandard(TestSubject subject, int seed, int paths = 32) =>
         Draw(subject, seed, 40 + seed * 37 % 121, paths);
 
@@ -66,10 +70,11 @@ internal sealed record PropertyCase(
     /// <summary>Formats everything needed to reproduce a failure.</summary>
     public string Describe(int tick = -1, int path = -1)
     {
-        var values = string.Join(", ", Kind.Parameters.Select((p, i) =>
-            p.Choices is null ? FormattableString.Invariant($"{p.Name} = {Values[i]:R}")
-                : $"{p.Name} = {p.Choices[(int)Values[i]]}"));
-        var inputs = tick < 0 || tick >= Ticks || path < 0 ? ""
+        var values = string.Join(", ", Kind.Parameters.Select((p, i) => p.Choices is null
+            ? FormattableString.Invariant($"{p.Name} = {Values[i]:R}")
+            : $"{p.Name} = {p.Choices[(int)Values[i]]}"));
+        var inputs = tick < 0 || tick >= Ticks || path < 0
+            ? ""
             : $"\n  inputs at that tick and path: {Inputs.Describe(tick, path)}";
         return FormattableString.Invariant($"  scenario {Seed}: {Ticks} ticks of {TickSeconds} s, {Paths} paths")
             + FormattableString.Invariant($", onset {Onset} s")

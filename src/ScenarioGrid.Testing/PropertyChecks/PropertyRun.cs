@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Testing.PropertyChecks;
@@ -180,12 +179,13 @@ internal sealed class PropertyRun
             for (var item = 0; item < Instance.Lanes[port].Length; item++)
             {
                 var order = Instance.Lanes[port][item].Span;
-                if (Find(push, isSell ? "sellFill" : "buyFill", item) is not { } fill)
+                if (FindSource(push, isSell ? "sellFill" : "buyFill", item) is not { } fill)
                 {
                     continue;
                 }
 
                 for (var path = 0; path < order.Length; path++)
+                // The filled share of an order is 1 minus half the previous share, so it varies over time.
                 {
                     fill.Span[path] = order[path] > 0 ? 1 - 0.5 * fill.Span[path] : 0;
                 }
@@ -193,7 +193,8 @@ internal sealed class PropertyRun
         }
     }
 
-    private Lane? Find(PortInfo push, string name, int item)
+    /// <summary>Returns the source lane of the named input from the instance that receives a push, or null.</summary>
+    private Lane? FindSource(PortInfo push, string name, int item)
     {
         for (var port = 0; port < _sources.Length; port++)
         {

@@ -16,7 +16,11 @@ internal sealed class Recording
         _ticks = [.. Enumerable.Range(0, testCase.Ticks + 1).Select(_ => new double[Rows.Length * testCase.Paths])];
     }
 
-    /// <summary>A row of an owned lane.</summary>
+    /// <summary>One row of a state, output or push.</summary>
+    /// <param name="Port">Index of the port.</param>
+    /// <param name="Info">Metadata of the port.</param>
+    /// <param name="Item">Index of the lane if the port is a list, and otherwise 0.</param>
+    /// <param name="Index">Index of the row within the lane.</param>
     public sealed record Row(int Port, PortInfo Info, int Item, int Index);
 
     public Row[] Rows { get; }
@@ -56,13 +60,13 @@ internal sealed class Recording
         {
             for (var row = 0; row < Rows.Length; row++)
             {
-                var mine = At(record, row)[shift..];
-                var others = other.At(record, row);
-                for (var i = 0; i < mine.Length; i += pathStep)
+                var values = At(record, row)[shift..];
+                var otherValues = other.At(record, row);
+                for (var i = 0; i < values.Length; i += pathStep)
                 {
-                    if (BitConverter.DoubleToInt64Bits(mine[i]) != BitConverter.DoubleToInt64Bits(others[i]))
+                    if (BitConverter.DoubleToInt64Bits(values[i]) != BitConverter.DoubleToInt64Bits(otherValues[i]))
                     {
-                        return new Difference(record - 1, GetRowName(row), i + shift, mine[i], others[i]);
+                        return new Difference(record - 1, GetRowName(row), i + shift, values[i], otherValues[i]);
                     }
                 }
             }

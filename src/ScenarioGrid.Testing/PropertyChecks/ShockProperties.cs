@@ -4,6 +4,7 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 internal static class ShockProperties
 {
     private const int Scenarios = 200;
+    private const double HundredDays = 8_640_000;
 
     /// <summary>The property checks by name. Each returns a description of a violation, or null.</summary>
     public static IReadOnlyDictionary<string, Func<ComponentKind, ComponentCatalog, string?>> All { get; } =
@@ -20,7 +21,8 @@ internal static class ShockProperties
     private static string? StressInputExists(ComponentKind kind, ComponentCatalog catalog)
     {
         var neutrals = GetStressInputs(kind, catalog).Select(d => d.Initial).Distinct().ToArray();
-        return neutrals.Length == 1 ? null
+        return neutrals.Length == 1
+            ? null
             : $"  the stress input {kind.Shock!.StressInput} must exist in the catalog and have one neutral value, "
                 + $"but has [{string.Join(", ", neutrals)}]";
     }
@@ -29,42 +31,55 @@ internal static class ShockProperties
     {
         var neutral = GetStressInputs(kind, catalog).Select(d => d.Initial).FirstOrDefault(double.NaN);
         return FindViolation(kind, (shock, seconds, _) => shock.ValueAt(seconds, 0) is var value && value != neutral
-            ? FormattableString.Invariant($"ValueAt({seconds:R}, 0) is {value:R}, neutral is {neutral:R}") : null);
+            ? FormattableString.Invariant($"ValueAt({seconds:R}, 0) is {value:R}, neutral is {neutral:R}")
+            : null);
     }
 
     private static string? IsFinite(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
-        shock.ValueAt(seconds, severity) is var value && !double.IsFinite(value)
-            ? FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {value}") : null);
+            shock.ValueAt(seconds, severity) is var value && !double.IsFinite(value)
+                ? FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {value}")
+                : null);
 
     private static string? IsDeterministic(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
-        (shock.ValueAt(seconds, severity), shock.ValueAt(seconds, severity)) is var (one, two) && !one.Equals(two)
-            ? FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {one:R}, then {two:R}") : null);
+        {
+            var first = shock.ValueAt(seconds, severity);
+            var second = shock.ValueAt(seconds, severity);
+            return first.Equals(second)
+                ? null
+                : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {first:R}, then {second:R}");
+        });
 
     private static string? AllocatesNothing(ComponentKind kind, ComponentCatalog catalog) =>
         FindViolation(kind, (shock, seconds, severity) =>
-    {
-        shock.ValueAt(seconds, severity);
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        shock.ValueAt(seconds, severity);
-        var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
-        return bytes == 0 ? null
-            : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) allocates {bytes} bytes");
-    });
+        {
+            shock.ValueAt(seconds, severity);
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            shock.ValueAt(seconds, severity);
+            var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
+            return bytes == 0
+                ? null
+                : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) allocates {bytes} bytes");
+        });
 
     private static string? EveryParameterMatters(ComponentKind kind, ComponentCatalog catalog)
     {
-        var unused = Enumerable.Range(0, kind.Parameters.Count).Where(p => !Enumerable.Range(1, Scenarios).Any(seed =>
-        {
-            var random = new Random(seed);
-            var values = ParameterDraw.Values(kind, random);
-            return ParameterDraw.Redraw(kind, values, p, random) is { } other
-                && Times(random).Any(
-                    t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
-        })).Select(p => kind.Parameters[p].Name).ToArray();
-        return unused.Length == 0 ? null
+        var unused = Enumerable.Range(0, kind.Parameters.Count)
+            .Where(parameter => !Enumerable.Range(1, Scenarios).Any(seed => AffectsValue(kind, parameter, seed)))
+            .Select(parameter => kind.Parameters[parameter].Name)
+            .ToArray();
+        return unused.Length == 0
+            ? null
             : $"  nothing changes with {string.Join(", ", unused)} in {Scenarios} scenarios";
+    }
+
+    private static bool AffectsValue(ComponentKind kind, int parameter, int seed)
+    {
+        var random = new Random(seed);
+        var values = ParameterDraw.Values(kind, random);
+        return ParameterDraw.Redraw(kind, values, parameter, random) is { } other
+            && Times(random).Any(t => kind.CreateShock(values).ValueAt(t, 1) != kind.CreateShock(other).ValueAt(t, 1));
     }
 
     private static string? FindViolation(ComponentKind kind, Func<Shock, double, double, string?> check)
@@ -89,10 +104,14 @@ internal static class ShockProperties
     }
 
     /// <summary>Draws log-uniform times from the onset to a hundred days after it.</summary>
-    private static double[] Times(Random random) =>
-        [0, .. Enumerable.Range(0, 23).Select(_ => Math.Floor(Math.Pow(8_640_000, random.NextDouble()))), 8_640_000];
+    private static double[] Times(Random random)
+    {
+        var times = Enumerable.Range(0, 23).Select(_ => Math.Floor(Math.Pow(HundredDays, random.NextDouble())));
+        return [0, .. times, HundredDays];
+    }
 
     private static IEnumerable<PortInfo> GetStressInputs(ComponentKind kind, ComponentCatalog catalog) =>
         catalog.Components.Values
-        .SelectMany(c => c.Ports).Where(p => p.Kind == LaneKind.StressInput && p.Name == kind.Shock!.StressInput);
+            .SelectMany(component => component.Ports)
+            .Where(port => port.Kind == LaneKind.StressInput && port.Name == kind.Shock!.StressInput);
 }

@@ -7,6 +7,7 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 /// The generator of a component's inputs on one path: a price, reserves that are consistent with it, and simple random
 /// processes for all other ports.
 /// </summary>
+/// <remarks>The constants are arbitrary. They only need to give plausible magnitudes and occasional extremes.</remarks>
 internal sealed class SignalGenerator
 {
     private const int MaxItems = 16;
@@ -14,42 +15,46 @@ internal sealed class SignalGenerator
     private static readonly string[] SignedFlows = ["netFlow", "liquidityFlow"];
 
     /// <summary>Names of cumulative ports, whose values never decrease.</summary>
-    private static readonly string[] Totals = ["stolen", "slashed", "badDebt", "griefBurn"];
+    private static readonly string[] CumulativePorts = ["stolen", "slashed", "badDebt", "griefBurn"];
 
     private readonly PortRanges _ranges;
     private readonly Random _random;
-    private readonly double _deviation;
-    private readonly double _idle;
+    private readonly double _volatilityPerTick;
+    private readonly double _quietness;
     private readonly int _latency;
-    private readonly double[] _share = new double[MaxItems];
-    private readonly double[] _premium = new double[MaxItems];
+
+    // Pool size and price of each instance in a list slot, relative to those of the first instance.
+    private readonly double[] _relativeSize = new double[MaxItems];
+    private readonly double[] _relativePrice = new double[MaxItems];
+
     private double _price;
     private double _reserve;
 
     /// <param name="ranges">The valid range of each port.</param>
     /// <param name="random">Random numbers of this path.</param>
     /// <param name="seconds">Length of a tick.</param>
-    /// <param name="calm">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
+    /// <param name="quietness">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
     /// <param name="latency">Ticks until the result of an order can be read.</param>
-    /// <param name="common">The initial price and base reserve of all paths, or null to draw them.</param>
+    /// <param name="sharedStart">The initial price and base reserve of all paths, or null to draw them.</param>
     public SignalGenerator(
-        PortRanges ranges, Random random, double seconds, double calm, int latency,
-        (double Price, double Reserve)? common)
+        PortRanges ranges, Random random, double seconds, double quietness, int latency,
+        (double Price, double Reserve)? sharedStart)
     {
         _ranges = ranges;
         _random = random;
-        _deviation = Math.Min((0.2 + 1.5 * random.NextDouble()) * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
-        _idle = calm;
+        var volatility = 0.2 + 1.5 * random.NextDouble();
+        _volatilityPerTick = Math.Min(volatility * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
+        _quietness = quietness;
         _latency = latency;
         var price = LogUniform(1, 1e5);
         var reserve = LogUniform(1e2, 1e7);
-        (_price, _reserve) = common ?? (price, reserve);
-        Array.Fill(_share, 1);
-        Array.Fill(_premium, 1);
+        (_price, _reserve) = sharedStart ?? (price, reserve);
+        Array.Fill(_relativeSize, 1);
+        Array.Fill(_relativePrice, 1);
         for (var item = 1; item < MaxItems; item++)
         {
-            _share[item] = LogUniform(0.03, 1);
-            _premium[item] = Math.Exp(0.01 * Normal());
+            _relativeSize[item] = LogUniform(0.03, 1);
+            _relativePrice[item] = Math.Exp(0.01 * Normal());
         }
     }
 
@@ -57,7 +62,7 @@ internal sealed class SignalGenerator
     public void Advance()
     {
         var jump = Bernoulli(0.02) ? 0.15 * Normal() : 0;
-        _price = Math.Clamp(_price * Math.Exp(_deviation * Normal() + jump), 1, 1e5);
+        _price = Math.Clamp(_price * Math.Exp(_volatilityPerTick * Normal() + jump), 1, 1e5);
         _reserve = Math.Clamp(_reserve * Math.Exp(0.01 * Normal()), 1e2, 1e7);
     }
 
@@ -84,16 +89,18 @@ internal sealed class SignalGenerator
     {
         (_, "latency") => _latency,
         (_, "liquidityScale" or "demandScale") => RandomWalk(last, 0.3, 3),
-        (_, "reserveBase") => _reserve * _share[item],
-        (_, "reserveQuote") => _reserve * _share[item] * _price * _premium[item],
+        (_, "reserveBase") => _reserve * _relativeSize[item],
+        (_, "reserveQuote") => _reserve * _relativeSize[item] * _price * _relativePrice[item],
         (_, "liquidityMoved") => Bernoulli(0.5) ? 1e12 : -1e12,
-        (_, "hasLadder") => _share[item] is > 0.1 and < 0.5 ? 1 : 0,
+        (_, "hasLadder") => _relativeSize[item] is > 0.1 and < 0.5 ? 1 : 0,
         (_, "sellDepths") => Depth(item) * (LadderPoints.SellRoots[row] - 1),
-        (_, "buyDepths") => Depth(item) * _price * _premium[item] * (LadderPoints.BuyRoots[row] - 1),
+        (_, "buyDepths") =>
+            Depth(item) * _price * _relativePrice[item] * (LadderPoints.BuyRoots[row] - 1),
         (_, "fee") => double.IsNaN(last) ? 0.02 * _random.NextDouble() * _random.NextDouble() : last,
         _ when port.IsFlag => Flag(last),
-        _ when Totals.Contains(name) => (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8)),
-        _ when port.Unit == UsdPerToken.Info => _price * _premium[item] * Math.Exp(0.005 * Normal()),
+        _ when CumulativePorts.Contains(name) =>
+            (double.IsNaN(last) ? 0 : last) + (Bernoulli(0.95) ? 0 : LogUniform(1, 1e8)),
+        _ when port.Unit == UsdPerToken.Info => _price * _relativePrice[item] * Math.Exp(0.005 * Normal()),
         _ when port.Unit == Fraction.Info => Share(last),
         _ when port.Unit == Volatility.Info => RandomWalk(last, 0.05, 4),
         _ when port.Unit == Gwei.Info => RandomWalk(last, 1, 500),
@@ -108,15 +115,15 @@ internal sealed class SignalGenerator
     };
 
     /// <summary>
-    /// Returns the base reserve of a constant-product pool that is as deep as a venue with a liquidity ladder. It is
-    /// four times the venue's own reserve.
+    /// Returns the base reserve of the constant-product pool from which the depths at the <see cref="LadderPoints"/>
+    /// are computed. It is four times the venue's own reserve, as if the venue concentrated its liquidity.
     /// </summary>
-    private double Depth(int item) => 4 * _reserve * _share[item];
+    private double Depth(int item) => 4 * _reserve * _relativeSize[item];
 
     /// <summary>Generates an inflow, which is usually zero and occasionally large.</summary>
     private double Flow(PortInfo port, string name)
     {
-        if (Bernoulli(0.3 + 0.68 * _idle))
+        if (Bernoulli(0.3 + 0.68 * _quietness))
         {
             return 0;
         }
@@ -141,7 +148,7 @@ internal sealed class SignalGenerator
             return neutral;
         }
 
-        if (!Bernoulli(0.02 + 0.08 * (1 - _idle)))
+        if (!Bernoulli(0.02 + 0.08 * (1 - _quietness)))
         {
             return last;
         }
@@ -158,7 +165,7 @@ internal sealed class SignalGenerator
     {
         if (last == 1)
         {
-            return Bernoulli(0.002 + 0.05 * (1 - _idle)) ? 0 : 1;
+            return Bernoulli(0.002 + 0.05 * (1 - _quietness)) ? 0 : 1;
         }
 
         var setProbability = double.IsNaN(last) ? 0.95 : 0.3;

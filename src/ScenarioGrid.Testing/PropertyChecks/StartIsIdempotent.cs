@@ -1,8 +1,8 @@
 namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>
-/// The property that Start is idempotent. It runs in several passes, so that earlier stages can read the initial values
-/// of later ones.
+/// The property that calling Start again changes nothing. The engine calls it several times, so that components in
+/// earlier stages can read the initial values of those in later stages.
 /// </summary>
 internal sealed class StartIsIdempotent : ComponentProperty
 {

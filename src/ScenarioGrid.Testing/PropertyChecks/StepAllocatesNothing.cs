@@ -12,15 +12,16 @@ internal sealed class StepAllocatesNothing : ComponentProperty
         // The runtime may allocate occasionally on this thread, so the minimum over several runs is used.
         var testCase = subject.GetTrial(seed).Case;
         var runs = Enumerable.Range(0, 4).Select(_ => Measure(testCase)).ToArray();
-        var (bytes, first) = runs.Skip(1).MinBy(r => r.Bytes);
-        return bytes == 0 ? null
-            : $"  {bytes} bytes over {testCase.Ticks} ticks, the first in tick {first}\n{testCase.Describe()}";
+        var (bytes, firstTick) = runs.Skip(1).MinBy(r => r.Bytes);
+        return bytes == 0
+            ? null
+            : $"  {bytes} bytes over {testCase.Ticks} ticks, the first in tick {firstTick}\n{testCase.Describe()}";
     }
 
-    private static (long Bytes, int First) Measure(PropertyCase testCase)
+    private static (long Bytes, int FirstTick) Measure(PropertyCase testCase)
     {
         var bytes = 0L;
-        var first = -1;
+        var firstTick = -1;
         new PropertyRun(testCase, testCase.Paths)
         {
             Stepping = (component, tick) =>
@@ -28,10 +29,10 @@ internal sealed class StepAllocatesNothing : ComponentProperty
                 var before = GC.GetAllocatedBytesForCurrentThread();
                 component.Step(tick);
                 var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
-                first = allocated > 0 && first < 0 ? tick.Index : first;
+                firstTick = allocated > 0 && firstTick < 0 ? tick.Index : firstTick;
                 bytes += allocated;
             },
         }.Record();
-        return (bytes, first);
+        return (bytes, firstTick);
     }
 }

@@ -2,7 +2,12 @@ using System.Globalization;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Compares LaneMath with values that Data/generate.py computed with mpmath at 60 digits.</summary>
+/// <summary>
+/// Compares LaneMath with values that Numerics/Data/generate.py computed at 60 digits with the Python library mpmath.
+/// </summary>
+/// <remarks>
+/// A row of data holds the arguments, the exact result rounded to a double, and the remainder of that rounding.
+/// </remarks>
 public class LaneMathAccuracyTests
 {
     [Fact]
@@ -18,7 +23,7 @@ public class LaneMathAccuracyTests
     public void Log1p_is_within_1_unit_in_the_last_place() => Check("log1p", 1, LaneMath.Log1p);
 
     [Fact]
-    public void Pow_is_within_1_5_units_in_the_last_place() => Check("pow", 1.5, null, LaneMath.Pow);
+    public void Pow_is_within_1_5_units_in_the_last_place() => Check("pow", 1.5, unary: null, LaneMath.Pow);
 
     [Fact]
     public void Sin_is_within_1_unit_in_the_last_place() => Check("sin", 1, Trigonometry.Sin);
@@ -42,12 +47,12 @@ public class LaneMathAccuracyTests
     }
 
     private static void Check(
-        string name, double maxUlp, Func<double, double>? f, Func<double, double, double>? g = null)
+        string name, double maxUlp, Func<double, double>? unary, Func<double, double, double>? binary = null)
     {
         var worst = (Ulp: 0.0, Text: "");
         foreach (var row in Rows(name))
         {
-            var actual = f is null ? g!(row[0], row[1]) : f(row[0]);
+            var actual = unary is null ? binary!(row[0], row[1]) : unary(row[0]);
             var ulp = UlpError(actual, row[^2], row[^1]);
             if (!(ulp <= worst.Ulp))
             {

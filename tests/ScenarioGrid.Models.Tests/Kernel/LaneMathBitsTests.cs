@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace ScenarioGrid.Models.Tests.Kernel;
 
-/// <summary>Runs ScenarioGrid.Bits in child processes, each with different instruction sets disabled.</summary>
+/// <summary>
+/// Runs ScenarioGrid.Bits, a program that prints a hash of many numerical results, in child processes with different
+/// instruction sets disabled.
+/// </summary>
 public class LaneMathBitsTests
 {
     private static readonly TimeSpan ProcessTimeout = TimeSpan.FromSeconds(60);
@@ -10,17 +13,17 @@ public class LaneMathBitsTests
     [Fact]
     public async Task Results_are_bit_for_bit_identical_on_every_instruction_set()
     {
-        var baseline = await RunAsync(null);
+        var baseline = await RunAsync(disabled: null);
         Assert.Equal(64, baseline.Hash.Length);
         Assert.Equal(baseline.Hash, (await RunAsync("DOTNET_EnableAVX512")).Hash);
         Assert.Equal(baseline.Hash, (await RunAsync("DOTNET_EnableAVX2")).Hash);
-        Assert.Equal(baseline.Hash, (await RunAsync(null, "256")).Hash);
-        Assert.Equal(baseline.Hash, (await RunAsync(null, "128")).Hash);
+        Assert.Equal(baseline.Hash, (await RunAsync(disabled: null, vectorBits: "256")).Hash);
+        Assert.Equal(baseline.Hash, (await RunAsync(disabled: null, vectorBits: "128")).Hash);
         var software = await RunAsync("DOTNET_EnableHWIntrinsic");
         Assert.Equal((baseline.Hash, "False"), software);
     }
 
-    private static async Task<(string Hash, string Accelerated)> RunAsync(string? disabled, string bits = "512")
+    private static async Task<(string Hash, string Accelerated)> RunAsync(string? disabled, string vectorBits = "512")
     {
         var program = Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Bits.dll");
         var start = new ProcessStartInfo("dotnet", ["exec", program]) { RedirectStandardOutput = true };
@@ -29,7 +32,7 @@ public class LaneMathBitsTests
             start.Environment.Remove(name);
         }
 
-        start.Environment["DOTNET_MaxVectorTBitWidth"] = bits;
+        start.Environment["DOTNET_MaxVectorTBitWidth"] = vectorBits;
         if (disabled is not null)
         {
             start.Environment[disabled] = "0";

@@ -123,7 +123,8 @@ public class CampaignRunnerTests
         var scarce = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 0, runRound);
 
         // In a tick, 36 % of the value in transit settles, so 20M USD pays out at most 20M * 0.36 / 1.36 per hour.
-        // That is about 1,470 USD/s.
+        // That is about 1,470 USD/s. The outflow is 300 USD/s at distance 0, and rises by 500 USD/s per unit of
+        // distance.
         Assert.Equal(RunStatus.Pass, ample!.Status);
         Assert.InRange(300 + 500 * ample.Nearest!.Evaluation.Distance, 1200, 1700);
         Assert.Equal(RunStatus.Fail, scarce!.Status);

@@ -52,8 +52,8 @@ public class ConsistencyTests
         double TheftProbability(string tick)
         {
             var campaign = CampaignRuns.Read("bridge-threshold", "scenario.tick=" + tick) with { Paths = Paths };
-            return CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6))(
-                "bridge.isExploited");
+            var getMean = CampaignRuns.RunMeans(campaign, ("bridge.threshold", 7), ("bridge.dailyLimit", 30e6));
+            return getMean("bridge.isExploited");
         }
 
         var coarse = TheftProbability("2h");

@@ -8,7 +8,10 @@ namespace ScenarioGrid.Tests.Bands;
 [Trait("Length", "Long")]
 public class OracleAttackBandsTests
 {
-    /// <summary>The parameters of one incident.</summary>
+    /// <summary>
+    /// The parameters of one incident. The attacker raises the price by a multiple and holds it there. Times are in
+    /// seconds.
+    /// </summary>
     private sealed record Incident(
         string Name, string Lender, double Window, double Budget, double Multiple, double Hold, double[] Multiples)
     {
@@ -24,16 +27,17 @@ public class OracleAttackBandsTests
         public string Attack(string port) => $"{Name}-twap-manipulation.{port}";
     }
 
-    private static readonly Incident Inverse =
-        new("inverse-2022", "anchor", 12, 1.1e6, 50, 12, [15, 33, 50]);
+    private static readonly Incident Inverse = new(
+        "inverse-2022", Lender: "anchor", Window: 12, Budget: 1.1e6, Multiple: 50, Hold: 12, Multiples: [15, 33, 50]);
 
-    private static readonly Incident Mango = new("mango-2022", "mango", 60, 10e6, 13, 1800, [5, 13]);
+    private static readonly Incident Mango = new(
+        "mango-2022", Lender: "mango", Window: 60, Budget: 10e6, Multiple: 13, Hold: 1800, Multiples: [5, 13]);
 
     private static readonly double[] HoldTimes = [12, 120, 1800];
 
     /// <summary>
-    /// Both attacks were profitable. At Inverse (crisis A2), 15.6M USD was borrowed against 644,000 USD of collateral.
-    /// At Mango (crisis A1), 110M to 116M USD was drained.
+    /// Both attacks were profitable. At Inverse Finance, 15.6M USD was borrowed against 644,000 USD of collateral. At
+    /// Mango Markets, 110M to 116M USD was drained.
     /// </summary>
     [Theory]
     [InlineData(true)]
@@ -48,8 +52,9 @@ public class OracleAttackBandsTests
     }
 
     /// <summary>
-    /// R* is the highest minimum full-range liquidity over all attack plans. With a window of 1,800 s and liquidity R*,
-    /// every plan loses money regardless of its budget. With half of R*, the best plan is profitable.
+    /// Each attack plan reports the minimum pool liquidity that makes it unprofitable. With a window of 1,800 s and the
+    /// highest of these minima, every plan loses money regardless of its budget. With half of it, the best plan is
+    /// profitable.
     /// </summary>
     [Theory]
     [InlineData(true)]

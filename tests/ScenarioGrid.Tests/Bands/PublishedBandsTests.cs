@@ -6,8 +6,8 @@ namespace ScenarioGrid.Tests.Bands;
 public class PublishedBandsTests
 {
     /// <summary>
-    /// On 12 March 2020 (crisis S1), 36 % of Maker's auctions were won by zero bids. They sold 8.32M USD of collateral
-    /// and left a deficit of 5.67M USD. Maker's later Dutch auctions (clip) have no zero bids.
+    /// On 12 March 2020, 36 % of Maker's English auctions (flip) were won by zero bids. They sold 8.32M USD of
+    /// collateral and left a deficit of 5.67M USD. Maker's later Dutch auctions (clip) have no zero bids.
     /// </summary>
     [Fact]
     public void Zero_bids_win_a_third_of_flip_auctions_and_no_clip_auctions_on_Black_Thursday()
@@ -21,9 +21,9 @@ public class PublishedBandsTests
     }
 
     /// <summary>
-    /// On 15 December 2023 (crisis O1), Arbitrum's sequencer stopped for 78 minutes. In a fluid queue at 40 %
-    /// utilisation (reference value Q21), the backlog takes 52 minutes to clear and the mean delay is 39 minutes. The
-    /// mean delay is the total waiting time divided by the number of arrivals (Little's law).
+    /// On 15 December 2023, Arbitrum's sequencer stopped for 78 minutes. In a queue with steady flows at 40 %
+    /// utilisation, the backlog takes 52 minutes to clear and the mean delay is 39 minutes. The mean delay is the total
+    /// waiting time divided by the number of arrivals (Little's law).
     /// </summary>
     [Fact]
     public void A_78_minute_outage_takes_52_minutes_to_clear_with_a_mean_delay_of_39_minutes()
@@ -35,35 +35,35 @@ public class PublishedBandsTests
         var series = CampaignRuns.RecordSeries(campaign, ["sequencer.waiting", "sequencer.arrivals"]);
         var waiting = series[0];
         var arrivals = series[1];
-        var drain = 0.0;
-        var delay = 0.0;
+        var minutesToClear = 0.0;
+        var delayMinutes = 0.0;
         for (var path = 0; path < campaign.Paths; path++)
         {
-            var empty = (int)(End / Tick);
+            var firstEmptyTick = (int)(End / Tick);
             var waited = 0.0;
             var arrived = 0.0;
-            while (waiting[empty][path] > 1)
+            while (waiting[firstEmptyTick][path] > 1)
             {
-                empty++;
+                firstEmptyTick++;
             }
 
-            for (var tick = (int)(Onset / Tick); tick <= empty; tick++)
+            for (var tick = (int)(Onset / Tick); tick <= firstEmptyTick; tick++)
             {
                 waited += waiting[tick][path] * Tick;
                 arrived += arrivals[tick][path] * Tick;
             }
 
-            drain += ((empty + 1) * Tick - End) / 60 / campaign.Paths;
-            delay += waited / arrived / 60 / campaign.Paths;
+            minutesToClear += ((firstEmptyTick + 1) * Tick - End) / 60 / campaign.Paths;
+            delayMinutes += waited / arrived / 60 / campaign.Paths;
         }
 
-        Assert.InRange(drain, 51.5, 52.5);
-        Assert.InRange(delay, 38.5, 39.5);
+        Assert.InRange(minutesToClear, 51.5, 52.5);
+        Assert.InRange(delayMinutes, 38.5, 39.5);
     }
 
     /// <summary>
-    /// In May and June 2022 (crisis S5), the pool's ETH : stETH balances were 31.7 : 68.3 at a discount of 2 % (1.88 %
-    /// in reference value A30), and 111,300 : 491,000 at a discount of over 6 % (6.26 % in A31).
+    /// In May and June 2022, the Curve pool's ETH : stETH balances were 31.7 : 68.3 at a discount of 2 %, and 111,300 :
+    /// 491,000 at a discount of over 6 %. The pool's formula gives discounts of 1.88 % and 6.26 % at these balances.
     /// </summary>
     [Theory]
     [InlineData(68.3, 31.7, 0.9812490232)]
@@ -76,54 +76,60 @@ public class PublishedBandsTests
         for (var path = 0; path < campaign.Paths; path++)
         {
             // The pool passes these balances as the price falls, possibly between two ticks. Use the closest tick.
-            var tick = Enumerable.Range(0, campaign.Ticks).MinBy(t => Math.Abs(
-                series[0][t][path] / (series[0][t][path] + series[1][t][path]) - steth / (steth + eth)));
+            double GetStethShare(int t) => series[0][t][path] / (series[0][t][path] + series[1][t][path]);
+            var tick = Enumerable.Range(0, campaign.Ticks)
+                .MinBy(t => Math.Abs(GetStethShare(t) - steth / (steth + eth)));
             Assert.Equal(price, series[2][tick][path], tolerance: 0.005);
             Assert.Equal(price, series[3][tick][path], tolerance: 0.005);
         }
     }
 
     /// <summary>
-    /// On 10 October 2025 (crisis S8), 98 % of market depth was withdrawn. The same sales then have more than 20 times
-    /// the slippage.
+    /// On 10 October 2025, 98 % of market depth was withdrawn. The same sales then have more than 20 times the
+    /// slippage.
     /// </summary>
     [Fact]
     public void Sales_into_an_empty_book_cost_twenty_times_as_much()
     {
         var campaign = CampaignRuns.Read("october-2025");
+        const int Slippage = 0;
+        const int Sold = 1;
+        const int Depth = 2;
         string[] ports = ["book.slippage", "book.soldBase", "book.depth"];
-        var calm = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 0));
-        var empty = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1));
+        var normal = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 0));
+        var thin = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1));
         for (var path = 0; path < campaign.Paths; path++)
         {
-            var worst = Enumerable.Range(0, campaign.Ticks).Where(t => calm[1][t][path] > 0)
-                .MinBy(t => empty[2][t][path] / calm[2][t][path]);
-            Assert.Equal(calm[1][worst][path], empty[1][worst][path], tolerance: 1e-9 * calm[1][worst][path]);
-            Assert.True(empty[0][worst][path] > 20 * calm[0][worst][path]);
+            var worstTick = Enumerable.Range(0, campaign.Ticks)
+                .Where(t => normal[Sold][t][path] > 0)
+                .MinBy(t => thin[Depth][t][path] / normal[Depth][t][path]);
+            var sold = normal[Sold][worstTick][path];
+            Assert.Equal(sold, thin[Sold][worstTick][path], tolerance: 1e-9 * sold);
+            Assert.True(thin[Slippage][worstTick][path] > 20 * normal[Slippage][worstTick][path]);
         }
     }
 
     /// <summary>
-    /// On 10 October 2025 (crisis S8), 19.1bn of 217bn USD of positions were liquidated. The insurance fund pays and
-    /// profitable traders are deleveraged if the price falls by more than the maintenance margin before a position is
-    /// closed.
+    /// On 10 October 2025, 19.1bn of 217bn USD of positions were liquidated. If the price falls by more than the
+    /// maintenance margin before a position is closed, the insurance fund pays, and positions of profitable traders are
+    /// closed to cover the rest (auto-deleveraging).
     /// </summary>
     [Theory]
     [InlineData(0.05, true)]
     [InlineData(0.25, false)]
     public void Winners_are_deleveraged_where_the_gap_is_wider_than_the_maintenance_margin(
-        double initial, bool isExpected)
+        double initialMargin, bool isExpected)
     {
         var campaign = CampaignRuns.Read(
-            "october-2025", FormattableString.Invariant($"perps.initialMargin={100 * initial} %"));
+            "october-2025", FormattableString.Invariant($"perps.initialMargin={100 * initialMargin} %"));
         var series = CampaignRuns.RecordSeries(campaign, ["feed.price", "perps.adlNotional", "perps.insuranceDraw"],
             ("flight.severity", 1));
         var last = campaign.Ticks - 1;
         for (var path = 0; path < campaign.Paths; path++)
         {
             // The highest leverage is the inverse of the initial margin, capped at the 11.6 that traders choose.
-            var margin = Math.Max(initial, 1 / 11.6);
-            var maintenance = 0.6 * initial;
+            var margin = Math.Max(initialMargin, 1 / 11.6);
+            var maintenance = 0.6 * initialMargin;
             var trigger = series[0][0][path] * (1 - margin) / (1 - maintenance);
             var gap = 1 - series[0].Min(prices => prices[path]) / trigger;
             Assert.Equal(isExpected, gap > maintenance);

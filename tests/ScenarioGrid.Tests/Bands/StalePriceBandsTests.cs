@@ -7,8 +7,8 @@ public class StalePriceBandsTests
     private const double LoanToValue = 0.55;
 
     /// <summary>
-    /// On 12 May 2022 (crises S3 and S4), the LUNA feed had a floor of 0.107 USD. A lender whose supply cap equals its
-    /// cash at that price loses its cash times the loan-to-value ratio. Without the floor, it loses almost nothing.
+    /// On 12 May 2022, the LUNA feed had a floor of 0.107 USD. A lender whose supply cap equals its cash at that price
+    /// loses its cash times the loan-to-value ratio. Without the floor, it loses almost nothing.
     /// </summary>
     [Fact]
     public void The_lender_loses_its_cash_only_if_the_feed_has_a_floor()
@@ -16,12 +16,12 @@ public class StalePriceBandsTests
         var campaign = CampaignRuns.Read("luna-2022");
         var cash = CampaignRuns.RecordSeries(
             campaign with { Paths = 8 }, ["venus.cash"], ("feed.minAnswer", 0.107))[0][0][0];
-        var clamped = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107));
-        Assert.InRange(clamped("venus.badDebt") / (LoanToValue * cash), 0.9, 1.1);
-        Assert.True(clamped("thieves.profit") > 0);
-        var free = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0));
-        Assert.InRange(free("venus.badDebt") / (LoanToValue * cash), 0, 0.01);
-        Assert.Equal(0, free("thieves.attempted"));
+        var withFloor = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0.107));
+        Assert.InRange(withFloor("venus.badDebt") / (LoanToValue * cash), 0.9, 1.1);
+        Assert.True(withFloor("thieves.profit") > 0);
+        var withoutFloor = CampaignRuns.RunMeans(campaign, ("feed.minAnswer", 0));
+        Assert.InRange(withoutFloor("venus.badDebt") / (LoanToValue * cash), 0, 0.01);
+        Assert.Equal(0, withoutFloor("thieves.attempted"));
     }
 
     [Fact]

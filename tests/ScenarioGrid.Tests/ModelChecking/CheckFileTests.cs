@@ -99,7 +99,7 @@ public class CheckFileTests
     [Fact]
     public void An_out_of_range_assignment_fails_with_its_trace()
     {
-        var outcome = ModelTests.Explore(Text.Replace("x < N ->", "x <= N ->", StringComparison.Ordinal), "", 1);
+        var outcome = ModelTests.Explore(Text.Replace("x < N ->", "x <= N ->", StringComparison.Ordinal));
 
         var fault = outcome.Rules[^1];
         Assert.Equal(("range", false, 4), (fault.Name, fault.Holds, fault.Trace.Count));
@@ -109,7 +109,7 @@ public class CheckFileTests
     [Fact]
     public void A_deadlock_fails_the_check_if_the_model_requests_it()
     {
-        var outcome = ModelTests.Explore(Text + "\ndeadlock: fault\n", "", 1);
+        var outcome = ModelTests.Explore(Text + "\ndeadlock: fault\n");
 
         var last = outcome.Rules[^1];
         Assert.Equal(("deadlock", false, 7), (last.Name, last.Holds, last.Trace.Count));

@@ -54,7 +54,7 @@ public class ModelLimitsTests
         var text = "variables: {v: 0..1}\nactions: {'a(i in 1..10000)': 'v + i > 9999 -> v = 1'}\n"
             + "invariants: {i: v = 0}";
 
-        Assert.Equal("a(10000)", ModelTests.Explore(text, "", 1).Rules[0].Trace[^1].Action);
+        Assert.Equal("a(10000)", ModelTests.Explore(text).Rules[0].Trace[^1].Action);
     }
 
     [Fact]

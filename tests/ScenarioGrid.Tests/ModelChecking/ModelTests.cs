@@ -8,13 +8,16 @@ using ScenarioGrid.Tests.Engine.Loading;
 namespace ScenarioGrid.Tests.ModelChecking;
 
 /// <summary>
-/// Tests of the shipped models against the results of TLC and an independent checker (security.md section 13).
+/// Tests of the models in the folder <c>models</c> against the results of TLC (the TLA+ model checker) and of an
+/// independent checker.
 /// </summary>
 public class ModelTests
 {
     private const string FullSymmetry = "symmetry: [[rm, tm-prepared, sent-prepared]]";
 
-    /// <summary>Rows MC-1 to MC-3, and MC-5, 6, 8, 9 and 10.</summary>
+    /// <summary>
+    /// Each model file explains its constants. A trace length of 0 means that the first invariant holds.
+    /// </summary>
     [Theory]
     [InlineData("die-hard", "", 16, 97, 8, 7)]
     [InlineData("two-phase", "n=2", 56, 154, 8, 0)]
@@ -52,7 +55,9 @@ public class ModelTests
         }
     }
 
-    /// <summary>Row MC-8. With a snapshot, two bought votes never reach the quorum.</summary>
+    /// <summary>
+    /// If votes are counted at a snapshot (SNAP=1), two bought votes never reach the quorum, but five do (BM=5).
+    /// </summary>
     [Fact]
     public void A_timelock_is_tested_only_if_a_proposal_can_pass()
     {
@@ -60,7 +65,7 @@ public class ModelTests
 
         var outcome = Check("governance", Constants);
 
-        Assert.Equal(new ExplorationProgress(28, 47, 8, 0), outcome.Progress);
+        Assert.Equal(new ExplorationProgress(Distinct: 28, Generated: 47, Depth: 8, Frontier: 0), outcome.Progress);
         Assert.Equal(RunStatus.NotTested, outcome.Verdict);
         Assert.Equal(
             ["noticed", "vote", "release", "execute"],
@@ -68,7 +73,6 @@ public class ModelTests
         Assert.Equal(RunStatus.Pass, Check("governance", $"{Constants} BM=5").Verdict);
     }
 
-    /// <summary>Rows MC-3 and MC-6.</summary>
     [Theory]
     [InlineData("two-phase", "n=2", FullSymmetry, 34)]
     [InlineData("two-phase", "n=3", FullSymmetry, 80)]
@@ -80,7 +84,6 @@ public class ModelTests
         string model, string constants, string symmetry, int distinct) =>
         Assert.Equal(distinct, Check(model, constants, symmetry).Progress.Distinct);
 
-    /// <summary>Row MC-7.</summary>
     [Fact]
     public void Leads_to_properties_hold_only_with_fairness()
     {
@@ -88,7 +91,7 @@ public class ModelTests
         var unfair = text[..text.IndexOf("fair:", StringComparison.Ordinal)];
 
         Assert.Equal([true, true, true], Check("bridge", "").Rules.Where(r => r.IsProperty).Select(r => r.Holds));
-        Assert.Equal([true, false, false], Explore(unfair, "", 1).Rules.Where(r => r.IsProperty).Select(r => r.Holds));
+        Assert.Equal([true, false, false], Explore(unfair).Rules.Where(r => r.IsProperty).Select(r => r.Holds));
     }
 
     [Fact]
@@ -127,8 +130,9 @@ public class ModelTests
         string model, string constants, string extra = "", int threads = 1, long maxStates = long.MaxValue) =>
         Explore(File.ReadAllText(PathOf(model)) + extra, constants, threads, maxStates);
 
-    internal static CheckOutcome Explore(string text, string constants, int threads, long maxStates = long.MaxValue) =>
-        Exploration.Run(Read(text, constants), threads, maxStates, 1 << 24, _ => { }, default);
+    internal static CheckOutcome Explore(
+        string text, string constants = "", int threads = 1, long maxStates = long.MaxValue) =>
+        Exploration.Run(Read(text, constants), threads, maxStates, memory: 1 << 24, _ => { }, default);
 
     internal static CheckModel Read(string text, string constants = "")
     {

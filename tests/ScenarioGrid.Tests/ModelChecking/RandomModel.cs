@@ -44,14 +44,16 @@ internal sealed class RandomModel
         Symmetry = symmetry;
         Length = 2 + Next(2);
         var offset = Pick(0, long.MaxValue - 1, -long.MaxValue, 1L << 32);
+
+        // The variable "padding" is never used. Its size decides whether a state needs one 64-bit word or two.
         Variables =
         [
-            new("x", 0, -2, 2, Next(5) - 2),
-            new("a", Length, 0, 2, Next(3)),
-            new("padding", 0, 0, Pick(0, 1L << 52, long.MaxValue), 0),
-            new("w", 0, offset, offset + 1, offset),
-            new("b", Length, 0, 1, Next(2), IsBoolean: true),
-            new("f", 0, 0, 1, Next(2), IsBoolean: true),
+            new("x", Length: 0, Low: -2, High: 2, Initial: Next(5) - 2),
+            new("a", Length, Low: 0, High: 2, Initial: Next(3)),
+            new("padding", Length: 0, Low: 0, High: Pick(0, 1L << 52, long.MaxValue), Initial: 0),
+            new("w", Length: 0, Low: offset, High: offset + 1, Initial: offset),
+            new("b", Length, Low: 0, High: 1, Initial: Next(2), IsBoolean: true),
+            new("f", Length: 0, Low: 0, High: 1, Initial: Next(2), IsBoolean: true),
         ];
         Actions = [.. Enumerable.Range(0, 2 + Next(3)).Select(CreateAction)];
         Invariant = Binary("!=", Integer(2, []), Integer(1, []));

@@ -113,7 +113,7 @@ public class RandomModelTests(ITestOutputHelper output)
             return ["symmetry rejected"];
         }
 
-        var outcome = Exploration.Run(model, threads, long.MaxValue, 1 << 24, _ => { }, default);
+        var outcome = Exploration.Run(model, threads, maxStates: long.MaxValue, memory: 1 << 24, _ => { }, default);
         new Comparison(source, reference, model, outcome).AssertAgreement();
         List<string> results = [.. outcome.Rules.Select(rule => $"{rule.Name} {rule.Label}")];
         if (outcome.IsExhaustive && outcome.Progress.Distinct < reference.States.Count)

@@ -18,7 +18,9 @@ internal sealed class ReferenceState(Values values, int distance)
     public bool HasActionError { get; set; }
 }
 
-/// <summary>A slow and direct interpreter of the model language, without packing, folding or symmetry.</summary>
+/// <summary>
+/// A slow and direct interpreter of the model language, without bit packing, constant folding or symmetry reduction.
+/// </summary>
 internal sealed class ReferenceChecker
 {
     private readonly RandomModel _model;

@@ -30,7 +30,7 @@ public class SoundnessTests
     {
         var text = Counter + $"constants: {{WORD: 1}}\ninvariants: {{exact: '{formula}'}}";
 
-        var outcome = ModelTests.Explore(text, $"WORD={(System.Numerics.BigInteger.One << 256) - 1}", 1);
+        var outcome = ModelTests.Explore(text, $"WORD={(System.Numerics.BigInteger.One << 256) - 1}");
 
         Assert.Equal(RunStatus.Pass, outcome.Verdict);
     }
@@ -46,7 +46,7 @@ public class SoundnessTests
     [InlineData("leads-to: {bad: 'x = 0 ~> a[x + 1] = 0'}", "index", 3)]
     public void An_undefined_evaluation_fails_with_its_trace(string more, string code, int length)
     {
-        var outcome = ModelTests.Explore(Counter + more, "", 1);
+        var outcome = ModelTests.Explore(Counter + more);
 
         var error = Assert.Single(outcome.Rules, rule => rule.Kind == RuleKind.Error);
         Assert.Equal((code, length, RunStatus.Fail), (error.Name, error.Trace.Count, outcome.Verdict));
@@ -56,7 +56,7 @@ public class SoundnessTests
     [Fact]
     public void An_error_in_the_last_level_leaves_the_invariants_unproven()
     {
-        var outcome = ModelTests.Explore(Counter.Replace("x < 3", "true") + "invariants: {small: x <= 3}", "", 1);
+        var outcome = ModelTests.Explore(Counter.Replace("x < 3", "true") + "invariants: {small: x <= 3}");
 
         Assert.False(outcome.IsExhaustive);
         Assert.Equal(["not proven", "BROKEN"], outcome.Rules.Select(rule => rule.Label));
@@ -97,7 +97,7 @@ public class SoundnessTests
     [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: 1 = 2}", "not-tested")]
     [InlineData("  idle: x > 2 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: true}", "fail")]
     public void A_model_passes_only_if_its_actions_and_premises_were_exercised(string more, string verdict) =>
-        Assert.Equal(verdict, ModelTests.Explore(Counter + more, "", 1).Verdict.ToCode());
+        Assert.Equal(verdict, ModelTests.Explore(Counter + more).Verdict.ToCode());
 
     [Fact]
     public void A_premise_counts_in_every_permutation_of_a_symmetric_state()
@@ -109,7 +109,7 @@ public class SoundnessTests
             symmetry: [busy]
             """;
 
-        var outcome = ModelTests.Explore(Text, "", 1);
+        var outcome = ModelTests.Explore(Text);
 
         Assert.Equal((2, RunStatus.Pass), (outcome.Progress.Distinct, outcome.Verdict));
     }
@@ -118,13 +118,13 @@ public class SoundnessTests
     public void A_leads_to_property_stays_unproven_if_its_graph_exceeds_the_memory_limit()
     {
         var model = ModelTests.Read(Counter + "leads-to: {p: x = 0 ~> x = 3}\nfair: [up]");
-        var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
+        var decided = Exploration.Run(model, threads: 1, maxStates: long.MaxValue, memory: 1 << 24, _ => { }, default);
         var pending = decided with { Rules = [decided.Rules[0] with { Holds = null }] };
 
-        Assert.Equal(
-            RunStatus.Pass, LivenessChecker.Decide(model, pending, LivenessChecker.EstimateBytes(4, 3)).Verdict);
-        Assert.Equal(
-            RunStatus.Undecided, LivenessChecker.Decide(model, pending, LivenessChecker.EstimateBytes(4, 2)).Verdict);
+        var enough = LivenessChecker.EstimateBytes(states: 4, steps: 3);
+        var tooLittle = LivenessChecker.EstimateBytes(states: 4, steps: 2);
+        Assert.Equal(RunStatus.Pass, LivenessChecker.Decide(model, pending, enough).Verdict);
+        Assert.Equal(RunStatus.Undecided, LivenessChecker.Decide(model, pending, tooLittle).Verdict);
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public class SoundnessTests
         var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "checking.md"));
         var text = Assert.Single(Regex.Matches(page, "```yaml\n(.*?)```", RegexOptions.Singleline)).Groups[1].Value;
 
-        Assert.Equal(RunStatus.Pass, ModelTests.Explore(text, "", 1).Verdict);
-        Assert.Equal(RunStatus.Fail, ModelTests.Explore(text, "C=3", 1).Verdict);
+        Assert.Equal(RunStatus.Pass, ModelTests.Explore(text).Verdict);
+        Assert.Equal(RunStatus.Fail, ModelTests.Explore(text, "C=3").Verdict);
     }
 }

@@ -11,7 +11,7 @@ public class BrokenComponentsTests
 
     // One defect can violate several properties. For example, shared state also makes block sizes matter.
     [Theory]
-    [InlineData("sound")]
+    [InlineData("valid-component")]
     [InlineData("broken-shared-state", "runs are reproducible", "block size does not matter",
         "checkpoints restore exactly", "start is idempotent", "paths are independent")]
     [InlineData("broken-block-split", "block size does not matter", "paths are independent")]
@@ -21,7 +21,7 @@ public class BrokenComponentsTests
     [InlineData("broken-neighbours", "paths are independent")]
     [InlineData("broken-division", "values are finite")]
     [InlineData("broken-bounds", "outputs within declared bounds")]
-    [InlineData("broken-ledger", "value is conserved")]
+    [InlineData("broken-conservation", "value is conserved")]
     [InlineData("broken-allocation", "no allocation in a step")]
     [InlineData("broken-parameters", "every parameter matters")]
     public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
@@ -31,8 +31,8 @@ public class BrokenComponentsTests
     }
 
     [Theory]
-    [InlineData("sound-shock")]
-    [InlineData("broken-dial", "stress input exists", "severity 0 is neutral", "values are finite")]
+    [InlineData("valid-shock")]
+    [InlineData("broken-stress-input", "stress input exists", "severity 0 is neutral", "values are finite")]
     [InlineData("broken-shock", "severity 0 is neutral", "values are finite", "values are deterministic",
         "no allocation", "every parameter matters")]
     public void Each_property_check_detects_its_broken_shock(string kind, params string[] properties)

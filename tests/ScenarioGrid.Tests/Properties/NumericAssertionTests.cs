@@ -11,6 +11,7 @@ public class NumericAssertionTests
     [InlineData(double.NaN)]
     public void A_mean_outside_four_standard_errors_fails(double actual)
     {
+        // The standard error is 0.1, so a mean of up to 1.4 is accepted.
         StandardErrors.AssertMean(expected: 1, actual: 1.39, deviation: 1, paths: 100);
         Assert.Throws<ComponentAssertionException>(() => StandardErrors.AssertMean(1, actual, 1, 100));
     }

@@ -31,25 +31,25 @@ public class ReferenceCaseTests
     [Fact]
     public void Every_case_has_a_unique_id_and_names_existing_kinds()
     {
-        var rows = Rows();
-        Assert.Equal(rows.Length, rows.DistinctBy(r => r.Id).Count());
-        Assert.All(rows, r => Assert.All(r.Kinds, k => Assert.Contains(k, BuiltInComponents.Catalog.Components.Keys)));
+        var cases = ReadAllCases();
+        Assert.Equal(cases.Length, cases.DistinctBy(r => r.Id).Count());
+        Assert.All(cases, r => Assert.All(r.Kinds, k => Assert.Contains(k, BuiltInComponents.Catalog.Components.Keys)));
     }
 
     /// <summary>
-    /// Two cases use price data that cannot be redistributed. Other tests verify the statistics code, and users who
-    /// have the data can verify these values.
+    /// The cases E20 and E21 in src/ScenarioGrid.Models/References use price data that cannot be redistributed. Other
+    /// tests verify the statistics code, and users who have the data can verify these values.
     /// </summary>
     [Fact]
     public void Only_cases_with_third_party_data_are_unverified_and_they_explain_how_to_check_them()
     {
-        var unverified = Rows().Where(r => r.Error is null).ToArray();
+        var unverified = ReadAllCases().Where(r => r.Error is null).ToArray();
 
         Assert.Equal(["E20", "E21"], unverified.Select(r => r.Id));
         Assert.All(unverified, r => Assert.Contains("scenariogrid series", r.Case, StringComparison.Ordinal));
     }
 
-    private static ReferenceCase[] Rows() => [.. Directory
+    private static ReferenceCase[] ReadAllCases() => [.. Directory
         .GetFiles(Path.Combine(AppContext.BaseDirectory, "References"), "*.txt")
         .SelectMany(f => ReferenceCase.Parse(File.ReadLines(f)))];
 }

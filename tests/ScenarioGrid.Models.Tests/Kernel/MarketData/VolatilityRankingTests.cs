@@ -4,15 +4,17 @@ namespace ScenarioGrid.Models.Tests.Kernel.MarketData;
 
 public class VolatilityRankingTests
 {
-    private static readonly PriceSeries Calm = new(86_400, [0.01, 0.02, 0.01], null, null);
-    private static readonly PriceSeries Turbulent = new(86_400, [3, 1, 1.5], null, null);
+    private const double Day = 86_400;
+
+    private static readonly PriceSeries Calm = new(Day, returns: [0.01, 0.02, 0.01], highs: null, lows: null);
+    private static readonly PriceSeries Turbulent = new(Day, returns: [3, 1, 1.5], highs: null, lows: null);
 
     [Fact]
     public void Bars_are_ranked_by_the_variance_of_the_trailing_day()
     {
         // The half-day bars have squared returns 1, 4, 9, 16, 1. The two-bar sums are 2 (wrapping around), 5, 13, 25
         // and 17.
-        var halfDays = new PriceSeries(43_200, [1, 2, 3, 4, 1], null, null);
+        var halfDays = new PriceSeries(Day / 2, returns: [1, 2, 3, 4, 1], highs: null, lows: null);
         Assert.Equal([0, 1, 2, 4, 3], Ranked(halfDays.VolatilityRanking, 5));
     }
 
@@ -33,8 +35,8 @@ public class VolatilityRankingTests
     [Fact]
     public void A_rank_distance_of_zero_gives_the_next_bar_and_wraps_around()
     {
-        Assert.Equal(1, Turbulent.VolatilityRanking.DrawNextBar(0.0, 0.5, 0)[0]);
-        Assert.Equal(0, Turbulent.VolatilityRanking.DrawNextBar(2.0, 0.5, 0)[0]);
+        Assert.Equal(1, Turbulent.VolatilityRanking.DrawNextBar(bars: 0.0, uniform: 0.5, maxRankDistance: 0)[0]);
+        Assert.Equal(0, Turbulent.VolatilityRanking.DrawNextBar(bars: 2.0, uniform: 0.5, maxRankDistance: 0)[0]);
     }
 
     /// <summary>

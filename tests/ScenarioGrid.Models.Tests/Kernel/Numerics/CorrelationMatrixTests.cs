@@ -4,13 +4,14 @@ public class CorrelationMatrixTests
 {
     private static readonly double[][] Invalid = [[1, 0.9, 0.9], [0.9, 1, -0.9], [0.9, -0.9, 1]];
 
+    /// <summary>The expected values are case E13 in src/ScenarioGrid.Models/References.</summary>
     [Fact]
     public void The_Cholesky_factor_of_three_assets_matches_the_reference()
     {
-        var root = CorrelationMatrix.CholeskyFactor([[1, 0.8, 0.6], [0.8, 1, 0.7], [0.6, 0.7, 1]])!;
+        var factor = CorrelationMatrix.CholeskyFactor([[1, 0.8, 0.6], [0.8, 1, 0.7], [0.6, 0.7, 1]])!;
 
-        Assert.Equal((0.0, 0.0, 0.0), (root[0][1], root[0][2], root[1][2]));
-        ReferenceCases.Check("E13", root[0][0], root[1][0], root[1][1], root[2][0], root[2][1], root[2][2]);
+        Assert.Equal((0.0, 0.0, 0.0), (factor[0][1], factor[0][2], factor[1][2]));
+        ReferenceCases.Check("E13", factor[0][0], factor[1][0], factor[1][1], factor[2][0], factor[2][1], factor[2][2]);
     }
 
     [Fact]
@@ -26,10 +27,10 @@ public class CorrelationMatrixTests
     public void The_inconsistent_pairs_are_identified()
     {
         // The fourth asset is weakly correlated with the first and does not contribute to the inconsistency.
-        double[][] four =
+        double[][] fourAssets =
             [[1, 0.9, 0.9, 0.2], [0.9, 1, -0.9, 0], [0.9, -0.9, 1, 0], [0.2, 0, 0, 1]];
 
-        Assert.Equal([(0, 1), (0, 2), (1, 2)], CorrelationMatrix.FindInconsistentPairs(four).Order());
+        Assert.Equal([(0, 1), (0, 2), (1, 2)], CorrelationMatrix.FindInconsistentPairs(fourAssets).Order());
     }
 
     [Theory]
@@ -47,15 +48,15 @@ public class CorrelationMatrixTests
     [Fact]
     public void Perfectly_correlated_assets_are_separated_by_the_minimum_eigenvalue()
     {
-        double[][] one = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
-        var root = CorrelationMatrix.CholeskyFactor(one)!;
+        double[][] allOnes = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
+        var factor = CorrelationMatrix.CholeskyFactor(allOnes)!;
 
-        Assert.Equal(0, CorrelationMatrix.SmallestEigenvalue(one), 1e-12);
+        Assert.Equal(0, CorrelationMatrix.SmallestEigenvalue(allOnes), 1e-12);
         for (var i = 0; i < 3; i++)
         {
-            Assert.Equal(1, root[i].Sum(x => x * x), 1e-14);
-            Assert.Equal(1, root[i][0], 2 * CorrelationMatrix.MinEigenvalue);
-            Assert.InRange(root[i][i], 1e-5, 1);
+            Assert.Equal(1, factor[i].Sum(x => x * x), 1e-14);
+            Assert.Equal(1, factor[i][0], 2 * CorrelationMatrix.MinEigenvalue);
+            Assert.InRange(factor[i][i], 1e-5, 1);
         }
     }
 
@@ -72,13 +73,13 @@ public class CorrelationMatrixTests
         Gen.Double[-1, 1].Array[4].Array[4].Sample(loadings =>
         {
             var matrix = CorrelationOf(loadings);
-            var root = CorrelationMatrix.CholeskyFactor(matrix);
-            Assert.NotNull(root);
+            var factor = CorrelationMatrix.CholeskyFactor(matrix);
+            Assert.NotNull(factor);
             for (var i = 0; i < 4; i++)
             {
                 for (var j = 0; j < 4; j++)
                 {
-                    var product = Enumerable.Range(0, 4).Sum(k => root[i][k] * root[j][k]);
+                    var product = Enumerable.Range(0, 4).Sum(k => factor[i][k] * factor[j][k]);
                     Assert.Equal(matrix[i][j], product, 1e-9);
                 }
             }

@@ -56,7 +56,8 @@ public class CountsTests
         // Chi-square test of 40,000 draws with mean 3.5, in bins 0 to 9 and one bin for larger counts. With 10 degrees
         // of freedom, the 99.9th percentile is 29.6.
         const int Draws = 40_000;
-        var tick = new Tick(0, 1, 600, 0, Draws, PhiloxKey.Create(1, "a"), PhiloxKey.Create(1, ""));
+        var tick = new Tick(
+            index: 0, count: 1, seconds: 600, firstPath: 0, Draws, PhiloxKey.Create(1, "a"), PhiloxKey.Create(1, ""));
         var observed = new double[11];
         for (var i = 0; i < tick.Vectors; i++)
         {
@@ -68,13 +69,13 @@ public class CountsTests
         }
 
         var probability = Math.Exp(-3.5);
-        var rest = 1.0;
+        var tailProbability = 1.0;
         var chiSquare = 0.0;
         for (var k = 0; k <= 10; k++)
         {
-            var expected = Draws * (k < 10 ? probability : rest);
+            var expected = Draws * (k < 10 ? probability : tailProbability);
             chiSquare += (observed[k] - expected) * (observed[k] - expected) / expected;
-            rest -= probability;
+            tailProbability -= probability;
             probability *= 3.5 / (k + 1);
         }
 
@@ -106,7 +107,7 @@ public class CountsTests
     private static void AssertRarelyOff(List<BigInteger> weights, Func<double, double> count)
     {
         const int Points = 20_000;
-        var off = 0;
+        var misses = 0;
         var total = weights.Aggregate(BigInteger.Add);
         var k = 0;
         var sum = weights[0];
@@ -120,10 +121,10 @@ public class CountsTests
 
             var error = Math.Abs(count(u) - k);
             Assert.True(error <= 1, $"u = {u:R}: expected {k}, actual {count(u)}");
-            off += (int)error;
+            misses += (int)error;
         }
 
-        Assert.True(off <= Points / 2_000, $"{off} of {Points} quantiles off by one");
+        Assert.True(misses <= Points / 2_000, $"{misses} of {Points} quantiles off by one");
     }
 
     /// <summary>
@@ -155,18 +156,19 @@ public class CountsTests
     /// <summary>
     /// Returns unnormalised probabilities from the ratio of consecutive terms, until they underflow to zero.
     /// </summary>
-    private static List<BigInteger> Weights(int last, Func<int, (BigInteger Top, BigInteger Bottom)> ratio)
+    private static List<BigInteger> Weights(
+        int last, Func<int, (BigInteger Numerator, BigInteger Denominator)> ratio)
     {
         List<BigInteger> weights = [BigInteger.One << (2 * Bits)];
         for (var k = 0; k < last && weights[^1] > 0; k++)
         {
-            var (top, bottom) = ratio(k);
-            weights.Add(weights[^1] * top / bottom);
+            var (numerator, denominator) = ratio(k);
+            weights.Add(weights[^1] * numerator / denominator);
         }
 
         return weights;
     }
 
-    /// <summary>Returns x 2^400 as an integer. The result is exact for x of at least 2^-300.</summary>
+    /// <summary>Returns x * 2^400 as an integer. The result is exact for x of at least 2^-300.</summary>
     private static BigInteger Scaled(double x) => (BigInteger)Math.ScaleB(x, 100) << (Bits - 100);
 }

@@ -5,7 +5,7 @@ public class GaussianTests
     [Fact]
     public void Cdf_inverts_Inverse() => Gen.Double[1e-300, 1].Where(p => p < 1).Sample(p =>
     {
-        // A relative change of x changes P by about x^2 + 1 times as much.
+        // A relative error in x causes a relative error in the probability that is about x^2 + 1 times as large.
         var x = Gaussian.Inverse(p);
         Assert.Equal(p, Gaussian.Cdf(x), 1e-15 * (x * x + 1) * p);
     }, iter: 10_000);
@@ -22,8 +22,7 @@ public class GaussianTests
     }, iter: 10_000);
 
     [Fact]
-    public void Cdf_is_non_decreasing() =>
-        Gen.Select(Gen.Double[-39, 9], Gen.Double[0, 1e-3]).Sample((x, step) =>
+    public void Cdf_is_non_decreasing() => Gen.Select(Gen.Double[-39, 9], Gen.Double[0, 1e-3]).Sample((x, step) =>
     {
         var low = Gaussian.Cdf(x);
         var high = Gaussian.Cdf(x + step);

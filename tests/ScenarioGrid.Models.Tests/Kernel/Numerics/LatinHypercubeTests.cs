@@ -44,7 +44,7 @@ public class LatinHypercubeTests
         var design = new LatinHypercube(4096, 2, seed: 4);
         var correlation = Enumerable.Range(0, 4096)
             .Average(i => (design.Coordinate(i, 0) - 0.5) * (design.Coordinate(i, 1) - 0.5)) * 12;
-        // The standard error is 1/64.
+        // The factor 12 divides by the variance of a uniform variate. The standard error is 1 / sqrt(4096) = 0.016.
         Assert.InRange(correlation, -0.05, 0.05);
     }
 

@@ -17,7 +17,8 @@ public class PhiloxTests
         Gen.Select(Gen.Int[0, 1 << 27], Gen.Int[0, int.MaxValue], Gen.Int[0, int.MaxValue], Gen.UInt, Gen.UInt)
             .Sample((block, index, draw, k0, k1) =>
             {
-                var tick = new Tick(index, int.MaxValue, 1, 8 * block, 8, new(k0, k1), new(k1, k0));
+                var tick = new Tick(
+                    index, count: int.MaxValue, seconds: 1, firstPath: 8 * block, paths: 8, new(k0, k1), new(k1, k0));
                 var words = tick.Words(draw, 0);
                 for (var path = 0; path < Vec.Width; path++)
                 {
@@ -33,7 +34,9 @@ public class PhiloxTests
     [Fact]
     public void Instance_shared_and_path_streams_differ_by_counter_or_key()
     {
-        var tick = new Tick(7, 8, 1, 16, 8, new(1, 2), new(3, 4));
+        var tick = new Tick(index: 7, count: 8, seconds: 1, firstPath: 16, paths: 8, new(1, 2), sharedKey: new(3, 4));
+
+        // A counter holds the path, the tick, the draw number (5 here), and 1 for a draw that is fixed per path.
         var (instance, _, _, _) = Philox.Generate(new(16, 7, 5, 0), new(1, 2));
         var (shared, _, _, _) = Philox.Generate(new(16, 7, 5, 0), new(3, 4));
         var (path, _, _, _) = Philox.Generate(new(16, uint.MaxValue, 5, 1), new(1, 2));
@@ -48,7 +51,8 @@ public class PhiloxTests
     public void Uniforms_have_the_moments_of_the_uniform_distribution()
     {
         const int Paths = 100_000;
-        var tick = new Tick(3, 8, 1, 0, Paths, PhiloxKey.Create(42, "market"), default);
+        var tick = new Tick(
+            index: 3, count: 8, seconds: 1, firstPath: 0, Paths, PhiloxKey.Create(42, "market"), default);
         double sum = 0;
         double squares = 0;
         double neighbours = 0;
@@ -69,8 +73,8 @@ public class PhiloxTests
             }
         }
 
-        // Each tolerance is five standard errors. The standard deviation is 1/sqrt(12) for u, 1/sqrt(180) for (u -
-        // 1/2)^2 and 1/12 for a product.
+        // Each tolerance is five standard errors. The standard deviation of a term is 1/sqrt(12) in the sum,
+        // 1/sqrt(180) in the squares and 1/12 in the two sums of products.
         var root = Math.Sqrt(Paths);
         Assert.InRange(sum / root, -5 / Math.Sqrt(12), 5 / Math.Sqrt(12));
         Assert.InRange(squares / root, -5 / Math.Sqrt(180), 5 / Math.Sqrt(180));
@@ -84,8 +88,7 @@ public class PhiloxTests
             Assert.Equal(
                 seed1 == seed2 && name1 == name2, PhiloxKey.Create(seed1, name1) == PhiloxKey.Create(seed2, name2)));
 
-    private static double Coarse(uint word) => (word + 0.5) / 4294967296.0;
+    private static double Coarse(uint word) => (word + 0.5) / (1L << 32);
 
-    private static double Fine(uint high, uint low) =>
-        ((((ulong)high << 20) | (low >> 12)) + 0.5) / 4503599627370496.0;
+    private static double Fine(uint high, uint low) => ((((ulong)high << 20) | (low >> 12)) + 0.5) / (1L << 52);
 }

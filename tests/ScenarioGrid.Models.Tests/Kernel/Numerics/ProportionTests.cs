@@ -5,11 +5,11 @@ namespace ScenarioGrid.Models.Tests.Kernel.Numerics;
 /// <summary>The expected values were computed independently in Python (mpmath, 40 digits).</summary>
 public class ProportionTests
 {
-    /// <summary>Reference case BA-3: Clopper-Pearson upper bounds at 95 % confidence.</summary>
+    /// <summary>Clopper-Pearson upper bounds at 95 % confidence, after x successes in n trials.</summary>
     [Theory]
     [InlineData(0, 300, 0.00993608194446)]
     [InlineData(3, 1000, 0.00773524471848)]
-    public void Upper_bounds_match_the_reference_values_BA_3(int x, int n, double expected) =>
+    public void Upper_bounds_match_the_reference_values(int x, int n, double expected) =>
         Reference.AssertClose(expected, Proportion.UpperBound(x, n, 0.95), 1e-11);
 
     [Fact]

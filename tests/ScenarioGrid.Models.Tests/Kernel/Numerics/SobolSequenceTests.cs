@@ -14,7 +14,7 @@ public class SobolSequenceTests
         var sobol = new SobolSequence(3, seed: null);
         for (var i = 0; i < expected.Length; i++)
         {
-            Assert.Equal(expected[i], Enumerable.Range(0, 3).Select(d => sobol.Word(i, d) / 4294967296.0));
+            Assert.Equal(expected[i], Enumerable.Range(0, 3).Select(d => sobol.Word(i, d) / (double)(1L << 32)));
         }
     }
 
@@ -46,10 +46,10 @@ public class SobolSequenceTests
     }
 
     [Fact]
-    public void Scrambled_points_are_pinned()
+    public void Scrambled_points_match_previously_recorded_values()
     {
         var sobol = new SobolSequence(2, seed: 42);
-        Assert.Equal(PinnedWords, Enumerable.Range(0, 4).Select(i => sobol.Word(i, i % 2)));
+        Assert.Equal(RecordedWords, Enumerable.Range(0, 4).Select(i => sobol.Word(i, i % 2)));
     }
 
     [Fact]
@@ -59,5 +59,5 @@ public class SobolSequenceTests
         Assert.Throws<ArgumentOutOfRangeException>(() => new SobolSequence(1, seed: 1).Word(1L << 32, 0));
     }
 
-    private static readonly uint[] PinnedWords = [1869144631, 865507180, 2802809419, 1808215103];
+    private static readonly uint[] RecordedWords = [1869144631, 865507180, 2802809419, 1808215103];
 }

@@ -10,7 +10,8 @@ namespace ScenarioGrid.Tests.Analysis.Assessment;
 
 public class RunAssessorTests
 {
-    // One letter per cell: passes, fails, undecided, passes with an infeasible attack, error, missing.
+    // One letter per cell: p passes, f fails, u is undecided, i passes with an infeasible attack, e has an error and m
+    // is missing.
     [Theory]
     [InlineData("pf", null, RunStatus.Pass)]
     [InlineData("pf", 0, RunStatus.Pass)]

@@ -35,14 +35,16 @@ public class CostBenefitTests
     {
         var campaign = TestCampaigns.Parse(Text);
         var values = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
-        double[] Of(string measure) => values[campaign.IndexOfMeasure(measure)];
+        double[] GetValues(string measure) => values[campaign.IndexOfMeasure(measure)];
 
-        // The horizon of 73 days is a fifth of a year.
-        Assert.All(Of("capital"), c => Assert.Equal(0.05 * 300e6 / 5, c, 1e-3));
-        Assert.All(Of("upkeep").Zip(Of("bridge.runningCost")),
+        // The horizon of 73 days is a fifth of a year. The bridge holds 300M USD by default and has 9 signers.
+        Assert.All(GetValues("capital"), c => Assert.Equal(0.05 * 300e6 / 5, c, 1e-3));
+        Assert.All(GetValues("upkeep").Zip(GetValues("bridge.runningCost")),
             u => Assert.Equal(u.Second + 9 * 10_000 / 5.0, u.First, 1e-6));
         Assert.All(Enumerable.Range(0, 64), path => Assert.Equal(
-            Of("thefts")[path] + 2 * Of("upkeep")[path] + Of("capital")[path], Of("totalCost")[path], 1e-3));
+            GetValues("thefts")[path] + 2 * GetValues("upkeep")[path] + GetValues("capital")[path],
+            GetValues("totalCost")[path],
+            1e-3));
     }
 
     [Fact]
@@ -51,7 +53,7 @@ public class CostBenefitTests
         var campaign = TestCampaigns.Parse(Text);
         double[][] GetValues(long cell) => SeriesRecorder.Record(new ScenarioPlan(campaign), cell, []).FinalValues;
 
-        var change = CostBenefit.Compute(campaign, 0, 3, GetValues);
+        var change = CostBenefit.Compute(campaign, from: 0, to: 3, GetValues);
 
         Assert.Equal(["thefts", "upkeep twice", "capital", "total cost"], change.Lines.Select(l => l.Cause));
         Assert.Equal(change.Lines.SkipLast(1).Sum(l => l.Increase.Value), change.Lines[^1].Increase.Value, 1e-3);
@@ -72,7 +74,7 @@ public class CostBenefitTests
         })];
 
         var change = CostBenefit.Compute(
-            campaign, 0, 1, cell => cell == 0 ? GetValues(75_000, 0) : GetValues(15_000, 25_000));
+            campaign, from: 0, to: 1, cell => cell == 0 ? GetValues(75_000, upkeep: 0) : GetValues(15_000, 25_000));
 
         Assert.Equal(1.4, (change.Savings - change.AddedCosts) / change.AddedCosts, 1e-12);
     }

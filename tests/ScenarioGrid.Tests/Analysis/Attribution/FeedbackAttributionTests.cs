@@ -9,12 +9,12 @@ namespace ScenarioGrid.Tests.Analysis.Attribution;
 
 public class FeedbackAttributionTests
 {
-    private const long Indebted = 1;
+    private const long HighDebtCell = 1;
 
     [Fact]
     public void Forced_sales_add_nothing_if_the_market_price_does_not_follow_them()
     {
-        var loop = Loop("loop-calm");
+        var loop = Attribute("loop-calm");
         Assert.InRange(loop.Gain, -0.1, 0.1);
         Assert.Equal((0, 0, false), (loop.BadDebt.WithImpact, loop.BadDebt.WithoutImpact, loop.IsMaterial));
     }
@@ -22,7 +22,7 @@ public class FeedbackAttributionTests
     [Fact]
     public void In_a_thin_market_most_liquidations_are_caused_by_earlier_ones()
     {
-        var loop = Loop("loop-thin");
+        var loop = Attribute("loop-thin");
         Assert.InRange(loop.Gain, 2, 6);
         Assert.InRange(loop.BadDebt.WithImpact, 4e6, 7e6);
         Assert.Equal((0, true), (loop.BadDebt.WithoutImpact, loop.IsMaterial));
@@ -32,11 +32,11 @@ public class FeedbackAttributionTests
     public void Feedback_is_attributed_for_the_cells_that_a_report_compares()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
-        var looped = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, outcome.Frontier);
-        Assert.Equal([0, Indebted], looped);
-        var (series, loops, _, _) = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, looped);
+        var cells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, outcome.Frontier);
+        Assert.Equal([0, HighDebtCell], cells);
+        var (series, loops, _, _) = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, cells);
         Assert.Equal([0], series.Select(s => s.Cell).Distinct());
-        Assert.Equal([(0, false), (Indebted, true)], loops.Select(l => (l.Cell, l.IsMaterial)));
+        Assert.Equal([(0, false), (HighDebtCell, true)], loops.Select(l => (l.Cell, l.IsMaterial)));
         Assert.Single(FeedbackText.GetSentences(new ReportData(outcome with { Feedback = loops })));
     }
 
@@ -44,7 +44,7 @@ public class FeedbackAttributionTests
     public void Sales_without_price_impact_are_filled_at_the_market_price()
     {
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin"));
-        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted);
+        var values = PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), HighDebtCell);
         double Mean(string measure) => values[campaign.IndexOfMeasure(measure)].Average();
         Assert.True(Mean("vaults.liquidated") > 1e6);
         Assert.Equal(0, Mean("router.backlog"), 1e-6);
@@ -57,16 +57,20 @@ public class FeedbackAttributionTests
         var loops = BuiltInComponents.Catalog.Components.Values
             .SelectMany(k => k.Ports.Where(p => p.FeedbackLoop is not null).Select(p => (Kind: k, Port: p))).ToList();
         Assert.NotEmpty(loops);
-        Assert.All(loops, l => Assert.Equal((LaneKind.Push, Aggregation.Total, Aggregation.Final), (
-            l.Port.Kind, l.Kind.FindPort(l.Port.FeedbackLoop!.Value.Forced)!.Aggregation, l.Kind.FindPort(
-                l.Port.FeedbackLoop.Value.Loss)!.Aggregation)));
+        foreach (var (kind, port) in loops)
+        {
+            var (forcedSales, loss) = port.FeedbackLoop!.Value;
+            Assert.Equal(LaneKind.Push, port.Kind);
+            Assert.Equal(Aggregation.Total, kind.FindPort(forcedSales)!.Aggregation);
+            Assert.Equal(Aggregation.Final, kind.FindPort(loss)!.Aggregation);
+        }
     }
 
-    private static FeedbackAttribution Loop(string name)
+    private static FeedbackAttribution Attribute(string name)
     {
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase(name));
-        return Assert.Single(
-            FeedbackAttribution.Compute(campaign, Indebted, PathTrace.ComputeValues(new ScenarioPlan(campaign), Indebted),
-            PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), Indebted)));
+        var withImpact = PathTrace.ComputeValues(new ScenarioPlan(campaign), HighDebtCell);
+        var withoutImpact = PathTrace.ComputeValues(new ScenarioPlan(campaign, withoutFeedback: true), HighDebtCell);
+        return Assert.Single(FeedbackAttribution.Compute(campaign, HighDebtCell, withImpact, withoutImpact));
     }
 }

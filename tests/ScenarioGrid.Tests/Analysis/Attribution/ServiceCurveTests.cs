@@ -13,10 +13,10 @@ public class ServiceCurveTests
     public void Adding_the_monitor_changes_no_other_result()
     {
         var campaign = CampaignRuns.Read("coupled-crisis", "paths=8");
-        var watched = ServiceCurve.AddMonitor(campaign);
-        Assert.Equal(campaign.Instances.Count + 1, watched.Instances.Count);
-        var own = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
-        Assert.Equal(own, PathTrace.ComputeValues(new ScenarioPlan(watched), 0).Take(own.Length));
+        var monitored = ServiceCurve.AddMonitor(campaign);
+        Assert.Equal(campaign.Instances.Count + 1, monitored.Instances.Count);
+        var original = PathTrace.ComputeValues(new ScenarioPlan(campaign), 0);
+        Assert.Equal(original, PathTrace.ComputeValues(new ScenarioPlan(monitored), 0).Take(original.Length));
     }
 
     [Fact]
@@ -33,7 +33,8 @@ public class ServiceCurveTests
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
         var service = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
         Assert.StartsWith("In the median case service ", ServiceText.Describe(service), StringComparison.Ordinal);
-        var chart = FanChart.Create(new ReportData(outcome with { Service = service })).Single(c => c.Id == "fan-service");
+        var data = new ReportData(outcome with { Service = service });
+        var chart = FanChart.Create(data).Single(c => c.Id == "fan-service");
         Assert.Equal(ServiceText.Describe(service), chart.About);
         Assert.All(service.Series.Quantiles.SelectMany(q => q), level => Assert.InRange(level, 0, 1));
     }

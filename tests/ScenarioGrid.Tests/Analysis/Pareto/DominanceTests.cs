@@ -5,19 +5,19 @@ namespace ScenarioGrid.Tests.Analysis.Pareto;
 
 public class DominanceTests
 {
-    private static readonly double[][] Four = [[1, 1], [0, 1], [1, 0], [1, 0]];
+    private static readonly double[][] WithDuplicate = [[1, 1], [0, 1], [1, 0], [1, 0]];
 
-    // security.md section 11, row TO-9; source S33 (moocore, is_nondominated).
+    // The expected flags are those of is_nondominated in the multi-objective optimisation library moocore.
     [Fact]
     public void Duplicate_points_are_kept_or_dropped_as_requested()
     {
         Assert.Equal([false, true, true, false],
-            Dominance.FindNonDominated(Four, [Minimise, Minimise], keepDuplicates: false));
-        Assert.Equal([false, true, true, true], Dominance.FindNonDominated(Four, [Minimise, Minimise]));
+            Dominance.FindNonDominated(WithDuplicate, [Minimise, Minimise], keepDuplicates: false));
+        Assert.Equal([false, true, true, true], Dominance.FindNonDominated(WithDuplicate, [Minimise, Minimise]));
     }
 
     [Fact]
-    public void The_sweep_agrees_with_comparing_all_pairs() =>
+    public void The_result_agrees_with_comparing_all_pairs() =>
         Gen.Int[1, 5].SelectMany(k => Gen.Int[0, 5].Array[k].Array[0, 40])
             .Select(Gen.Bool.Array[5], Gen.Bool).Sample((ints, maximise, keep) =>
             {

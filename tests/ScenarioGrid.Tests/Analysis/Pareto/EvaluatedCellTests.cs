@@ -5,6 +5,7 @@ namespace ScenarioGrid.Tests.Analysis.Pareto;
 
 public class EvaluatedCellTests
 {
+    /// <summary>An estimate of 10 with the confidence interval [8, 13].</summary>
     private static readonly Estimate Ten = new(10, 8, 13, 1.2, 400);
 
     [Theory]
@@ -54,15 +55,15 @@ public class EvaluatedCellTests
             new(1, [], [], []) { StressCases = [Case("keys", 8), Case("pools", 8), Case("traffic", 8)] },
         ];
         Assert.All(EvaluatedCell.RemoveIneffectiveCases(cells),
-            c => Assert.Equal(["traffic"], c.StressCases.Select(w => w.Name)));
+            c => Assert.Equal(["traffic"], c.StressCases.Select(result => result.Name)));
 
         // A case that a cell fails has had an effect, so it is kept.
-        EvaluatedCell[] failing = [.. cells.Select(
-            c => c with { StressCases = [.. c.StressCases.Select(w => w with { IsAccepted = false })] })];
+        static StressCaseResult Reject(StressCaseResult result) => result with { IsAccepted = false };
+        EvaluatedCell[] failing = [.. cells.Select(c => c with { StressCases = [.. c.StressCases.Select(Reject)] })];
         Assert.Equal(failing, EvaluatedCell.RemoveIneffectiveCases(failing));
 
         // Without sampling error, identical results do not show that a case had no effect.
-        var calm = new EvaluatedCell(0, [], [], []) { StressCases = [Case("keys", 0), Case("pools", 0)] };
-        Assert.Equal([calm], EvaluatedCell.RemoveIneffectiveCases([calm]));
+        var exact = new EvaluatedCell(0, [], [], []) { StressCases = [Case("keys", 0), Case("pools", 0)] };
+        Assert.Equal([exact], EvaluatedCell.RemoveIneffectiveCases([exact]));
     }
 }

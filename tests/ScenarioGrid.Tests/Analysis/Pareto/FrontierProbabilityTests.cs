@@ -9,8 +9,8 @@ public class FrontierProbabilityTests
     [Fact]
     public void With_one_objective_the_result_is_the_probability_of_being_the_minimum()
     {
-        // P(N(0, 1) < N(1, 1)) is Phi(1 / sqrt(2)) = 0.760250.
-        var shares = FrontierProbability.Compute([[Normal(0, 1)], [Normal(1, 1)]], [Minimise], 20_000, seed: 1);
+        // The difference of the two estimates has mean 1 and variance 2. It is positive with probability 0.760250.
+        var shares = FrontierProbability.Compute([[Normal(0, 1)], [Normal(1, 1)]], [Minimise], draws: 20_000, seed: 1);
         Assert.Equal(0.760250, shares[0], 0.01);
         Assert.Equal(1, shares[0] + shares[1], 1e-12);
     }
@@ -19,7 +19,7 @@ public class FrontierProbabilityTests
     public void Without_sampling_error_every_probability_is_0_or_1() =>
         Assert.Equal([1, 0, 1], FrontierProbability.Compute(
             [[Normal(0, 0), Normal(1, 0)], [Normal(1, 0), Normal(1, 0)], [Normal(1, 0), Normal(0, 0)]],
-            [Minimise, Minimise], 50, seed: 1));
+            [Minimise, Minimise], draws: 50, seed: 1));
 
     [Fact]
     public void The_seed_determines_the_result()
@@ -34,7 +34,7 @@ public class FrontierProbabilityTests
     public void A_cell_best_at_everything_is_first_under_all_weights()
     {
         var (tau, first) = FrontierProbability.RankStability(
-            [[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], 100, seed: 1);
+            [[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], draws: 100, seed: 1);
         Assert.Equal(1, tau, 1e-12);
         Assert.Equal([1, 0, 0], first);
     }

@@ -3,47 +3,48 @@ using static ScenarioGrid.Analysis.Pareto.Direction;
 
 namespace ScenarioGrid.Tests.Analysis.Pareto;
 
+/// <summary>
+/// The expected values come from the optimisation libraries pygmo and moocore, as the test names state.
+/// </summary>
 public class HypervolumeTests
 {
-    private static readonly Direction[] Two = [Minimise, Minimise];
+    private static readonly Direction[] MinimiseBoth = [Minimise, Minimise];
 
-    // security.md section 11, row TO-1; source S32 (pygmo).
     [Fact]
     public void The_volume_for_two_objectives_matches_pygmo()
     {
         double[][] points = [[1, 0], [0.5, 0.5], [0, 1], [1.5, 0.75]];
-        Assert.Equal(3.25, Hypervolume.Compute(points, [2, 2], Two), 1e-15);
-        AssertClose([0.5, 0.25, 0.5, 0], Hypervolume.ComputeContributions(points, [2, 2], Two));
+        Assert.Equal(3.25, Hypervolume.Compute(points, [2, 2], MinimiseBoth), 1e-15);
+        AssertClose([0.5, 0.25, 0.5, 0], Hypervolume.ComputeContributions(points, [2, 2], MinimiseBoth));
     }
 
-    // Row TO-2; source S32 (pygmo).
     [Fact]
     public void The_volume_for_three_objectives_matches_pygmo() =>
         Assert.Equal(114,
             Hypervolume.Compute([[1, 0, 1], [1, 1, 0], [-1, 2, 2]], [5, 5, 5], [Minimise, Minimise, Minimise]), 1e-12);
 
-    // Row TO-3; source S33 (moocore).
     [Fact]
     public void Contributions_match_moocore_with_and_without_dominated_points()
     {
-        double[][] four = [[5, 5], [4, 6], [2, 7], [7, 4]];
-        double[][] five = [[5, 1], [1, 5], [4, 2], [4, 4], [5, 1]];
-        Assert.Equal(38, Hypervolume.Compute(four, [10, 10], Two), 1e-12);
-        AssertClose([2, 1, 6, 3], Hypervolume.ComputeContributions(four, [10, 10], Two));
-        AssertClose([0, 3, 3, 0, 0], Hypervolume.ComputeContributions(five, [6, 6], Two, ignoreDominated: true));
-        AssertClose([0, 3, 2, 0, 0], Hypervolume.ComputeContributions(five, [6, 6], Two));
+        double[][] nonDominated = [[5, 5], [4, 6], [2, 7], [7, 4]];
+        double[][] withDominated = [[5, 1], [1, 5], [4, 2], [4, 4], [5, 1]];
+        Assert.Equal(38, Hypervolume.Compute(nonDominated, [10, 10], MinimiseBoth), 1e-12);
+        AssertClose([2, 1, 6, 3], Hypervolume.ComputeContributions(nonDominated, [10, 10], MinimiseBoth));
+        AssertClose(
+            [0, 3, 3, 0, 0],
+            Hypervolume.ComputeContributions(withDominated, [6, 6], MinimiseBoth, ignoreDominated: true));
+        AssertClose([0, 3, 2, 0, 0], Hypervolume.ComputeContributions(withDominated, [6, 6], MinimiseBoth));
     }
 
-    // Row TO-7; computed independently.
+    // The expected value was computed independently.
     [Fact]
     public void The_volume_for_four_objectives_matches_the_reference()
     {
         double[][] points = [[.1, .6, .8, .3], [.4, .2, .5, .7], [.8, .3, .1, .5], [.5, .5, .4, .2]];
-        Direction[] four = [Minimise, Minimise, Minimise, Minimise];
-        Assert.Equal(0.2015, Hypervolume.Compute(points, [1, 1, 1, 1], four), 1e-12);
+        Direction[] directions = [Minimise, Minimise, Minimise, Minimise];
+        Assert.Equal(0.2015, Hypervolume.Compute(points, [1, 1, 1, 1], directions), 1e-12);
     }
 
-    // Row TO-10; source S33 (moocore).
     [Fact]
     public void The_volume_for_maximised_objectives_matches_moocore() =>
         Assert.Equal(39,
@@ -56,10 +57,10 @@ public class HypervolumeTests
             var width = ints.Length == 0 ? 2 : ints[0].Length;
             double[][] points = [.. ints.Select(p => p.Select(v => (double)v).ToArray())];
             var count = 0;
-            var cells = (int)Math.Pow(4, width);
-            for (var cell = 0; cell < cells; cell++)
+            var cubes = (int)Math.Pow(4, width);
+            for (var cube = 0; cube < cubes; cube++)
             {
-                var corner = Enumerable.Range(0, width).Select(j => cell >> (2 * j) & 3).ToArray();
+                var corner = Enumerable.Range(0, width).Select(j => cube >> (2 * j) & 3).ToArray();
                 count += ints.Any(p => p.Zip(corner, (a, b) => a <= b).All(x => x)) ? 1 : 0;
             }
 

@@ -38,7 +38,7 @@ public class UncertainDominanceTests
         double[][] errors = [[1, 1], [1, 1]];
         Assert.Equal([true, true],
             UncertainDominance.FindNonDominated([[10, 10], [11, 12]], errors, [Minimise, Minimise]));
-        // The tolerance is 2 sqrt(2) = 2.83, so the gain of 3 is significant and the loss of 2 is not.
+        // The tolerance is 2 * sqrt(2) = 2.83, so the gain of 3 is significant and the loss of 2 is not.
         Assert.Equal([true, false],
             UncertainDominance.FindNonDominated([[12, 10], [10, 13]], errors, [Minimise, Minimise]));
         Assert.Equal([false, true],
@@ -56,7 +56,7 @@ public class UncertainDominanceTests
     [Fact]
     public void A_cycle_of_mutually_dominating_cells_keeps_one()
     {
-        // Each cell gains 4 in one objective and loses 2 in the others. Only the gain exceeds the tolerance 2 sqrt(2).
+        // Each cell gains 4 in one objective and loses 2 in the others. Only the gain exceeds the tolerance of 2.83.
         double[][] values = [[0, 4, 2], [2, 0, 4], [4, 2, 0]];
         double[][] errors = [[1, 1, 1], [1, 1, 1], [1, 1, 1]];
         var cells = (values, errors);

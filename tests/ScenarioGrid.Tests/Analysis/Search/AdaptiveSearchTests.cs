@@ -54,6 +54,8 @@ public class AdaptiveSearchTests
         CellResult[] all = [.. Enumerable.Range(0, (int)Grid.Count).Select(c => Result(c))];
         Assert.Equal(Choice(all), Choice(found));
         Assert.InRange(Volume(found) / Volume(all), 0.95, 1);
+
+        // A screening run costs an eighth of a full run. The search may cost a tenth of running the whole grid.
         Assert.InRange(screened / 8.0 + full, 1, 0.1 * Grid.Count);
     }
 
@@ -70,10 +72,10 @@ public class AdaptiveSearchTests
     }
 
     /// <summary>
-    /// A budget of 1M USD is divided between three risks. Spending z_i reduces an annual loss expectancy to ALE_i
-    /// exp(-a_i z_i).
+    /// A budget of 1M USD is divided between three risks, whose expected losses fall exponentially with the spending.
+    /// The swept parameters stand for the three amounts. The exact optimum, computed independently, is 703,857, 296,143
+    /// and 0 USD.
     /// </summary>
-    // security.md section 12, row CB-7, the split 703,857, 296,143 and 0; computed independently.
     [Fact]
     public async Task The_best_budget_split_equalises_the_marginal_savings()
     {
@@ -94,9 +96,11 @@ public class AdaptiveSearchTests
         var found = await new AdaptiveSearch(campaign, (cells, _, _) =>
             Task.FromResult<IReadOnlyList<CellResult>>([.. cells.Select(cell =>
             {
-                var z = grid.Settings(cell);
-                return Result(campaign, cell, 5e6 * Math.Exp(-2e-6 * z[0]) + 2e6 * Math.Exp(-4e-6 * z[1])
-                    + 1e5 * Math.Exp(-1e-6 * z[2]), Math.Round(z.Sum()));
+                var spending = grid.Settings(cell);
+                var loss = 5e6 * Math.Exp(-2e-6 * spending[0])
+                    + 2e6 * Math.Exp(-4e-6 * spending[1])
+                    + 1e5 * Math.Exp(-1e-6 * spending[2]);
+                return Result(campaign, cell, loss, Math.Round(spending.Sum()));
             })])).RunAsync();
 
         Assert.Equal([700_000, 300_000, 0],
@@ -104,25 +108,32 @@ public class AdaptiveSearchTests
     }
 
     /// <summary>
-    /// With a challenge window of W blocks, fraud succeeds with probability (1 - p)^W. One third of the stake S must
-    /// cover 1.25 times the profit from corruption.
+    /// The swept parameters stand for a challenge window and a stake. A third of the stake must cover 750M USD. The
+    /// optimum, computed independently, is a window of 7,871 blocks and a stake of 2.25 billion USD.
     /// </summary>
-    // security.md section 14, row BA-1: W = 7871 and S = 2.25 billion; computed independently.
     [Fact]
     public async Task The_best_window_balances_marginal_cost_and_marginal_saving()
     {
-        var (settings, _) = await Search("""
+        const string Sweep = """
               bridge.confirmations: {from: 7000 blocks, to: 8999 blocks, steps: 2000}
               bridge.tvl: {from: 2000M USD, to: 2500M USD, steps: 11}
-            """, "bridge.stolen.mean >= 750M USD", s =>
-        [
-            0.05 * 1e9 * Math.Exp(s[0] * Math.Log(0.999)) + 0.05 * 1e9 * s[0] * 12 / 31_557_600 + 0.03 * s[1], s[1] / 3,
-        ]);
+            """;
+        var (settings, _) = await Search(Sweep, "bridge.stolen.mean >= 750M USD", s => Evaluate(s[0], s[1]));
 
         Assert.Equal((7871, 2.25e9), (settings[0], Math.Round(settings[1])));
+
+        // The bridge holds 1 billion USD. Fraud is attempted 0.05 times a year and escapes each 12 s block with
+        // probability 0.999. Delayed funds cost 5 % a year, and the stake costs 3 %.
+        static double[] Evaluate(double blocks, double stake)
+        {
+            var fraudLoss = 0.05 * 1e9 * Math.Exp(blocks * Math.Log(0.999));
+            var delayCost = 0.05 * 1e9 * blocks * 12 / 31_557_600;
+            return [fraudLoss + delayCost + 0.03 * stake, stake / 3];
+        }
     }
 
-    // Row BA-2: the shortest window for which fraud succeeds at most once in a million years.
+    // The shortest window for which fraud succeeds at most once in a million years. Fraud is attempted 0.05 times a
+    // year and escapes each block with probability 0.999.
     [Fact]
     public async Task The_cheapest_passing_configuration_lies_at_the_limit()
     {
@@ -138,7 +149,7 @@ public class AdaptiveSearchTests
     /// The losses from fraud, stolen keys and bribed validators are traded off against delay and total cost. Of 27
     /// configurations, only those with a low signature threshold and a long window are dominated.
     /// </summary>
-    // Row BA-6, whose year has 365 days; computed independently.
+    // The expected values were computed independently.
     [Fact]
     public async Task The_window_threshold_and_stake_are_optimised_jointly()
     {
@@ -152,15 +163,17 @@ public class AdaptiveSearchTests
         var all = from blocks in (double[])[7200, 14_400, 50_400]
                   from keys in (double[])[7, 13, 16]
                   from stake in (double[])[2e9, 5e9, 10e9]
-                  select Evaluate([blocks, keys, stake]) switch { var j => new[] { j.Loss, j.Hours, j.Cost } };
+                  let result = Evaluate([blocks, keys, stake])
+                  select new[] { result.Loss, result.Hours, result.Cost };
 
         Assert.Equal([7200, 13, 5e9], settings);
-        Assert.Equal((2_019_440.42275, 24, 150_214_964.954), Evaluate(settings) switch
-        {
-            var (loss, hours, cost) => (Math.Round(loss, 5), hours, Math.Round(cost, 3)),
-        });
+        var best = Evaluate(settings);
+        Assert.Equal(
+            (2_019_440.42275, 24, 150_214_964.954), (Math.Round(best.Loss, 5), best.Hours, Math.Round(best.Cost, 3)));
         Assert.Equal(21, Dominance.FindNonDominated([.. all], keepDuplicates: true).Count(on => on));
 
+        // The settings are the window in blocks of 12 s, the number of signatures required out of 19, and the stake.
+        // The cost is that of the stake, of delayed funds, and of the hours in which too few signers are online.
         static (double Loss, double Hours, double Cost) Evaluate(double[] s)
         {
             var fraudLoss = 0.05 * 1e9 * Math.Pow(0.999, s[0]);
@@ -221,12 +234,16 @@ public class AdaptiveSearchTests
     /// </summary>
     private static CellResult Result(long cell)
     {
-        var (k, limit, rotation, blocks) = Grid.Settings(cell) switch { var s => (s[0], s[1] / 1e7, s[2], s[3]) };
+        var settings = Grid.Settings(cell);
+        var threshold = settings[0];
+        var limit = settings[1] / 1e7;
+        var rotation = settings[2];
+        var blocks = settings[3];
         double[] values =
         [
-            3e5 * Math.Exp(-0.5 * (k - 7)) * limit * 2 / rotation + 2e5 * Math.Exp(-blocks / 20),
-            600 + 12 * blocks + 3600 / (limit * limit) + 200 * Math.Exp(0.6 * (k - 10)),
-            1e5 * rotation + 5e3 * k,
+            3e5 * Math.Exp(-0.5 * (threshold - 7)) * limit * 2 / rotation + 2e5 * Math.Exp(-blocks / 20),
+            600 + 12 * blocks + 3600 / (limit * limit) + 200 * Math.Exp(0.6 * (threshold - 10)),
+            1e5 * rotation + 5e3 * threshold,
         ];
         return Result(Campaign, cell, [.. values, values[0], values[1]]);
     }

@@ -5,16 +5,22 @@ namespace ScenarioGrid.Tests.Analysis.Search;
 
 public class ReverseStressSearchTests
 {
-    /// <summary>Collateral C at price P that is sold into a constant-product pool of X tokens covers a debt D until the
-    /// price has fallen by 1 - D / (P X C / (X + C)).</summary>
-    // security.md section 10, row RE-7; computed independently.
+    /// <summary>
+    /// A loan is insolvent once selling its collateral into a constant-product pool no longer covers its debt. The
+    /// expected price falls were computed independently.
+    /// </summary>
     [Theory]
     [InlineData(10_000, 12e6, 0.37)]
     [InlineData(50_000, 60e6, 0.25)]
     public async Task The_search_finds_the_price_fall_that_makes_a_loan_insolvent(
         double collateral, double debt, double fall)
     {
-        var search = Search([10], s => 2000 * (1 - s[0] / 10) * 200_000 * collateral / (200_000 + collateral) - debt);
+        const double Price = 2000;
+        const double PoolTokens = 200_000;
+
+        // Each unit of severity is a price fall of 10 %.
+        var search = Search(
+            [10], s => Price * (1 - s[0] / 10) * PoolTokens * collateral / (PoolTokens + collateral) - debt);
 
         var point = Assert.Single(await search.SearchSingleAsync())!;
 
@@ -22,7 +28,9 @@ public class ReverseStressSearchTests
         Assert.InRange(fall, point.LastPassDistance / 10, point.FirstFailureDistance / 10);
     }
 
-    /// <summary>The nearest point of the plane a x = c is at the distance c / |a|.</summary>
+    /// <summary>
+    /// The nearest point of the plane a * x + b * y + c * z = 3 is at the distance 3 / sqrt(a^2 + b^2 + c^2).
+    /// </summary>
     [Theory]
     [InlineData(1, 1, 1)]
     [InlineData(3, 1, 0)]
@@ -56,12 +64,21 @@ public class ReverseStressSearchTests
         Assert.Null(await search.SearchCombinedAsync([null, null]));
     }
 
-    private static ReverseStressSearch Search(double[] maxima, Func<double[], double> equity) =>
-        new(maxima, (cases, _) =>
+    /// <summary>
+    /// Creates a search whose only limit is that the equity, a function of the severities, is not negative.
+    /// </summary>
+    private static ReverseStressSearch Search(double[] maxSeverities, Func<double[], double> getEquity)
     {
-        Assert.All(cases, w => Assert.All(w.Zip(maxima), s => Assert.InRange(s.First, 0, s.Second + 1e-9)));
-        return Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(w => new StressEvaluation(w,
-            new CellResult(0, [], null), [LimitVerdict.Evaluate("equity >= 0",
-                new Estimate(equity(w), equity(w), equity(w), 0, 1), Comparison.GreaterOrEqual, 0)]))]);
-    });
+        StressEvaluation Evaluate(double[] severities)
+        {
+            Assert.All(severities.Zip(maxSeverities), pair => Assert.InRange(pair.First, 0, pair.Second + 1e-9));
+            var equity = getEquity(severities);
+            var estimate = new Estimate(equity, equity, equity, 0, 1);
+            var verdict = LimitVerdict.Evaluate("equity >= 0", estimate, Comparison.GreaterOrEqual, 0);
+            return new StressEvaluation(severities, new CellResult(0, [], null), [verdict]);
+        }
+
+        return new ReverseStressSearch(
+            maxSeverities, (cases, _) => Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(Evaluate)]));
+    }
 }

@@ -24,28 +24,28 @@ public class StressDirectionTests
     [Fact]
     public void Each_side_of_an_uncertainty_gives_a_direction_scaled_to_its_most_extreme_level()
     {
-        var found = StressDirection.FromCampaign(TestCampaigns.Parse(Text + """
+        var directions = StressDirection.FromCampaign(TestCampaigns.Parse(Text + """
 
             uncertainties:
               fall.size: [-30 %, -35 %, 25 %]
               bridge.keyCompromise: [0.4 /yr]
             """));
 
-        Assert.Equal([-0.1, 0.5, 0.3], found.Select(h => Math.Round(h.Steps.Single(s => s != 0), 12)));
-        Assert.Equal([0, 0, 1], found.Select(h => h.Axis));
+        Assert.Equal([-0.1, 0.5, 0.3], directions.Select(d => Math.Round(d.Steps.Single(s => s != 0), 12)));
+        Assert.Equal([0, 0, 1], directions.Select(d => d.Axis));
 
-        // A price cannot fall by more than 100 %.
-        Assert.Equal(7.5, found[0].MaxSeverity, 0.01);
+        // A price cannot fall by more than 100 %, which is the base case of 25 % plus 7.5 steps of 10 %.
+        Assert.Equal(7.5, directions[0].MaxSeverity, 0.01);
     }
 
     [Fact]
     public void Without_uncertainties_the_default_stress_cases_define_the_directions()
     {
-        var found = StressDirection.FromCampaign(TestCampaigns.Parse(Text));
+        var directions = StressDirection.FromCampaign(TestCampaigns.Parse(Text));
 
-        Assert.Equal(found.Select(h => h.Name).Distinct(), found.Select(h => h.Name));
-        Assert.Contains("harsher shocks", found.Select(h => h.Name));
-        Assert.Contains("weaker keys", found.Select(h => h.Name));
-        Assert.DoesNotContain(found, h => h.Name.StartsWith("all of it", StringComparison.Ordinal));
+        Assert.Equal(directions.Select(d => d.Name).Distinct(), directions.Select(d => d.Name));
+        Assert.Contains("harsher shocks", directions.Select(d => d.Name));
+        Assert.Contains("weaker keys", directions.Select(d => d.Name));
+        Assert.DoesNotContain(directions, d => d.Name.StartsWith("all of it", StringComparison.Ordinal));
     }
 }

@@ -60,8 +60,9 @@ public class RecommendationTests
     public void A_dominated_cell_is_not_reported_when_violations_are_equal()
     {
         EvaluatedCell[] cells = [Cell(0, 1, (90, 1), (10, 0.1)), Cell(1, 2, (30, 1), (9, 0.1))];
-        var alike = LimitVerdict.Evaluate("drained < 5 %", Normal(0.9, 0.01), Comparison.Less, 0.05);
-        var result = Recommendation.Create([.. cells.Select(c => c with { Limits = [alike] })], Parameters, Objectives);
+        var sameViolation = LimitVerdict.Evaluate("drained < 5 %", Normal(0.9, 0.01), Comparison.Less, 0.05);
+        var result = Recommendation.Create(
+            [.. cells.Select(c => c with { Limits = [sameViolation] })], Parameters, Objectives);
         Assert.Equal((1, false), (result.Cell.Index, result.Passes));
     }
 
@@ -175,6 +176,9 @@ public class RecommendationTests
     public void Without_cells_there_is_no_recommendation() =>
         Assert.Throws<ArgumentException>(() => Recommendation.Create([], Parameters, Objectives));
 
+    /// <summary>
+    /// Returns five oracle windows. A longer one has less bad debt and more lag. The limit applies to bad debt.
+    /// </summary>
     private static EvaluatedCell[] Windows(double limit) =>
     [
         Cell(0, 1, (200, 1), (5, 0.1), limit), Cell(1, 5, (100, 1), (10, 0.1), limit),
@@ -182,14 +186,19 @@ public class RecommendationTests
         Cell(4, 60, (30, 1), (80, 0.1), limit),
     ];
 
+    /// <summary>
+    /// Creates a cell from its number, its window, and the value and standard error of each objective.
+    /// </summary>
     private static EvaluatedCell Cell(
         long index, double window, (double Value, double Error) debt, (double Value, double Error) lag,
         double? limit = null)
     {
-        var a = Normal(debt.Value, debt.Error);
-        var b = Normal(lag.Value, lag.Error);
-        return new EvaluatedCell(index, [window], [a, b],
-            limit is { } l ? [LimitVerdict.Evaluate($"badDebt.es99 < {l}", a, Comparison.Less, l)] : []);
+        var debtEstimate = Normal(debt.Value, debt.Error);
+        var lagEstimate = Normal(lag.Value, lag.Error);
+        LimitVerdict[] limits = limit is { } bound
+            ? [LimitVerdict.Evaluate($"badDebt.es99 < {bound}", debtEstimate, Comparison.Less, bound)]
+            : [];
+        return new EvaluatedCell(index, [window], [debtEstimate, lagEstimate], limits);
     }
 
     private static Estimate Normal(double value, double error) =>

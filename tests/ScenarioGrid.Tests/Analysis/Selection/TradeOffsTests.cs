@@ -19,7 +19,7 @@ public class TradeOffsTests
         limits: [bridge.delay.mean < 3m]
         """);
 
-    // security.md section 11, row TO-8; computed independently.
+    // Each row holds the losses of one option in three cases. The smallest losses per case are 3, 4 and 2.
     [Fact]
     public void Regret_is_the_largest_gap_to_the_best_option_in_any_case() =>
         Assert.Equal([5, 3, 5, 8], TradeOffs.ComputeRegrets([[5, 9, 2], [6, 6, 5], [8, 4, 7], [3, 12, 6]])

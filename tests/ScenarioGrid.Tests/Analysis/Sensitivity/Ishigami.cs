@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Tests.Analysis.Sensitivity;
 
 /// <summary>
-/// The Ishigami function, sin x + 7 sin^2 y + 0.1 z^4 sin x on [-pi, pi]^3. It is the standard test case for
+/// The Ishigami function, sin(x) + 7 * sin(y)^2 + 0.1 * z^4 * sin(x) on [-pi, pi]^3. It is the standard test case for
 /// sensitivity indices.
 /// </summary>
 internal static class Ishigami

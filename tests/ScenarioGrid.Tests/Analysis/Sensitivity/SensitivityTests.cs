@@ -20,9 +20,10 @@ public class SensitivityTests
         var variance = a.Concat(b).Select(v => (v - mean) * (v - mean)).Average();
         for (var axis = 0; axis < 3; axis++)
         {
-            double[] mixed = [.. Enumerable.Range(0, n).Select(i => At(i, d => d == axis ? d + 3 : d))];
-            var first = Enumerable.Range(0, n).Select(i => b[i] * (mixed[i] - a[i])).Average() / variance;
-            var total = Enumerable.Range(0, n).Select(i => Math.Pow(a[i] - mixed[i], 2)).Average() / 2 / variance;
+            double[] aWithAxisOfB = [.. Enumerable.Range(0, n).Select(i => At(i, d => d == axis ? d + 3 : d))];
+            var first = Enumerable.Range(0, n).Select(i => b[i] * (aWithAxisOfB[i] - a[i])).Average() / variance;
+            var total =
+                Enumerable.Range(0, n).Select(i => Math.Pow(a[i] - aWithAxisOfB[i], 2)).Average() / 2 / variance;
             Assert.Equal(Ishigami.First[axis], first, 0.02);
             Assert.Equal(Ishigami.Total[axis], total, 0.02);
         }
@@ -31,7 +32,7 @@ public class SensitivityTests
     [Fact]
     public void The_indices_of_a_bilinear_function_match_a_hand_calculation()
     {
-        // f = 3 x + y + 2 x y on {-1, 1}^2: variances 9, 1 and 4 of 14.
+        // On the points with x and y in {-1, 1}, the terms 3 * x, y and 2 * x * y have the variances 9, 1 and 4.
         double[][] settings = [[-1, -1], [1, -1], [-1, 1], [1, 1]];
         double[] values = [.. settings.Select(s => 5 + 3 * s[0] + s[1] + 2 * s[0] * s[1])];
         var result = SensitivityAnalysis.Compute(settings, values, ["x", "y"]);
@@ -79,10 +80,10 @@ public class SensitivityTests
         Assert.False(incomplete.IsExact);
         for (var axis = 0; axis < 2; axis++)
         {
-            var all = whole.Axes[axis];
-            var left = incomplete.Axes[axis];
-            Assert.Equal(all.Levels.Select(l => l.Setting), left.Levels.Select(l => l.Setting));
-            Assert.Equal(all.Share, left.Share, 0.1);
+            var complete = whole.Axes[axis];
+            var partial = incomplete.Axes[axis];
+            Assert.Equal(complete.Levels.Select(l => l.Setting), partial.Levels.Select(l => l.Setting));
+            Assert.Equal(complete.Share, partial.Share, 0.1);
         }
     }
 

@@ -18,7 +18,7 @@ public class SobolIndicesTests
     /// </summary>
     private static readonly double[] Exact = [.. Ishigami.First, .. Ishigami.Total];
 
-    private const string Pairs = """
+    private const string SaltelliCampaign = """
         version: 1
         campaign: pairs
         seed: 5
@@ -60,6 +60,8 @@ public class SobolIndicesTests
     public void A_row_with_a_failed_cell_is_left_out()
     {
         var values = Sampled(seed: 7, rows: 64);
+
+        // With three parameters a row has five cells, so cell 12 is in the row of cells 10 to 14.
         double[] incomplete = [.. values.Select((v, cell) => cell == 12 ? double.NaN : v)];
         Assert.Equal(Estimates([.. values[..10], .. values[15..]]), Estimates(incomplete));
         Assert.Empty(SobolIndices.Compute(values[..9], 3));
@@ -72,7 +74,7 @@ public class SobolIndicesTests
     public void A_Saltelli_design_requires_a_sweep_with_at_least_two_rows(string where, int points, string message)
     {
         var problems = new DiagnosticBag();
-        var text = Pairs.Replace("points: 40", $"points: {points}", StringComparison.Ordinal)
+        var text = SaltelliCampaign.Replace("points: 40", $"points: {points}", StringComparison.Ordinal)
             .Replace("sweep:", where + ":", StringComparison.Ordinal);
         CampaignFile.Read(text, BuiltInComponents.Catalog, problems);
         Assert.Contains(problems.Sorted(), p => p.Message.StartsWith(message, StringComparison.Ordinal));
@@ -81,7 +83,7 @@ public class SobolIndicesTests
     [Fact]
     public void A_report_shows_the_indices_with_their_intervals()
     {
-        var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(Pairs));
+        var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(SaltelliCampaign));
         var effect = Assert.Single(outcome.Frontier.Effects)!;
         Assert.All(effect.Axes, a => Assert.Equal((a.Share, a.TotalShare, 10),
             (a.Indices!.Value.First.Value, a.Indices.Value.Total.Value, a.Indices.Value.Total.Paths)));

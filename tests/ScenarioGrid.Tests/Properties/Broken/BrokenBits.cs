@@ -18,13 +18,13 @@ public sealed class BrokenSharedState : Component
 [Component("broken-block-split", Family.Lending)]
 public sealed class BrokenBlockSplit : Component
 {
-    public Lane<Number> Place { get; } = Lane.Output<Number>();
+    public Lane<Number> IndexInBlock { get; } = Lane.Output<Number>();
 
     public override void Step(in Tick tick)
     {
         for (var path = 0; path < tick.Paths; path++)
         {
-            Place.Span[path] = path;
+            IndexInBlock.Span[path] = path;
         }
     }
 }

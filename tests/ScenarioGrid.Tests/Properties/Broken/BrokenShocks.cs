@@ -4,18 +4,18 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Tests.Properties.Broken;
 
 /// <summary>A component with the stress input that the test shocks target.</summary>
-[Component("dialled", Family.Lending)]
+[Component("shock-target", Family.Lending)]
 public sealed class ShockTarget : Component
 {
-    public Lane<Number> LawMultiple { get; } = Lane.StressInput<Number>(1);
+    public Lane<Number> Multiplier { get; } = Lane.StressInput<Number>(1);
 
-    public Lane<Number> Seen { get; } = Lane.Output<Number>();
+    public Lane<Number> ObservedMultiplier { get; } = Lane.Output<Number>();
 
-    public override void Step(in Tick tick) => LawMultiple.Span.CopyTo(Seen.Span);
+    public override void Step(in Tick tick) => Multiplier.Span.CopyTo(ObservedMultiplier.Span);
 }
 
 /// <summary>A shock that satisfies every property.</summary>
-[Shock("sound-shock", "target", "lawMultiple")]
+[Shock("valid-shock", "target", "multiplier")]
 public sealed class ValidShock(ValidShock.Parameters p) : Shock
 {
     public sealed record Parameters
@@ -27,7 +27,7 @@ public sealed class ValidShock(ValidShock.Parameters p) : Shock
 }
 
 /// <summary>A shock that targets a stress input that no component has.</summary>
-[Shock("broken-dial", "target", "noSuchDial")]
+[Shock("broken-stress-input", "target", "noSuchInput")]
 public sealed class BrokenStressInput : Shock
 {
     public override double ValueAt(double seconds, double severity) => double.NaN;
@@ -37,7 +37,7 @@ public sealed class BrokenStressInput : Shock
 /// A shock that is active at severity 0, is infinite at its onset, varies between calls, allocates, and ignores its
 /// size.
 /// </summary>
-[Shock("broken-shock", "target", "lawMultiple")]
+[Shock("broken-shock", "target", "multiplier")]
 public sealed class BrokenShock(BrokenShock.Parameters p) : Shock
 {
     private double _calls;

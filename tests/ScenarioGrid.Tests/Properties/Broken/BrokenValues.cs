@@ -36,7 +36,7 @@ public sealed class BrokenBounds : Component
 }
 
 /// <summary>A component that pays out slightly more than it reports.</summary>
-[Component("broken-ledger", Family.Lending)]
+[Component("broken-conservation", Family.Lending)]
 public sealed class BrokenConservation : Component
 {
     [Balance("usd")] public Lane<Usd> Held { get; } = Lane.State<Usd>(1e6);

@@ -6,14 +6,14 @@ namespace ScenarioGrid.Tests.Properties.Broken;
 /// <summary>
 /// A USD balance that satisfies every property. It is the control for the broken components in this folder.
 /// </summary>
-[Component("sound", Family.Lending)]
+[Component("valid-component", Family.Lending)]
 public sealed class ValidComponent(ValidComponent.Parameters p) : Component
 {
     public sealed record Parameters
     {
-        [Bounds(0, 1e6)] public Quantity<Usd> Opening { get; init; } = new(1000);
+        [Bounds(0, 1e6)] public Quantity<Usd> OpeningBalance { get; init; } = new(1000);
 
-        [Bounds(0, 1)] public Quantity<Fraction> Paid { get; init; } = new(0.1);
+        [Bounds(0, 1)] public Quantity<Fraction> MaxPayoutShare { get; init; } = new(0.1);
     }
 
     [Inflow("usd")] public Lane<Usd> Deposits { get; } = Lane.Inbox<Usd>();
@@ -22,13 +22,13 @@ public sealed class ValidComponent(ValidComponent.Parameters p) : Component
 
     [Outflow("usd")] public Lane<Usd> Payments { get; } = Lane.Output<Usd>();
 
-    public override void Start(in Tick tick) => Held.Span.Fill(p.Opening);
+    public override void Start(in Tick tick) => Held.Span.Fill(p.OpeningBalance);
 
     public override void Step(in Tick tick)
     {
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Payments[i] = Held[i] * p.Paid * tick.Uniform(0, i);
+            Payments[i] = Held[i] * p.MaxPayoutShare * tick.Uniform(0, i);
             Held[i] += Deposits[i] - Payments[i];
         }
     }
