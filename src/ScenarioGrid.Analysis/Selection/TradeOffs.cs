@@ -15,7 +15,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// The case in which the recommendation has the largest regret, or null if it is the best cell in every case.
 /// </param>
 public sealed record TradeOffs(
-    IReadOnlyList<(int Threshold, EvaluatedCell Cell)> WithoutLimit,
+    IReadOnlyList<(int Limit, EvaluatedCell Cell)> WithoutLimit,
     IReadOnlyList<(int Objective, EvaluatedCell Cell)> WithDoubleWeight,
     MaxRegret? Regret)
 {

@@ -92,7 +92,7 @@ public sealed class TradeOffsView(ReportData data)
         const string Consequence = "another configuration would be recommended.";
         foreach (var other in tradeOffs.WithoutLimit)
         {
-            yield return (other.Cell, $"Without the limit {data.Campaign.Limits[other.Threshold].Text}, {Consequence}");
+            yield return (other.Cell, $"Without the limit {data.Campaign.Limits[other.Limit].Text}, {Consequence}");
         }
 
         foreach (var other in tradeOffs.WithDoubleWeight)

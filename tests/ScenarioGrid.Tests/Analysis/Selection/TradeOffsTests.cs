@@ -31,7 +31,7 @@ public class TradeOffsTests
         // The knee is the fourth cell, which violates the delay limit.
         var tradeOffs = Analyse([(90, 10, 60), (70, 12, 60), (50, 20, 60), (10, 22, 600), (9, 90, 600)]);
 
-        Assert.Equal([(0, 3L)], tradeOffs.WithoutLimit.Select(o => (o.Threshold, o.Cell.Index)));
+        Assert.Equal([(0, 3L)], tradeOffs.WithoutLimit.Select(o => (o.Limit, o.Cell.Index)));
     }
 
     [Fact]
