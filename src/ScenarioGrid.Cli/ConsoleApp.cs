@@ -104,13 +104,13 @@ internal static class ConsoleApp
     /// <summary>Returns the selected command as it is typed, with a trailing space: "cluster up ".</summary>
     private static string GetCommandPath(ParseResult parsed)
     {
-        var words = "";
-        for (var at = parsed.CommandResult; at.Parent is CommandResult above; at = above)
+        var path = "";
+        for (var level = parsed.CommandResult; level.Parent is CommandResult parent; level = parent)
         {
-            words = at.Command.Name + " " + words;
+            path = level.Command.Name + " " + path;
         }
 
-        return words;
+        return path;
     }
 
     private static int ReportUsageError(RootCommand root, ParseResult parsed, string[] args)
@@ -124,10 +124,10 @@ internal static class ConsoleApp
         else
         {
             var known = command.Options.SelectMany(o => o.Aliases.Prepend(o.Name)).Append(PluginOption.Name).ToList();
-            var typed = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
-            Terminal.WriteError(typed is null
+            var unknownOption = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
+            Terminal.WriteError(unknownOption is null
                 ? parsed.Errors[0].Message
-                : $"there is no option '{typed}'{Suggestion.Text(typed, known)}");
+                : $"there is no option '{unknownOption}'{Suggestion.Text(unknownOption, known)}");
         }
 
         Terminal.WriteError($"try: scenariogrid {GetCommandPath(parsed)}--help");

@@ -4,7 +4,10 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client;
 
-/// <summary>The client of a grid, embedded or remote. Runs, searches and model checks all use it.</summary>
+/// <summary>
+/// The client of a grid, which is a cluster or the silo inside this process. Runs, searches and model checks all use
+/// this class.
+/// </summary>
 /// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only
 /// after the collected results match the hash that the grid's audit recorded.</remarks>
 /// <param name="service">The grid's API.</param>
@@ -16,7 +19,10 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
 
     /// <summary>Submits a campaign and returns once it is stored.</summary>
     /// <param name="submission">The campaign.</param>
-    /// <param name="tables">The tables to upload first, or null if the grid has all that the campaign needs.</param>
+    /// <param name="tables">
+    /// The data tables, such as price histories, to upload first. Pass null if the grid already has all that the
+    /// campaign needs.
+    /// </param>
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, TableSet? tables = null) =>
         TableTransfer.SubmitAsync(service, submission, tables ?? TableSet.Empty, caller);

@@ -57,8 +57,8 @@ public abstract record ClusterAddress
         return new RedisAddress(uri.Host, port, id.Length > 0 ? id : "scenariogrid", uri.Scheme == "rediss");
     }
 
-    private static ClusterConnectionException CreateInvalidAddressError(string text) =>
-        new(ConnectionFailure.InvalidAddress,
+    private static ClusterConnectionException CreateInvalidAddressError(string text) => new(
+        ConnectionFailure.InvalidAddress,
         $"'{text}' is not a cluster address; write http(s)://host:port, redis://host:port[/clusterId], "
         + $"or {Local} for the cluster that 'cluster up' started on this machine");
 }

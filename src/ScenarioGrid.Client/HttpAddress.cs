@@ -5,5 +5,5 @@ namespace ScenarioGrid.Client;
 /// <param name="Name">A stable name to show instead of URLs whose ports change at every start, or null.</param>
 public sealed record HttpAddress(IReadOnlyList<Uri> Urls, string? Name = null) : ClusterAddress
 {
-    public override string Text => Name ?? string.Join(',', Urls.Select(f => f.ToString().TrimEnd('/')));
+    public override string Text => Name ?? string.Join(',', Urls.Select(url => url.ToString().TrimEnd('/')));
 }

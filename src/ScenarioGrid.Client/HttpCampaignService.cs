@@ -70,9 +70,11 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         return new TableChunk(hash, response.Length, offset, response.Bytes);
     }
 
-    public async Task<CampaignStatus[]> ListAsync(Caller caller) =>
-        [.. (await RequestJsonAsync<CampaignListDocument>(HttpMethod.Get, Campaigns)).Campaigns.Select(
-            c => c.ToStatus())];
+    public async Task<CampaignStatus[]> ListAsync(Caller caller)
+    {
+        var response = await RequestJsonAsync<CampaignListDocument>(HttpMethod.Get, Campaigns);
+        return [.. response.Campaigns.Select(campaign => campaign.ToStatus())];
+    }
 
     public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
         RequestStatusAsync(HttpMethod.Get, campaign, "");
@@ -112,8 +114,9 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     {
         var constants = string.Concat(request.Constants.Select(c => $"&set={Uri.EscapeDataString(c)}"));
         var path = $"{Checks}?states={Format(request.MaxStates)}{constants}";
-        return (await RequestJsonAsync<CheckDocument>(HttpMethod.Post, path, () => CreateYamlContent(request.Text)))
-            .Check;
+        var response = await RequestJsonAsync<CheckDocument>(
+            HttpMethod.Post, path, () => CreateYamlContent(request.Text));
+        return response.Check;
     }
 
     public async Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
@@ -213,8 +216,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     {
         try
         {
-            return await response.Content.ReadFromJsonAsync<ProblemDocument>(ApiDocuments.Options) is
-                { Code.Length: > 0 } problem ? problem : null;
+            var problem = await response.Content.ReadFromJsonAsync<ProblemDocument>(ApiDocuments.Options);
+            return problem is { Code.Length: > 0 } ? problem : null;
         }
         catch (Exception e) when (e is JsonException or NotSupportedException)
         {

@@ -22,8 +22,10 @@ public sealed class RetryingCampaignService(
     /// <summary>The time before retries are reported. Failing over to another silo takes less than this.</summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(3);
 
-    /// <summary>Longest wait of one call for a rate limit. The default spans five windows of the limit on
-    /// submissions.</summary>
+    /// <summary>
+    /// The longest time for which one call waits for a rate limit. The cluster limits submissions per minute, so the
+    /// default allows five such periods.
+    /// </summary>
     public TimeSpan MaxRateLimitWait { get; init; } = TimeSpan.FromMinutes(5);
 
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>

@@ -3,7 +3,10 @@ using ScenarioGrid.Engine.MarketData;
 
 namespace ScenarioGrid.Client;
 
-/// <summary>The transfer of tables between a client and a grid, in chunks and verified by hash.</summary>
+/// <summary>
+/// The transfer of a campaign's data tables, such as price histories, between a client and a grid. Tables are sent in
+/// chunks and verified by their hash.
+/// </summary>
 public static class TableTransfer
 {
     private const int MaxAttempts = 3;
@@ -46,8 +49,7 @@ public static class TableTransfer
         ICampaignService service, IReadOnlyList<string> hashes, string? campaign, Caller caller) =>
         AssembleAsync(hashes, (hash, offset) => service.ReadTableAsync(hash, offset, campaign, caller));
 
-    /// <summary>Joins chunks into tables. Sizes are checked before memory is allocated, and hashes afterwards.
-    /// </summary>
+    /// <summary>Joins chunks into tables. It checks sizes before it allocates memory, and hashes afterwards.</summary>
     public static async Task<TableSet> AssembleAsync(
         IReadOnlyList<string> hashes, Func<string, int, Task<TableChunk>> readChunk)
     {

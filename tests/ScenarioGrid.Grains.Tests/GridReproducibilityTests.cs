@@ -23,8 +23,8 @@ public sealed class GridReproducibilityTests
     [InlineData(256)]
     [InlineData(1024)]
     [InlineData(2048)]
-    public void The_block_size_does_not_change_the_results(
-        int blockPaths) => Assert.Equal(ExpectedHash.Value, RunWithoutGrid(blockPaths));
+    public void The_block_size_does_not_change_the_results(int blockPaths) =>
+        Assert.Equal(ExpectedHash.Value, RunWithoutGrid(blockPaths));
 
     [Theory]
     [InlineData(1, 64, false)]

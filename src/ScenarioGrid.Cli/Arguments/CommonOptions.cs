@@ -22,7 +22,7 @@ internal static class CommonOptions
 
     /// <summary>The default folder of runs: SCENARIOGRID_RUNS if it is set, otherwise <c>runs</c>.</summary>
     public static string DefaultRuns =>
-        Environment.GetEnvironmentVariable("SCENARIOGRID_RUNS") is { Length: > 0 } set ? set : "runs";
+        Environment.GetEnvironmentVariable("SCENARIOGRID_RUNS") is { Length: > 0 } folder ? folder : "runs";
 
     public static Option<string> Output(params string[] formats)
     {
@@ -130,9 +130,9 @@ internal static class CommonOptions
     }
 
     /// <summary>Throws a usage error (exit code 2) unless the condition holds.</summary>
-    public static void Require(bool isOk, string message)
+    public static void Require(bool condition, string message)
     {
-        if (!isOk)
+        if (!condition)
         {
             throw new CommandException(ExitCode.Usage, message);
         }

@@ -12,8 +12,10 @@ namespace ScenarioGrid.Cli.Connection;
 /// <param name="terminal">Receives the check's id and warnings.</param>
 internal sealed class ClusterCheck(ClusterConnection link, ComponentCatalog catalog, Terminal terminal)
 {
-    /// <summary>Runs the check on the cluster, then decides here any leads-to property that was too large for a
-    /// silo.</summary>
+    /// <summary>
+    /// Runs the check on the cluster. If a silo had too little memory to decide a leads-to property ("A is always
+    /// eventually followed by B"), that property is then decided in this process.
+    /// </summary>
     /// <param name="model">The model, compiled from the request.</param>
     /// <param name="request">The model's text and constants.</param>
     /// <param name="progress">Receives the counts after each poll.</param>

@@ -50,21 +50,23 @@ internal sealed class ClusterConnection : IAsyncDisposable
     /// <param name="address">The address of the cluster.</param>
     /// <param name="terminal">Receives warnings.</param>
     /// <param name="stop">Cancels the connection and all later calls.</param>
-    /// <param name="retryTimeout">The time for which calls are retried, or null for <see cref="DefaultRetryTimeout"/>.</param>
+    /// <param name="retryTimeout">
+    /// The time for which calls are retried, or null for <see cref="DefaultRetryTimeout"/>.
+    /// </param>
     /// <exception cref="ClusterConnectionException">The cluster does not respond.</exception>
     public static async Task<ClusterConnection> OpenAsync(
         ClusterAddress address, Terminal terminal, CancellationToken stop, TimeSpan? retryTimeout = null)
     {
-        var time = retryTimeout ?? DefaultRetryTimeout;
+        var timeout = retryTimeout ?? DefaultRetryTimeout;
         ICampaignService service = address switch
         {
             HttpAddress http => new HttpCampaignService(http.Urls, Token(http, terminal)),
-            RedisAddress redis => await ConnectAsync(redis, time, stop),
+            RedisAddress redis => await ConnectAsync(redis, timeout, stop),
             _ => throw new InvalidOperationException($"unsupported cluster address {address}"),
         };
-        return new ClusterConnection(
-            new RetryingCampaignService(
-                service, address.Text, time, TimeProvider.System, terminal.WriteMessage, stop), service, address.Text);
+        var retrying = new RetryingCampaignService(
+            service, address.Text, timeout, TimeProvider.System, terminal.WriteMessage, stop);
+        return new ClusterConnection(retrying, service, address.Text);
     }
 
     /// <summary>Returns the cluster as a source of results, whose campaigns are read with a catalog.</summary>
@@ -126,9 +128,11 @@ internal sealed class ClusterConnection : IAsyncDisposable
     private static string? Token(HttpAddress http, Terminal terminal)
     {
         var token = Secrets.ReadToken();
-        if (token is not null && http.Urls.FirstOrDefault(f => f.Scheme == "http" && !f.IsLoopback) is { } open)
+        var unencrypted = http.Urls.FirstOrDefault(url => url.Scheme == "http" && !url.IsLoopback);
+        if (token is not null && unencrypted is not null)
         {
-            terminal.WriteMessage($"warning: the token is sent to {open.Authority} unencrypted; use https on public networks");
+            terminal.WriteMessage(
+                $"warning: the token is sent to {unencrypted.Authority} unencrypted; use https on public networks");
         }
 
         return token;

@@ -82,7 +82,10 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         return true;
     }
 
-    /// <summary>Rejects other plug-ins than those of the running silos, which would split the cluster.</summary>
+    /// <summary>
+    /// Rejects plug-ins that differ from those of the running silos, because silos with different plug-ins cannot work
+    /// on the same campaign.
+    /// </summary>
     private void CheckPlugins(ClusterState? running)
     {
         if (running?.Address is not null && (running.Plugins ?? "") != PluginIds)
@@ -112,7 +115,9 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         };
         state.Save(folder);
         await StoreProgram.WaitUntilReadyAsync(folder, store, stop);
-        var free = Programs.FindFreePorts(3 * count);
+
+        // Each silo needs three ports: for other silos, for Orleans clients and for HTTP.
+        var freePorts = Programs.FindFreePorts(3 * count);
         for (var number = 1; state.Silos.Count < count; number++)
         {
             if (state.Silos.Any(s => s.Number == number))
@@ -120,8 +125,9 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
                 continue;
             }
 
-            var at = (number - 1) % count * 3;
-            var ports = new SiloPorts(free[at], free[at + 1], port + number - 1 ?? free[at + 2]);
+            var offset = (number - 1) % count * 3;
+            var httpPort = port + number - 1 ?? freePorts[offset + 2];
+            var ports = new SiloPorts(freePorts[offset], freePorts[offset + 1], httpPort);
             var silo = StartSilo(state, number, ports, count);
             started.Add(silo.Process);
             state = state with { Silos = [.. state.Silos.Append(silo).OrderBy(s => s.Number)] };
@@ -167,8 +173,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
 
             if (!silo.Process.IsAlive)
             {
-                throw new CommandException(
-                    ExitCode.Failed, $"silo {silo.Number} did not start ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
+                throw new CommandException(ExitCode.Failed,
+                    $"silo {silo.Number} did not start ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(100), stop);

@@ -34,9 +34,8 @@ internal static class StoreProgram
         var program = FindBundledStore() ?? throw new CommandException(ExitCode.Usage,
             "the cluster needs a store: install redis-server (apt-get install redis-server). In a clone of "
             + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Store");
-        return new LocalStore(
-            Daemon.Start(log, [.. Programs.GetDotnetCommand(program), "--port", Programs.Format(port), "--folder", data]), port,
-            Path.GetFileNameWithoutExtension(program));
+        string[] command = [.. Programs.GetDotnetCommand(program), "--port", Programs.Format(port), "--folder", data];
+        return new LocalStore(Daemon.Start(log, command), port, Path.GetFileNameWithoutExtension(program));
     }
 
     /// <summary>Returns the arguments that connect a silo to the store.</summary>
@@ -52,20 +51,20 @@ internal static class StoreProgram
     /// <exception cref="CommandException">The store exited or did not respond in time.</exception>
     public static async Task WaitUntilReadyAsync(string folder, LocalStore store, CancellationToken stop)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_startTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeout.CancelAfter(s_startTimeout);
         while (true)
         {
             try
             {
                 using var socket = new TcpClient();
-                await socket.ConnectAsync("127.0.0.1", store.Port, limit.Token);
+                await socket.ConnectAsync("127.0.0.1", store.Port, timeout.Token);
                 return;
             }
             catch (Exception e) when (e is SocketException or OperationCanceledException)
             {
                 stop.ThrowIfCancellationRequested();
-                if (!store.Process.IsAlive || limit.IsCancellationRequested)
+                if (!store.Process.IsAlive || timeout.IsCancellationRequested)
                 {
                     throw new CommandException(ExitCode.Failed,
                         $"{store.Program} did not start:\n{Daemon.ReadLastLines(Path.Combine(folder, "store.log"))}");

@@ -32,13 +32,13 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
             {
                 json.WriteString("verdict", Verdict.ToCode());
                 json.WriteStartArray("models");
-                _entries.ForEach(one => Write(json, one.Model, one.Outcome));
+                _entries.ForEach(entry => Write(json, entry.Model, entry.Outcome));
                 json.WriteEndArray();
             });
         }
-        else if (_entries is [var one])
+        else if (_entries is [var entry])
         {
-            Print(one.Model, one.Outcome, one.Time);
+            Print(entry.Model, entry.Outcome, entry.Time);
         }
         else
         {
@@ -98,12 +98,16 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
         terminal.WriteTable(["step", "action", .. names], rows, keyColumns: 2);
     }
 
-    /// <summary>Prints one row for each combination. All have the same properties, but their findings differ.</summary>
+    /// <summary>
+    /// Prints one row for each combination of constants. Each property gets a column. Other findings, such as a
+    /// deadlock, differ between combinations and share the last column.
+    /// </summary>
     private void PrintSweep()
     {
         var constants = _entries[0].Point.Select(p => p.Constant);
         var properties = _entries[0].Outcome.Rules.Where(rule => rule.IsProperty).Select(rule => rule.Name);
-        terminal.WriteTable([.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
+        terminal.WriteTable(
+            [.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
     }
 
     private static IReadOnlyList<StyledText> CreateRow(Entry entry)

@@ -67,16 +67,17 @@ internal sealed class ClusterProgress(Terminal terminal)
     /// <summary>Returns the state, cell counts and verdict of a campaign in one line.</summary>
     public static string Summarise(CampaignStatus status)
     {
-        var took = status.EndedMs > 0
+        var duration = status.EndedMs > 0
             ? $" in {Terminal.FormatDuration((status.EndedMs - status.SubmittedMs) / 1000.0)}"
             : "";
         var hash = status.ResultHash is { } full ? $", sha256 {full[..16]}" : "";
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
-        var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } why } ? $": {why}" : "";
+        var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} meet every limit") : "";
         var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
-        return Invariant($"{status.Campaign} {FormatState(status.State)}{took}: {status.Done}/{status.Cells} cells, ")
+        return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
+            + Invariant($"{status.Done}/{status.Cells} cells, ")
             + Invariant($"{status.Failed} failed{disputed}{passing}{undecided}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Output;
 internal sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private int _tenth;
+    private int _lastPrintedTenth;
 
     /// <summary>Shows the latest progress.</summary>
     public void Show(RunProgress progress)
@@ -22,9 +22,9 @@ internal sealed class LocalProgress(Terminal terminal, long initialCells, int ti
         {
             terminal.ShowProgress($"cells {FormatProgress(progress, share, seconds)}", share);
         }
-        else if ((int)(share * 10) > _tenth)
+        else if ((int)(share * 10) > _lastPrintedTenth)
         {
-            _tenth = (int)(share * 10);
+            _lastPrintedTenth = (int)(share * 10);
             terminal.WriteMessage($"cells {FormatProgress(progress, share, seconds)}");
         }
     }
@@ -32,9 +32,10 @@ internal sealed class LocalProgress(Terminal terminal, long initialCells, int ti
     private string FormatProgress(RunProgress progress, double share, double seconds)
     {
         var computed = progress.Done - initialCells;
-        var left = computed > 0 ? (progress.Cells - progress.Done) * seconds / computed : double.NaN;
-        var eta = double.IsNaN(left) ? "" : $"  ETA {Terminal.FormatDuration(left)}";
-        var failed = progress.Failed > 0 ? string.Create(CultureInfo.InvariantCulture, $"  failed {progress.Failed}")
+        var secondsLeft = computed > 0 ? (progress.Cells - progress.Done) * seconds / computed : double.NaN;
+        var eta = double.IsNaN(secondsLeft) ? "" : $"  ETA {Terminal.FormatDuration(secondsLeft)}";
+        var failed = progress.Failed > 0
+            ? string.Create(CultureInfo.InvariantCulture, $"  failed {progress.Failed}")
             : "";
         var rate = Terminal.FormatCount(progress.PathTicks / (double)ticks / Math.Max(seconds, 1e-3));
         return string.Create(CultureInfo.InvariantCulture,

@@ -92,7 +92,7 @@ internal static class OutcomePrinter
     {
         foreach (var failed in cells)
         {
-            terminal.WriteParagraph(StyledText.Red($"cell {failed.Cell} failed: ") + failed.Error);
+            terminal.WriteParagraph(StyledText.Red($"cell {failed.Cell} failed: ") + failed.Error!);
             Terminal.WriteLine($"  {FormatSettings(grid, grid.Settings(failed.Cell))}; replay: "
                 + $"scenariogrid trace {run} --cell {failed.Cell}");
         }
@@ -100,7 +100,8 @@ internal static class OutcomePrinter
 
     /// <summary>Formats the settings of a cell: "twap.window = 30m, vaults.liquidationThreshold = 83 %".</summary>
     public static string FormatSettings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
-        ? "nothing is swept" : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
+        ? "nothing is swept"
+        : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
 
     private static void PrintLimits(ReportData data, EvaluatedCell cell, Terminal terminal)
     {
@@ -112,17 +113,15 @@ internal static class OutcomePrinter
 
         Terminal.WriteLine();
         var result = outcome.Results.First(r => r.Cell == cell.Index);
-        var rows = outcome.Campaign.Limits.Select((t, i) =>
+        var rows = outcome.Campaign.Limits.Select((limit, i) =>
         {
-            var estimate = GetEstimate(outcome.Campaign, result, t.Measure, t.Statistic);
-            var unit = outcome.Campaign.GetUnit(t.Measure, t.Statistic);
+            var estimate = GetEstimate(outcome.Campaign, result, limit.Measure, limit.Statistic);
+            var unit = outcome.Campaign.GetUnit(limit.Measure, limit.Statistic);
+            var interval = (estimate.HasData ? ReportData.FormatInterval(estimate, unit) : "")
+                + ReportData.DescribePathCount(estimate, result)
+                + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
             return (IReadOnlyList<StyledText>)
-            [
-                t.Text, FormatValue(estimate.Value, unit),
-                (estimate.HasData ? ReportData.FormatInterval(estimate, unit) : "")
-                    + ReportData.DescribePathCount(estimate, result) + data.DescribeEffectiveSampleSize(t.Statistic, estimate),
-                FormatVerdict(cell.Limits[i].Verdict),
-            ];
+                [limit.Text, FormatValue(estimate.Value, unit), interval, FormatVerdict(cell.Limits[i].Verdict)];
         }).ToList();
         var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
         terminal.WriteTable([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
@@ -143,10 +142,10 @@ internal static class OutcomePrinter
             + $": {members.Count} of {frontier.Cells.Count} cells"
             + (hidden > 0 ? $", {hidden} of them not shown" : ""));
         var isNamed = shown.Exists(m => m.Name is not null);
-        var head = new List<string> { "", "CELL" };
-        head.AddRange(isNamed ? ["NAME"] : []);
-        head.AddRange(outcome.Grid.Axes.Select(a => a.Name));
-        head.AddRange(outcome.Campaign.Objectives.Select(o => o.Text(outcome.Campaign)));
+        var headings = new List<string> { "", "CELL" };
+        headings.AddRange(isNamed ? ["NAME"] : []);
+        headings.AddRange(outcome.Grid.Axes.Select(a => a.Name));
+        headings.AddRange(outcome.Campaign.Objectives.Select(o => o.Text(outcome.Campaign)));
         var rows = shown.Select(m => (IReadOnlyList<StyledText>)
         [
             m.Index == chosen.Cell.Index ? StyledText.Green("◆") : " ",
@@ -156,7 +155,7 @@ internal static class OutcomePrinter
             .. outcome.Campaign.Objectives.Select((o, i) =>
                 FormatValue(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
         ]);
-        terminal.WriteTable(head, rows, keyColumns: 2);
+        terminal.WriteTable(headings, rows, keyColumns: 2);
     }
 
     private static void PrintRecommendation(ReportData data, Recommendation chosen, Terminal terminal)
@@ -176,12 +175,13 @@ internal static class OutcomePrinter
             terminal.WriteItem("  - ", reason);
         }
 
-        foreach (var runner in chosen.RunnersUp)
+        foreach (var runnerUp in chosen.RunnersUp)
         {
-            terminal.WriteItem(StyledText.Faint("  runner-up: "), data.Describe(runner));
+            terminal.WriteItem(StyledText.Faint("  runner-up: "), data.Describe(runnerUp));
         }
 
-        foreach (var other in data.NamedAlternatives.Where(o => chosen.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)))
+        bool IsRunnerUp(EvaluatedCell cell) => chosen.RunnersUp.Any(r => r.Cell.Index == cell.Index);
+        foreach (var other in data.NamedAlternatives.Where(alternative => !IsRunnerUp(alternative.Cell)))
         {
             terminal.WriteItem(StyledText.Faint("  compared: "), data.Describe(other));
         }
@@ -195,7 +195,8 @@ internal static class OutcomePrinter
             Terminal.WriteLine($"cell {result.Cell}");
             var campaign = outcome.Campaign;
             IEnumerable<string> FormatStatistics(int measure) => campaign.Statistics.Select(statistic =>
-                FormatValue(GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
+                FormatValue(
+                    GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
 
             var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<StyledText>)[m.Name, .. FormatStatistics(i)]);
             terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);
@@ -250,7 +251,8 @@ internal static class OutcomePrinter
 
             json.WriteBoolean("passes", cell.Passes);
             json.WriteNumber("stressCases", cell.StressCases.Count);
-            json.WriteStrings("failsIn", cell.StressCases.Where(w => !w.IsAccepted).Select(w => w.Name));
+            var failedCases = cell.StressCases.Where(stressCase => !stressCase.IsAccepted);
+            json.WriteStrings("failsIn", failedCases.Select(stressCase => stressCase.Name));
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();

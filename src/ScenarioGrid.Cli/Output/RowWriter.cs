@@ -53,9 +53,8 @@ internal sealed class RowWriter : IDisposable
         switch (_format)
         {
             case "csv":
-                AddLine(string.Join(
-                    ',', row.Select(
-                        v => CsvReport.Escape(FormatInvariant(v is FormattedValue formatted ? formatted.Value : v)))));
+                var values = row.Select(value => value is FormattedValue formatted ? formatted.Value : value);
+                AddLine(string.Join(',', values.Select(value => CsvReport.Escape(FormatInvariant(value)))));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));

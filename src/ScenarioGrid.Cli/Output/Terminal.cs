@@ -1,15 +1,19 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Spectre.Console;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>The output of a command. Results go to standard output; progress and messages go to standard error.
+/// <summary>
+/// The output of a command. Results go to standard output, and progress and messages go to standard error.
 /// </summary>
 /// <remarks>On a terminal, text and tables are coloured and wrapped to its width. Redirected output is plain, with
 /// one line per paragraph or row, so that scripts can search it. Control characters are always replaced.</remarks>
 internal sealed class Terminal
 {
+    private const string InstanceMethodReason = "Commands write all their output through the terminal that they get.";
+
     private static readonly Lock s_progressLock = new();
 
     // A process has one standard error, so all instances share one progress bar.
@@ -83,6 +87,7 @@ internal sealed class Terminal
     };
 
     /// <summary>Writes a message for the user to standard error.</summary>
+    [SuppressMessage("Performance", "CA1822", Justification = InstanceMethodReason)]
     public void WriteMessage(string text) => WriteError(text);
 
     /// <summary>Writes warnings to standard error, one per line.</summary>
@@ -112,6 +117,7 @@ internal sealed class Terminal
     }
 
     /// <summary>Removes the progress bar. Call this before writing results.</summary>
+    [SuppressMessage("Performance", "CA1822", Justification = InstanceMethodReason)]
     public void HideProgress() => CloseProgress();
 
     /// <summary>Writes a paragraph to standard output.</summary>
@@ -146,7 +152,8 @@ internal sealed class Terminal
     /// <param name="headings">The column headings.</param>
     /// <param name="rows">The rows, each with one cell per heading.</param>
     /// <param name="keyColumns">The number of leading columns to repeat if the table is too wide and is split.</param>
-    public void WriteTable(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
+    public void WriteTable(
+        IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
     {
         var table = new TextTable(headings, rows);
         if (_screen is null)

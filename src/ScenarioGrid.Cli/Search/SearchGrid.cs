@@ -6,7 +6,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Search;
 
-/// <summary>The grid that computes the rounds of a search: a cluster, or the silo inside this process.</summary>
+/// <summary>The place where a search computes its cells: a cluster, or the silo inside this process.</summary>
 /// <param name="Cluster">The grid's API, the caller and the address.</param>
 /// <param name="CleanupClient">A client that still works after the search was interrupted.</param>
 /// <param name="Embedded">The silo inside this process; null for a cluster.</param>

@@ -12,8 +12,10 @@ using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Search;
 
-/// <summary>Runs the rounds of a search. Each round is a campaign that is collected and verified like a submitted
-/// one.</summary>
+/// <summary>
+/// Runs the rounds of a search. A round is a batch of cells that the search evaluates before it chooses the next batch.
+/// Each round is submitted, collected and verified as a campaign of its own.
+/// </summary>
 /// <remarks>
 /// <para>All rounds must come from one engine version, and none may be disputed or cancelled. Otherwise the search
 /// stops without a result. See docs/adr/0008-one-client-and-one-admission.md.</para>
@@ -36,8 +38,10 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private readonly string _roundsPath = Path.GetFullPath(Path.Combine(root, FolderName));
     private readonly Dictionary<string, RunFolder> _folders = new(StringComparer.Ordinal);
 
-    /// <summary>Ids of the rounds that the grid may have. All other rounds were loaded from an earlier
-    /// attempt.</summary>
+    /// <summary>
+    /// Ids of the rounds that this process has submitted, or tried to. All other rounds were loaded from the folders of
+    /// an earlier attempt.
+    /// </summary>
     private readonly List<string> _submitted = [];
 
     private bool _hasSeenFaultySilo;
@@ -45,7 +49,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private bool _isDisputed;
     private bool _hasSucceeded;
 
-    /// <summary>Path-ticks of the rounds that were submitted so far.</summary>
+    /// <summary>The work of the rounds submitted so far, as the number of ticks on all their paths.</summary>
     public long PathTicks { get; private set; }
 
     /// <summary>Version of the engine that computed all rounds; null before the first round.</summary>
@@ -95,7 +99,8 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         var id = ComputeId(round);
         if (!_folders.ContainsKey(id) && !await TryLoadAsync(id))
         {
-            terminal.WriteMessage(FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
+            terminal.WriteMessage(
+                FormattableString.Invariant($"{purpose}: {cells.Count} cells x {round.PathsText} paths"));
             await SubmitAsync(id, round);
             var status = await CollectAsync(id, purpose, stop);
             PathTicks += status.PathTicks;
@@ -163,7 +168,8 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         }
 
         var folder = await RunFolder.OpenAsync(path, grid.Cluster.Catalog, repair: true);
-        var isComplete = folder.Manifest is { State: "completed", DisputedCells: 0 } && folder.Count == folder.Grid.Count;
+        var isComplete = folder.Manifest is { State: "completed", DisputedCells: 0 }
+            && folder.Count == folder.Grid.Count;
         folder.Resume(DateTime.UtcNow);
         _folders.Add(id, folder);
 
@@ -229,16 +235,16 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     /// <summary>Collects a round into its folder, and stops the search unless the results are undisputed.</summary>
     private async Task<CampaignStatus> CollectAsync(string id, string purpose, CancellationToken stop)
     {
-        var line = new ClusterProgress(terminal);
-        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(now =>
+        var progress = new ClusterProgress(terminal);
+        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(current =>
         {
-            _hasSeenFaultySilo |= now.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
-            line.ReportProblem(now);
+            _hasSeenFaultySilo |= current.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
+            progress.ReportProblem(current);
             if (terminal.CanShowProgress)
             {
                 terminal.ShowProgress(
-                    FormattableString.Invariant($"{purpose}: {now.Done} of {now.Cells} cells"),
-                    (double)now.Done / Math.Max(1, now.Cells));
+                    FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells"),
+                    (double)current.Done / Math.Max(1, current.Cells));
             }
 
             return Task.CompletedTask;
@@ -308,7 +314,8 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         }
         catch (Exception e) when (e is GridException or CommandException or ClusterConnectionException)
         {
-            terminal.WriteMessage($"could not remove the rounds of this search ({e.Message}). Run the same command again, or: "
+            terminal.WriteMessage($"could not remove the rounds of this search ({e.Message}). "
+                + "Run the same command again, or: "
                 + $"scenariogrid rm {string.Join(' ', _submitted)} --cluster {grid.Cluster.Address}");
         }
     }

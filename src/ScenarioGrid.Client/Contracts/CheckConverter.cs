@@ -2,7 +2,10 @@ using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>The serialisation surrogate for <see cref="FoundState"/>.</summary>
+/// <summary>
+/// The serialisation surrogate for <see cref="FoundState"/>. <c>Low</c> and <c>High</c> are the two 64-bit halves of
+/// the packed state, and <c>Level</c> is its depth in the breadth-first search.
+/// </summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.FirstViolationMessage")]
 internal readonly record struct FirstViolationMessage(
@@ -21,13 +24,15 @@ internal readonly record struct LevelEndMessage(
 internal sealed class CheckConverter
     : IConverter<FoundState, FirstViolationMessage>, IConverter<LevelSummary, LevelEndMessage>
 {
-    public FoundState ConvertFromSurrogate(in FirstViolationMessage m) => new(m.Level, m.Low, m.High, m.Action);
+    public FoundState ConvertFromSurrogate(in FirstViolationMessage surrogate) =>
+        new(surrogate.Level, surrogate.Low, surrogate.High, surrogate.Action);
 
-    public FirstViolationMessage ConvertToSurrogate(in FoundState f) => new(f.Level, f.Low, f.High, f.Action);
+    public FirstViolationMessage ConvertToSurrogate(in FoundState value) =>
+        new(value.Level, value.Low, value.High, value.Action);
 
-    public LevelSummary ConvertFromSurrogate(in LevelEndMessage m) =>
-        new(m.Frontier, m.Distinct, m.Generated, m.Bytes, m.FirstViolations);
+    public LevelSummary ConvertFromSurrogate(in LevelEndMessage surrogate) =>
+        new(surrogate.Frontier, surrogate.Distinct, surrogate.Generated, surrogate.Bytes, surrogate.FirstViolations);
 
-    public LevelEndMessage ConvertToSurrogate(in LevelSummary e) =>
-        new(e.Frontier, e.Distinct, e.Generated, e.Bytes, e.Firsts);
+    public LevelEndMessage ConvertToSurrogate(in LevelSummary value) =>
+        new(value.Frontier, value.Distinct, value.Generated, value.Bytes, value.Firsts);
 }

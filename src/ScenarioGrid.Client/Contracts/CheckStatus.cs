@@ -26,17 +26,19 @@ public sealed record CheckStatus(
     public ExplorationProgress ToProgress() => new(Distinct, Generated, Depth, Frontier);
 
     public static CheckStatus From(ExplorationProgress progress) =>
-        new(progress.Distinct, progress.Generated, progress.Depth, progress.Frontier, null, 0, []);
+        new(progress.Distinct, progress.Generated, progress.Depth, progress.Frontier, IsExhaustive: null, Bytes: 0, []);
 
     public static CheckStatus From(CheckOutcome outcome, TimeSpan time) => From(outcome.Progress) with
     {
         Seconds = time.TotalSeconds,
-        IsExhaustive = outcome.IsExhaustive, Bytes = outcome.Bytes,
+        IsExhaustive = outcome.IsExhaustive,
+        Bytes = outcome.Bytes,
         Verdict = outcome.Verdict,
         Rules = [.. outcome.Rules.Select(CheckedRule.From)],
     };
 
     /// <summary>Returns the result, or null while the check is running.</summary>
-    public CheckOutcome? ToOutcome() => IsExhaustive is not { } isExhaustive ? null : new CheckOutcome(
-        isExhaustive, ToProgress(), Bytes, [.. Rules.Select(rule => rule.ToOutcome())]);
+    public CheckOutcome? ToOutcome() => IsExhaustive is { } isExhaustive
+        ? new CheckOutcome(isExhaustive, ToProgress(), Bytes, [.. Rules.Select(rule => rule.ToOutcome())])
+        : null;
 }

@@ -15,10 +15,7 @@ public sealed record ClusterStatus(
     /// <summary>
     /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.
     /// </summary>
-    /// <remarks>
-    /// The value is 1 if the load is even or the cluster is idle. Sharded blockchains use the same metric for their
-    /// shards.
-    /// </remarks>
+    /// <remarks>The value is 1 if the load is even or the cluster is idle.</remarks>
     public double Imbalance
     {
         get

@@ -8,7 +8,9 @@ public static class CounterNames
     /// <summary>Cells with a result, including quarantined cells.</summary>
     public const string Done = "done";
 
-    /// <summary>Cells that are quarantined.</summary>
+    /// <summary>
+    /// Cells whose result is an error, including those that were quarantined after repeated failures.
+    /// </summary>
     public const string Failed = "failed";
 
     /// <summary>Path-ticks computed for accepted results.</summary>
@@ -20,7 +22,7 @@ public static class CounterNames
     /// <summary>Leases granted.</summary>
     public const string Leases = "leases";
 
-    /// <summary>Hedged leases, which duplicate the cells of a slow worker.</summary>
+    /// <summary>Hedged leases, which give the cells of a slow worker to a second worker as well.</summary>
     public const string Hedges = "hedges";
 
     /// <summary>Leases revoked because their holder was lost.</summary>

@@ -22,7 +22,9 @@ public interface ICampaignService
     [Alias("Submit")]
     Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller);
 
-    /// <summary>Stores the next chunk of one of the caller's tables. Tables are uploaded before their campaign.
+    /// <summary>
+    /// Stores the next chunk of one of the caller's data tables, such as a price history. Tables are uploaded before
+    /// the campaign that uses them.
     /// </summary>
     /// <returns>The number of bytes stored, which is the offset of the next chunk. A chunk with another offset or
     /// without bytes changes nothing.</returns>

@@ -21,7 +21,7 @@ public static class PackedResults
 
     private const int HeaderBytes = 1 + sizeof(ulong);
 
-    /// <summary>Packs canonical results, at most one per cell of a shard.</summary>
+    /// <summary>Packs serialised results (<see cref="CellResult.ToBytes"/>), at most one per cell of a shard.</summary>
     public static byte[] Pack(IReadOnlyList<byte[]> results)
     {
         using var packed = new MemoryStream();
@@ -44,7 +44,7 @@ public static class PackedResults
         return entry;
     }
 
-    /// <summary>Decompresses an entry into the canonical bytes of its results.</summary>
+    /// <summary>Decompresses an entry into its serialised results.</summary>
     /// <exception cref="InvalidDataException">The entry is damaged or has an unknown format.</exception>
     public static byte[][] Unpack(byte[] entry)
     {

@@ -7,8 +7,8 @@ public sealed record SiloDocument(
 {
     /// <summary>Creates the document for a summary.</summary>
     public static SiloDocument From(SiloSummary silo) => new(
-        silo.Silo, silo.Engine, DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs), silo.HeartbeatAgeMs, silo.State,
-        silo.Cells, silo.PathTicksPerSecond, silo.Slots, silo.Host);
+        silo.Silo, silo.Engine, DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs), silo.HeartbeatAgeMs,
+        silo.State, silo.Cells, silo.PathTicksPerSecond, silo.Slots, silo.Host);
 
     /// <summary>Converts the document back to a summary.</summary>
     public SiloSummary ToStatus() => new(

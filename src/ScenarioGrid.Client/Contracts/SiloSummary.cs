@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>The state of a silo according to its latest heartbeat.</summary>
-/// <param name="Silo">The silo's name, which consists of its address and its generation.</param>
+/// <param name="Silo">The silo's name: its address and a number that changes at every restart.</param>
 /// <param name="Engine">Version of the silo's engine.</param>
 /// <param name="StartedMs">Time at which the silo started, by the store's clock.</param>
 /// <param name="HeartbeatAgeMs">Time since the latest heartbeat, in milliseconds.</param>

@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Client.Contracts;
 
-/// <summary>A consecutive part of a table. Tables travel in chunks, so no request is larger than a campaign file.
+/// <summary>
+/// A consecutive part of a data table, such as a price history. Tables are sent in chunks, so that no request is larger
+/// than a campaign file.
 /// </summary>
 /// <param name="Hash">The SHA-256 of the whole table in lower-case hexadecimal.</param>
 /// <param name="Length">The size of the whole table in bytes.</param>

@@ -48,8 +48,8 @@ public static class RedisErrors
     /// <summary>Returns true if an exception, or any inner exception, reports a failed authentication.</summary>
     public static bool IsAuthenticationFailure(Exception? e) => e is not null
         && (e is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }
-            || AuthenticationMarkers.Any(r => e.Message.Contains(r, StringComparison.Ordinal)) || IsAuthenticationFailure(
-                e.InnerException));
+            || AuthenticationMarkers.Any(marker => e.Message.Contains(marker, StringComparison.Ordinal))
+            || IsAuthenticationFailure(e.InnerException));
 
     /// <summary>Converts a Redis error to the exception that callers of the job store handle.</summary>
     /// <param name="e">The error.</param>

@@ -8,8 +8,8 @@ namespace ScenarioGrid.Client.Redis;
 public static class RedisOptions
 {
     /// <summary>
-    /// The timeout of an operation, in milliseconds. The client checks it once per heartbeat, so an operation fails
-    /// within 5 s.
+    /// The timeout of an operation, in milliseconds. The Redis client checks for timeouts only every
+    /// <see cref="HeartbeatMs"/> milliseconds, so an operation fails a little later, but within 5 s.
     /// </summary>
     public const int OperationTimeoutMs = 3500;
 
@@ -73,7 +73,8 @@ public static class RedisOptions
     }
 
     /// <summary>Returns the hosts and ports of a connection, without any secret.</summary>
-    public static string FormatAddress(IConnectionMultiplexer redis) => string.Join(", ", redis.GetEndPoints().Select(FormatEndpoint));
+    public static string FormatAddress(IConnectionMultiplexer redis) =>
+        string.Join(", ", redis.GetEndPoints().Select(FormatEndpoint));
 
     /// <summary>Formats an endpoint as <c>host:port</c>.</summary>
     public static string FormatEndpoint(EndPoint endpoint) => endpoint switch

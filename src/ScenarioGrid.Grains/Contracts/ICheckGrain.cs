@@ -3,7 +3,9 @@ using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Contracts;
 
-/// <summary>The coordinator of one attempt of a model check. Key: <see cref="CheckRecord.Attempt"/>.</summary>
+/// <summary>
+/// The coordinator of one attempt of a model check. The grain's key is <see cref="CheckRecord.Attempt"/>.
+/// </summary>
 /// <remarks>The grain writes the result to the store. It stops when the store shows that the check was cancelled. If
 /// its silo is lost, the next poll starts the check again on another silo.</remarks>
 [Alias("ScenarioGrid.ICheckGrain")]

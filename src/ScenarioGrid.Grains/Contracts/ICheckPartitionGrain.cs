@@ -4,8 +4,8 @@ using ScenarioGrid.ModelChecking;
 
 namespace ScenarioGrid.Grains.Contracts;
 
-/// <summary>One partition of a model check's state space (<see cref="StatePartition"/>). Key: check /
-/// partition.</summary>
+/// <summary>One partition of a model check's state space (<see cref="StatePartition"/>).</summary>
+/// <remarks>The grain's key consists of the id of the check and the number of the partition.</remarks>
 [Alias("ScenarioGrid.ICheckPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.ICheckPartitionGrain")]
 internal interface ICheckPartitionGrain : IGrainWithStringKey
@@ -40,6 +40,9 @@ internal interface ICheckPartitionGrain : IGrainWithStringKey
     /// Returns the smallest state of a level in this partition that is a predecessor of the given state, or null if
     /// there is none.
     /// </summary>
+    /// <param name="level">The level of the breadth-first search in which to look.</param>
+    /// <param name="low">The lower 64 bits of the given state.</param>
+    /// <param name="high">The upper 64 bits of the given state.</param>
     [Alias("FindPredecessor")]
     [ResponseTimeout("00:10:00")]
     Task<FoundState?> FindPredecessor(int level, ulong low, ulong high);

@@ -8,7 +8,8 @@ namespace ScenarioGrid.Grains.Contracts;
 /// the instance can be inspected and saved.
 /// </summary>
 /// <remarks>
-/// Key: campaign / worker slot / attempt / instance name. The component's family determines the grain type.
+/// The grain's key consists of the campaign, the worker, the attempt and the name of the instance. The component's
+/// family determines the grain type.
 /// </remarks>
 [Alias("ScenarioGrid.IInstanceGrain")]
 [GrainInterfaceType("ScenarioGrid.IInstanceGrain")]

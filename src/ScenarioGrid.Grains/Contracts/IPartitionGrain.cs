@@ -5,9 +5,10 @@ namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
 /// <remarks>
-/// Key: campaign / worker slot / attempt / lease token and placement number / partition. The state exists only in the
-/// memory of one silo, so a reactivated grain throws LOST_PART. Only SCENARIO_FAULT indicates an error in the cell. All
-/// other errors are infrastructure failures.
+/// The grain's key consists of the campaign, the worker, the attempt, the lease's fencing token, the number of earlier
+/// placements and the number of the partition. The state exists only in the memory of one silo, so a reactivated grain
+/// throws <see cref="GridErrorCode.PartitionLost"/>. Only <see cref="GridErrorCode.ScenarioFault"/> indicates an error
+/// in the cell. All other errors are infrastructure failures.
 /// </remarks>
 [Alias("ScenarioGrid.IPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.IPartitionGrain")]
@@ -30,8 +31,8 @@ internal interface IPartitionGrain : IGrainWithStringKey
     Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received);
 
     /// <summary>
-    /// Returns the measures of this partition's instances. Each block contains the index of a measure and one value per
-    /// path.
+    /// Returns the measures of this partition's instances. Each element contains the index of a measure and one value
+    /// per path.
     /// </summary>
     /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
     [Alias("GetMeasures")]

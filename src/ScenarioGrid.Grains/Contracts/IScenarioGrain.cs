@@ -2,7 +2,7 @@ namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
 /// The coordinator that runs the cells of a lease one after another, using instances that it checks out from their
-/// grains. Key: campaign / worker slot / attempt.
+/// grains. The grain's key consists of the campaign, the worker and the attempt.
 /// </summary>
 [Alias("ScenarioGrid.IScenarioGrain")]
 [GrainInterfaceType("ScenarioGrid.IScenarioGrain")]

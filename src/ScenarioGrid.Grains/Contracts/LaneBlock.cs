@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.Contracts;
 [Immutable]
 internal sealed class LaneBlock(int address, double[] values)
 {
-    /// <summary>Index of the boundary lane or measure.</summary>
+    /// <summary>Index of the lane among those that cross partitions, or index of the measure.</summary>
     public int Address { get; } = address;
 
     /// <summary>One value per path.</summary>

@@ -11,7 +11,9 @@ namespace ScenarioGrid.Grains.Contracts;
 /// activations of an old one.
 /// </param>
 /// <param name="Cells">The cell numbers.</param>
-/// <param name="IsHedge">True for a hedged lease, which duplicates the cells of a slow worker.</param>
+/// <param name="IsHedge">
+/// True for a hedged lease, which gives the cells of a slow worker to a second worker as well.
+/// </param>
 /// <param name="ContentHash">
 /// Hash of the submission. It distinguishes this campaign from an earlier one with the same id.
 /// </param>
@@ -23,7 +25,7 @@ public sealed record Lease(
     [property: Id(3)] int Attempt, [property: Id(4)] long[] Cells, [property: Id(5)] bool IsHedge = false,
     [property: Id(6)] string ContentHash = "");
 
-/// <summary>Results of finished cells, as canonical bytes.</summary>
+/// <summary>The serialised results of finished cells, and the number of path-ticks spent on them.</summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.ResultBatch")]
 [Immutable]

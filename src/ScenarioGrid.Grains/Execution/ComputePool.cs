@@ -88,17 +88,17 @@ public sealed class ComputePool : IDisposable
         }
 
         // The wait can be short, because background threads do not keep the process alive.
-        var since = Stopwatch.GetTimestamp();
+        var shutdownStart = Stopwatch.GetTimestamp();
         foreach (var thread in threads)
         {
-            var remaining = s_shutdownTimeout - Stopwatch.GetElapsedTime(since);
+            var remaining = s_shutdownTimeout - Stopwatch.GetElapsedTime(shutdownStart);
             thread.Join(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero);
         }
     }
 
     private void AddThread()
     {
-        var thread = new Thread(Loop)
+        var thread = new Thread(ProcessJobs)
         {
             IsBackground = true, Name = $"compute-{_threads.Count}", Priority = ThreadPriority.BelowNormal,
         };
@@ -106,7 +106,7 @@ public sealed class ComputePool : IDisposable
         thread.Start();
     }
 
-    private void Loop()
+    private void ProcessJobs()
     {
         while (TakeNextJob() is { } job)
         {

@@ -11,8 +11,14 @@ namespace ScenarioGrid.Grains.Execution;
 internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Grain, IPartitionGrain
 {
     private ScenarioPartition? _partition;
+
+    /// <summary>The lanes that one partition writes and another reads.</summary>
     private IReadOnlyList<LaneAddress> _boundary = [];
+
+    /// <summary>The indices in <see cref="_boundary"/> of the lanes that this partition writes.</summary>
     private int[] _ownedLanes = [];
+
+    /// <summary>The stage in which each lane of <see cref="_boundary"/> is written.</summary>
     private Stage[] _stages = [];
 
     /// <summary>The partition. It exists only in the activation on which <see cref="Start"/> was called.</summary>

@@ -27,24 +27,28 @@ internal sealed class PartitionedRunner(
     private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(0.5);
 
     private readonly Queue<long> _cells = new(lease.Cells);
-    private readonly double[][] _values = [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
+    private readonly double[][] _measureValues =
+        [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
+
     private readonly int[] _stages = [.. plan.Campaign.Instances.Select(i => (int)i.Kind.Stage).Distinct().Order()];
     private readonly HashSet<SiloAddress> _failedSilos = [];
     private Partition[] _partitions = [];
     private IReadOnlyList<LaneAddress> _boundary = [];
     private int _placements;
     private int _restarts;
+    /// <summary>The cell in progress, or -1 if there is none.</summary>
     private long _cell = -1;
     private StressCaseSequence? _stressCases;
     private int _block;
+    /// <summary>The next tick of the current block, or -1 if the block has not been started.</summary>
     private int _tick;
 
     /// <summary>Computes approximately the given number of path-ticks.</summary>
     public async Task<WorkReport> AdvanceAsync(long pathTicks, CancellationToken cancellation)
     {
         var finished = new List<byte[]>();
-        var done = 0L;
-        while (done < pathTicks && (_cell >= 0 || _cells.Count > 0))
+        var donePathTicks = 0L;
+        while (donePathTicks < pathTicks && (_cell >= 0 || _cells.Count > 0))
         {
             cancellation.ThrowIfCancellationRequested();
             if (_cell < 0)
@@ -52,12 +56,12 @@ internal sealed class PartitionedRunner(
                 _cell = _cells.Dequeue();
                 _block = 0;
                 _tick = -1;
-                _stressCases = new StressCaseSequence(plan, _cell, _values);
+                _stressCases = new StressCaseSequence(plan, _cell, _measureValues);
             }
 
             try
             {
-                done += await StepAsync();
+                donePathTicks += await StepAsync();
                 if (_block == _stressCases!.Blocks)
                 {
                     EndStressCase(_stressCases.Advance(), finished);
@@ -75,7 +79,7 @@ internal sealed class PartitionedRunner(
                     _cell = -1;
                 }
             }
-            catch (Exception lost) when (lost is not OperationCanceledException && _restarts < MaxRestarts)
+            catch (Exception error) when (error is not OperationCanceledException && _restarts < MaxRestarts)
             {
                 End();
                 _tick = -1;
@@ -83,7 +87,7 @@ internal sealed class PartitionedRunner(
             }
         }
 
-        return new WorkReport(new ResultBatch([.. finished], done), _cell, _cell < 0 && _cells.Count == 0);
+        return new WorkReport(new ResultBatch([.. finished], donePathTicks), _cell, _cell < 0 && _cells.Count == 0);
     }
 
     private void EndStressCase(bool hasMore, List<byte[]> finished)
@@ -171,12 +175,15 @@ internal sealed class PartitionedRunner(
     /// <summary>Places new partitions under fresh keys, so that no earlier activation is reused.</summary>
     private async Task PlaceAsync()
     {
-        var all = await placement.GetEligibleSilosAsync();
-        var silos = all.Where(s => !_failedSilos.Contains(s)).DefaultIfEmpty(placement.LocalSilo).ToList();
+        var eligibleSilos = await placement.GetEligibleSilosAsync();
+        var silos = eligibleSilos.Where(s => !_failedSilos.Contains(s)).DefaultIfEmpty(placement.LocalSilo).ToList();
         var count = Math.Clamp(silos.Count, 2, Math.Max(2, plan.Campaign.Instances.Count));
         var name = FormattableString.Invariant($"{key}/{lease.Token:x}.{_placements++}");
-        _partitions = [.. Enumerable.Range(0, count).Select(
-            p => new Partition(grains.GetGrain<IPartitionGrain>($"{name}/{p}"), silos[p % silos.Count]))];
+        _partitions =
+        [
+            .. Enumerable.Range(0, count)
+                .Select(p => new Partition(grains.GetGrain<IPartitionGrain>($"{name}/{p}"), silos[p % silos.Count])),
+        ];
     }
 
     private async Task<T> CallAsync<T>(Partition partition, Func<IPartitionGrain, Task<T>> call)
@@ -201,14 +208,14 @@ internal sealed class PartitionedRunner(
         {
             foreach (var measure in await CallAsync(partition, p => p.GetMeasures()))
             {
-                measure.Values.CopyTo(_values[measure.Address], _block * plan.BlockPaths);
+                measure.Values.CopyTo(_measureValues[measure.Address], _block * plan.BlockPaths);
             }
         }
 
-        var first = _block * plan.BlockPaths;
-        plan.ComputeSums(
-            _stressCases!.Settings, _values, first, Math.Min(plan.BlockPaths, plan.Campaign.Paths - first));
-        _block = _block + 1;
+        var firstPath = _block * plan.BlockPaths;
+        var pathCount = Math.Min(plan.BlockPaths, plan.Campaign.Paths - firstPath);
+        plan.ComputeSums(_stressCases!.Settings, _measureValues, firstPath, pathCount);
+        _block++;
         _tick = -1;
         _restarts = 0;
     }

@@ -90,12 +90,17 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
         }
     }
 
-    private async Task<CachedPlan> FetchAsync(string campaign, string contentHash) =>
-        await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog)) is var (record, submission)
-            && record.ContentHash == contentHash
-            ? new CachedPlan(await CreateAsync(submission, record.Owner), submission.IsPartitioned)
-            : throw new GridException(
+    private async Task<CachedPlan> FetchAsync(string campaign, string contentHash)
+    {
+        var stored = await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog));
+        if (stored is not var (record, submission) || record.ContentHash != contentHash)
+        {
+            throw new GridException(
                 GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}' with content hash {contentHash}");
+        }
+
+        return new CachedPlan(await CreateAsync(submission, record.Owner), submission.IsPartitioned);
+    }
 
     private sealed record CachedPlan(ScenarioPlan Plan, bool IsPartitioned);
 }

@@ -19,7 +19,7 @@ internal sealed class ScenarioGrain(
     private InstanceCheckout? _instances;
     private CellRunner? _runner;
     private PartitionedRunner? _partitioned;
-    private int _abandoned;
+    private int _abandonedThreads;
 
     public async Task Begin(Lease lease)
     {
@@ -30,7 +30,7 @@ internal sealed class ScenarioGrain(
         _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, key, placement, grains, time) : null;
         if (!isPartitioned && _instances is null)
         {
-            var instanceKey = _abandoned == 0 ? key : $"{key}~{_abandoned}";
+            var instanceKey = _abandonedThreads == 0 ? key : $"{key}~{_abandonedThreads}";
             _instances = new InstanceCheckout(grains, instanceKey, lease, _plan.Campaign.Instances);
         }
 
@@ -46,10 +46,9 @@ internal sealed class ScenarioGrain(
         _runner = null;
         _partitioned = null;
         _instances = null;
-        if (_abandoned == 0)
+        if (_abandonedThreads == 0)
         {
-            // Otherwise the grain stays active, because only it records which instances an abandoned thread may still
-            // be using.
+            // A grain with abandoned threads stays active, because only it records which instances they may still use.
             DeactivateOnIdle();
         }
     }
@@ -73,7 +72,7 @@ internal sealed class ScenarioGrain(
                 "an instance was reactivated between time slices; the cell must be restarted");
         }
 
-        var before = runner.PathTicks;
+        var pathTicksBefore = runner.PathTicks;
         try
         {
             await compute.RunAsync(() => runner.RunTimeSlice(time));
@@ -82,7 +81,7 @@ internal sealed class ScenarioGrain(
         {
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
-            _abandoned++;
+            _abandonedThreads++;
             _lease = null;
             _runner = null;
             _instances = null;
@@ -91,6 +90,6 @@ internal sealed class ScenarioGrain(
 
         await _instances.CheckInAsync(runner);
         var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
-        return new WorkReport(new ResultBatch(results, runner.PathTicks - before), runner.Cell, runner.IsDone);
+        return new WorkReport(new ResultBatch(results, runner.PathTicks - pathTicksBefore), runner.Cell, runner.IsDone);
     }
 }

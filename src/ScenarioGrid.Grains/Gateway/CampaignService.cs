@@ -24,7 +24,7 @@ internal sealed class CampaignService(
     private const int PageSize = 32;
     private const int MaxTextLength = 256 * 1024;
 
-    private readonly CampaignIds _names = new(campaigns);
+    private readonly CampaignIds _ids = new(campaigns);
     private readonly CheckService _checks = new(store, campaigns, grains, log, heartbeat.Engine);
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
@@ -35,9 +35,10 @@ internal sealed class CampaignService(
         Require(ScenarioPlan.IsValidBlockSize(submission.BlockPaths),
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockSizeRule}");
         CheckName(submission.Id);
-        submission = submission with { Id = await GuardAsync(() => _names.ToStoredIdAsync(submission.Id, caller)) };
-        var content = CampaignRepository.ComputeContentHash(submission, caller.Name, heartbeat.Engine);
-        var response = await GuardAsync(() => campaigns.PrecheckAsync(content, caller.Name, heartbeat.Engine));
+        var storedId = await GuardAsync(() => _ids.ToStoredIdAsync(submission.Id, caller));
+        submission = submission with { Id = storedId };
+        var contentHash = CampaignRepository.ComputeContentHash(submission, caller.Name, heartbeat.Engine);
+        var response = await GuardAsync(() => campaigns.PrecheckAsync(contentHash, caller.Name, heartbeat.Engine));
         if (response is null)
         {
             var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
@@ -46,10 +47,10 @@ internal sealed class CampaignService(
             var problem = WorkerMemory.CheckBudget(plan, heartbeat.WorkerBytes);
             Require(problem is null, problem!);
             var layout = ResultLayout.ComputeHash(plan.Campaign);
-            response = await GuardAsync(
-                () => campaigns.AcceptAsync(submission, plan.Campaign.Name, plan.Cells.Count, caller.Name,
-                heartbeat.Engine, CellSize.From(plan), content, layout));
-            plans.Add(response.Campaign, content, submission, plan);
+            response = await GuardAsync(() => campaigns.AcceptAsync(
+                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, heartbeat.Engine, CellSize.From(plan),
+                contentHash, layout));
+            plans.Add(response.Campaign, contentHash, submission, plan);
         }
 
         log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
@@ -288,7 +289,7 @@ internal sealed class CampaignService(
     private async Task<CampaignRecord> GetRecordAsync(string campaign, Caller caller, bool includeRemoving = false)
     {
         CheckStore();
-        var record = await GuardAsync(() => _names.FindAsync(campaign, caller));
+        var record = await GuardAsync(() => _ids.FindAsync(campaign, caller));
         if (record is { IsRemoving: true } && !includeRemoving)
         {
             throw UnknownCampaign(campaign);

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Grains.Gateway;
 /// <summary>The model-check operations of <see cref="CampaignService"/>, which has already verified the caller's
 /// role.</summary>
 /// <param name="store">The store.</param>
-/// <param name="campaigns">The campaigns, whose admission the checks share.</param>
+/// <param name="campaigns">The stored campaigns, whose quota the checks share.</param>
 /// <param name="grains">The grain factory.</param>
 /// <param name="log">The silo's log.</param>
 /// <param name="engine">The cluster version of this silo.</param>
-internal sealed class CheckService(IJobStore store, CampaignRepository campaigns, IGrainFactory grains, ILogger log,
-    string engine)
+internal sealed class CheckService(
+    IJobStore store, CampaignRepository campaigns, IGrainFactory grains, ILogger log, string engine)
 {
     private readonly CheckRepository _checks = new(store, campaigns);
 

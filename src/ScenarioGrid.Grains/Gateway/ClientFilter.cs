@@ -9,6 +9,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </remarks>
 public sealed class ClientFilter : IIncomingGrainCallFilter
 {
+    /// <summary>The prefix of the client id under which a silo's own code calls grains.</summary>
     private const string HostedClient = "hosted-";
 
     /// <summary>The Orleans system target from which clients read the list of grain types.</summary>

@@ -42,7 +42,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
             await new ShardRepository(store, campaign, shard.Key, Shard.CountCells(shard.Key, cells))
-                .CommitAsync(0, new ResultBatch([.. shard.Select(r => r.ToBytes())], 0));
+                .CommitAsync(token: 0, new ResultBatch([.. shard.Select(r => r.ToBytes())], PathTicks: 0));
         }
     }
 

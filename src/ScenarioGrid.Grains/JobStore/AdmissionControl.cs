@@ -27,24 +27,25 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     public async Task<StoreEffect.Require> AdmitAsync(
         CampaignRepository campaigns, string owner, long cells, string engine, CellSize size)
     {
-        var last = (await store.ReadAsync(StoreKeys.Admission))[0].Value;
-        if (last is null)
+        var lastAdmission = (await store.ReadAsync(StoreKeys.Admission))[0].Value;
+        if (lastAdmission is null)
         {
-            await store.ApplyAsync(new StoreChange(StoreKeys.Admission, 0, last = []));
+            lastAdmission = [];
+            await store.ApplyAsync(new StoreChange(StoreKeys.Admission, ExpectedVersion: 0, lastAdmission));
         }
 
         var active = await ListActiveAsync(campaigns, engine);
         await CheckQuotaAsync(owner, active);
-        var (waiting, bytes) = await campaigns.GetBacklogAsync(active);
-        if (waiting + cells > limits.MaxQueuedCells)
+        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(active);
+        if (queuedCells + cells > limits.MaxQueuedCells)
         {
             throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
-                $"the queue has {waiting:N0} cells, and {cells:N0} more would exceed the limit of ")
+                $"the queue has {queuedCells:N0} cells, and {cells:N0} more would exceed the limit of ")
                 + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
         }
 
-        CheckCapacity(await store.GetMemoryUsageAsync(), bytes, cells * size.ResultBytes);
-        return new StoreEffect.Require(StoreKeys.Admission, last);
+        CheckCapacity(await store.GetMemoryUsageAsync(), reservedBytes, cells * size.ResultBytes);
+        return new StoreEffect.Require(StoreKeys.Admission, lastAdmission);
     }
 
     /// <summary>Checks whether the store has room for more results.</summary>
@@ -98,8 +99,8 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     private async Task CheckQuotaAsync(string owner, IReadOnlyList<CampaignRecord> active)
     {
         var campaigns = active.Count(record => record.Owner == owner);
-        var checks = (await CheckRepository.ListAsync(store)).Count(
-            check => check.IsRunning && check.Job.Owner == owner);
+        var allChecks = await CheckRepository.ListAsync(store);
+        var checks = allChecks.Count(check => check.IsRunning && check.Job.Owner == owner);
         if (campaigns + checks >= limits.MaxCampaignsPerOwner)
         {
             var checksText = checks == 0 ? "" : $" and {checks} running model checks";

@@ -24,7 +24,9 @@ public sealed record CampaignRecord(
     /// <summary>Size of one cell. It is stored so that cells can be leased without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
-    /// <summary>Hash of the layout of the results. Null if an earlier version accepted the campaign.</summary>
+    /// <summary>
+    /// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
+    /// </summary>
     public string? Layout { get; init; }
 
     /// <summary>Fraction of the cells that a second silo verifies by computing them again.</summary>
@@ -82,11 +84,14 @@ public sealed record CampaignRecord(
     public static CampaignRecord Read(byte[] bytes) => JsonSerializer.Deserialize<CampaignRecord>(bytes)!;
 
     /// <summary>Combines the record with its counters into the status that clients receive.</summary>
-    public CampaignStatus ToStatus(Dictionary<string, long> counts) => new(
-        Id, Owner, State, Cells, counts.GetValueOrDefault(CounterNames.Done), counts.GetValueOrDefault(
-            CounterNames.Failed),
-        counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-        Passing, Undecided, AuditedStatus, Layout);
+    public CampaignStatus ToStatus(Dictionary<string, long> counts)
+    {
+        var done = counts.GetValueOrDefault(CounterNames.Done);
+        var failed = counts.GetValueOrDefault(CounterNames.Failed);
+        return new CampaignStatus(
+            Id, Owner, State, Cells, done, failed, counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
+            Passing, Undecided, AuditedStatus, Layout);
+    }
 }
 
 /// <summary>The resources that one cell needs.</summary>

@@ -12,10 +12,10 @@ public sealed partial class CampaignRepository
     {
         // The incarnation key is deleted first, which prevents slow workers from changing any shard. The campaign
         // record is deleted last, so that an interrupted removal can be resumed.
-        var record = await UpdateAsync(
-            id, (known, _) => known.State is CampaignState.Completed or CampaignState.Cancelled
-            ? (known with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Incarnation(id))])
-            : (known, []));
+        var record = await UpdateAsync(id, (known, _) =>
+            known.State is CampaignState.Completed or CampaignState.Cancelled
+                ? (known with { IsRemoving = true }, [new StoreEffect.Delete(StoreKeys.Incarnation(id))])
+                : (known, []));
         if (record is null)
         {
             return;
@@ -28,8 +28,8 @@ public sealed partial class CampaignRepository
 
         for (var shard = 0; shard < Shard.CountShards(record.Cells); shard++)
         {
-            if (!await DeleteAsync(
-                record, StoreKeys.Shard(id, shard), new StoreEffect.Delete(StoreKeys.Results(id, shard))))
+            var deleteResults = new StoreEffect.Delete(StoreKeys.Results(id, shard));
+            if (!await DeleteAsync(record, StoreKeys.Shard(id, shard), deleteResults))
             {
                 return;
             }

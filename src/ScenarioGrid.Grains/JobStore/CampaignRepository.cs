@@ -115,11 +115,17 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <summary>
     /// Returns the time at which the store lost its data, or null if it has not done so in the last 30 days.
     /// </summary>
-    public async Task<DateTimeOffset?> GetDataLossTimeAsync() =>
-        (await store.ReadAsync(StoreKeys.DataLoss))[0].Value is { } bytes && BitConverter.ToInt64(bytes) is var lostMs
-        && await store.GetTimeAsync() - lostMs < DataLossReportPeriod.TotalMilliseconds
-            ? DateTimeOffset.FromUnixTimeMilliseconds(lostMs)
-            : null;
+    public async Task<DateTimeOffset?> GetDataLossTimeAsync()
+    {
+        if ((await store.ReadAsync(StoreKeys.DataLoss))[0].Value is not { } bytes)
+        {
+            return null;
+        }
+
+        var lostMs = BitConverter.ToInt64(bytes);
+        var isRecent = await store.GetTimeAsync() - lostMs < DataLossReportPeriod.TotalMilliseconds;
+        return isRecent ? DateTimeOffset.FromUnixTimeMilliseconds(lostMs) : null;
+    }
 
     /// <summary>Reads several campaigns atomically. The result contains null for each id that does not exist.</summary>
     public async Task<CampaignRecord?[]> FindAsync(string[] ids) => Array.ConvertAll(
@@ -131,8 +137,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     public async Task<(CampaignRecord Record, CampaignSubmission Submission)?> FindWithSubmissionAsync(
         string id, string engine)
     {
-        if (await store.ReadAsync(StoreKeys.Campaign(id), StoreKeys.Submission(id)) is not
-            [{ Value: { } bytes }, { Value: { } text }])
+        var stored = await store.ReadAsync(StoreKeys.Campaign(id), StoreKeys.Submission(id));
+        if (stored is not [{ Value: { } bytes }, { Value: { } text }])
         {
             return null;
         }
@@ -182,13 +188,19 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
     /// <summary>Cancels a running campaign. Does nothing if the campaign has ended.</summary>
     public Task<CampaignRecord?> CancelAsync(string id, string reason) => UpdateAsync(id, (record, now) =>
-        record.State is CampaignState.Completed or CampaignState.Cancelled
-            ? (record, [])
-            : (record with
-            {
-                State = CampaignState.Cancelled, Reason = reason, EndedMs = now, Auditor = null, IsRetrying = false,
-            },
-                [new StoreEffect.Exclude(StoreKeys.Active, id), CreateLogEffect(id, now, $"cancelled: {reason}")]));
+    {
+        if (record.State is CampaignState.Completed or CampaignState.Cancelled)
+        {
+            return (record, []);
+        }
+
+        var cancelled = record with
+        {
+            State = CampaignState.Cancelled, Reason = reason, EndedMs = now, Auditor = null, IsRetrying = false,
+        };
+        var log = CreateLogEffect(id, now, $"cancelled: {reason}");
+        return (cancelled, [new StoreEffect.Exclude(StoreKeys.Active, id), log]);
+    });
 
     /// <summary>
     /// Requests that a completed campaign's quarantined cells are recomputed and all its results are verified again.
@@ -215,7 +227,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
 
         var failed = (await GetCountersAsync(id)).GetValueOrDefault(CounterNames.Failed);
         await Admission.CheckStoreAsync();
-        var last = await Admission.AdmitAsync(this, record.Owner, failed, record.Engine, record.Size);
+        var lastAdmission = await Admission.AdmitAsync(this, record.Owner, failed, record.Engine, record.Size);
         var retrying = record with
         {
             State = CampaignState.Running, IsRetrying = true, ResultHash = null, Passing = null, Undecided = null,
@@ -224,7 +236,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         var admission = new StoreEffect.Put(
             StoreKeys.Admission, [.. record.GetIncarnation(), .. BitConverter.GetBytes(now)]);
         var log = CreateLogEffect(id, now, $"retry of {failed} failed cells");
-        return (retrying, [last, admission, new StoreEffect.Include(StoreKeys.Active, id), log]);
+        return (retrying, [lastAdmission, admission, new StoreEffect.Include(StoreKeys.Active, id), log]);
     });
 
     /// <summary>

@@ -8,9 +8,10 @@ namespace ScenarioGrid.Grains.JobStore;
 /// </summary>
 public sealed class CellSet
 {
-    private const int Words = Shard.Capacity / 64;
+    private const int WordCount = Shard.Capacity / 64;
 
-    private readonly ulong[] _words = new ulong[Words];
+    /// <summary>The bits, 64 to a word. Cell i is bit i % 64 of word i / 64.</summary>
+    private readonly ulong[] _words = new ulong[WordCount];
 
     /// <summary>Creates an empty set.</summary>
     public CellSet()
@@ -41,7 +42,7 @@ public sealed class CellSet
     /// <summary>Adds every cell of another set.</summary>
     public void Add(CellSet other)
     {
-        for (var w = 0; w < Words; w++)
+        for (var w = 0; w < WordCount; w++)
         {
             _words[w] |= other._words[w];
         }
@@ -49,13 +50,13 @@ public sealed class CellSet
 
     /// <summary>Returns true if the two sets have no cell in common.</summary>
     public bool IsDisjointFrom(CellSet other) =>
-        Enumerable.Range(0, Words).All(w => (_words[w] & other._words[w]) == 0);
+        Enumerable.Range(0, WordCount).All(w => (_words[w] & other._words[w]) == 0);
 
     /// <summary>Returns the cells of this set that are not in the other set.</summary>
     public CellSet Except(CellSet other)
     {
         var difference = new CellSet();
-        for (var w = 0; w < Words; w++)
+        for (var w = 0; w < WordCount; w++)
         {
             difference._words[w] = _words[w] & ~other._words[w];
         }
@@ -74,7 +75,7 @@ public sealed class CellSet
     public static CellSet Read(BinaryReader reader)
     {
         var set = new CellSet();
-        for (var w = 0; w < Words; w++)
+        for (var w = 0; w < WordCount; w++)
         {
             set._words[w] = reader.ReadUInt64();
         }

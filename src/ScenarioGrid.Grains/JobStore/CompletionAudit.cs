@@ -59,11 +59,13 @@ internal sealed class CompletionAudit(
         for (var number = 0; number < Shard.CountShards(campaign.Cells); number++)
         {
             opened += await new ShardRepository(store, campaign, number).ReopenAsync(
-                r =>
+                shard =>
                 {
-                    r.Verification.ReopenDisputes();
-                    return [.. r.Failed.Indices];
-                }, null, campaign);
+                    shard.Verification.ReopenDisputes();
+                    return [.. shard.Failed.Indices];
+                },
+                counter: null,
+                campaign);
         }
 
         return await campaigns.UpdateAsync(campaign.Id, (record, now) => !IsClaimedBy(record, silo)
@@ -88,8 +90,8 @@ internal sealed class CompletionAudit(
             var record = await shard.LoadAsync();
             var results = await ReadResultsAsync(shard, record.Count);
             bool MustRecompute(ShardRecord current, int index) => current.Done.Contains(index)
-                && (IsMissing(results[index], current.GetHash(index)) || current.Verification.DependsOn(
-                    faultySilos, index));
+                && (IsMissing(results[index], current.GetHash(index))
+                    || current.Verification.DependsOn(faultySilos, index));
 
             var missing = record.Done.Indices.Where(p => MustRecompute(record, p)).ToList();
             if (missing.Count > 0 || !record.IsComplete)
@@ -109,8 +111,8 @@ internal sealed class CompletionAudit(
         }
 
         // While this audit ran, another campaign may have revealed a faulty silo.
-        var isVerified = done == campaign.Cells && faultySilos.IsSupersetOf(
-            await store.GetMembersAsync(StoreKeys.FaultySilos));
+        var isVerified = done == campaign.Cells
+            && faultySilos.IsSupersetOf(await store.GetMembersAsync(StoreKeys.FaultySilos));
         var correction = await CorrectCountersAsync(id, before, done, failed, reopened);
 
         // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.

@@ -18,7 +18,14 @@ internal sealed class ReplicaVerification
     private static readonly string[] s_agreeingSilos = ["one", "other"];
 
     private readonly List<string> _silos = [];
+
+    /// <summary>
+    /// For each cell, the position of its author in <see cref="_silos"/> plus 1, or 0 for none. The author is the silo
+    /// that computed the cell's first result.
+    /// </summary>
     private readonly byte[] _authors;
+
+    /// <summary>For each cell under verification, the result that each silo has reported.</summary>
     private readonly SortedDictionary<int, List<Vote>> _votes = [];
 
     /// <param name="count">Number of cells in the shard.</param>
@@ -112,8 +119,8 @@ internal sealed class ReplicaVerification
             return false;
         }
 
-        FaultySilos = [.. FaultySilos.Union(
-            votes.Where(v => v.Hash != 0 && v.Hash != agreed.Key && v.Silo.Length > 0).Select(v => v.Silo))];
+        var outvoted = votes.Where(v => v.Hash != 0 && v.Hash != agreed.Key && v.Silo.Length > 0);
+        FaultySilos = [.. FaultySilos.Union(outvoted.Select(v => v.Silo))];
         Clear(index);
         return agreed.Key != stored;
     }
@@ -173,19 +180,19 @@ internal sealed class ReplicaVerification
 
     public static ReplicaVerification Read(BinaryReader reader, int count)
     {
-        var checks = new ReplicaVerification(count, []) { Pending = CellSet.Read(reader) };
-        checks._silos.AddRange(reader.ReadString().Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        reader.ReadBytes(count).CopyTo(checks._authors, 0);
+        var verification = new ReplicaVerification(count, []) { Pending = CellSet.Read(reader) };
+        verification._silos.AddRange(reader.ReadString().Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        reader.ReadBytes(count).CopyTo(verification._authors, 0);
         for (var cellCount = reader.ReadInt32(); cellCount > 0; cellCount--)
         {
-            var votes = checks._votes[reader.ReadInt32()] = [];
+            var votes = verification._votes[reader.ReadInt32()] = [];
             for (var voteCount = reader.ReadInt32(); voteCount > 0; voteCount--)
             {
                 votes.Add(new Vote(reader.ReadString(), reader.ReadUInt64()));
             }
         }
 
-        return checks;
+        return verification;
     }
 
     private static bool IsDisputed(List<Vote> votes) =>

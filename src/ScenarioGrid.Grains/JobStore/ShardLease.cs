@@ -3,8 +3,8 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <summary>A worker's lease on some cells of a shard, as stored in the shard record.</summary>
 /// <param name="Token">The fencing token. It increases with every lease of the shard and never repeats.</param>
 /// <param name="Attempt">Number of earlier attempts at these cells.</param>
-/// <param name="Silo">Name of the worker's silo, which consists of its address and its generation.</param>
-/// <param name="Slot">The worker's slot on that silo.</param>
+/// <param name="Silo">Name of the worker's silo: its address and a number that changes at every restart.</param>
+/// <param name="Slot">The worker's number on that silo.</param>
 /// <param name="TakenMs">Time at which the lease was granted, by the store's clock.</param>
 /// <param name="IsHedge">True for a hedged lease, which duplicates the cells of another lease.</param>
 /// <param name="Cells">The indices of the cells in the shard.</param>
@@ -42,9 +42,11 @@ internal readonly record struct CellFailures(
     /// </summary>
     /// <param name="silo">The silo that died.</param>
     /// <param name="hasRecovered">Returns true if a silo that was unresponsive has since sent a heartbeat.</param>
-    public CellFailures AfterDeath(string silo, Func<string, bool> hasRecovered) =>
-        this with { Deaths = LastDeadSilo is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1,
-            LastDeadSilo = silo };
+    public CellFailures AfterDeath(string silo, Func<string, bool> hasRecovered) => this with
+    {
+        Deaths = LastDeadSilo is { } earlier && hasRecovered(earlier) ? Deaths : Deaths + 1,
+        LastDeadSilo = silo,
+    };
 
     /// <summary>Returns the history after the engine failed on the cell on a silo.</summary>
     public CellFailures AfterError(string silo) => this with
@@ -55,7 +57,7 @@ internal readonly record struct CellFailures(
 
 /// <summary>A worker's request for a lease on cells of a shard.</summary>
 /// <param name="Silo">Name of the worker's silo.</param>
-/// <param name="Slot">The worker's slot.</param>
+/// <param name="Slot">The worker's number on that silo.</param>
 /// <param name="MaxCells">Maximum number of cells to lease.</param>
 /// <param name="OtherSilos">The other silos that could compute the campaign, or null if they are not known.</param>
 internal readonly record struct LeaseRequest(

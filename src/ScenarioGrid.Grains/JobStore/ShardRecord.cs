@@ -26,7 +26,13 @@ internal sealed partial class ShardRecord
     private readonly SortedDictionary<int, CellFailures> _failures = [];
     private CellSet _done = new();
     private CellSet _failed = new();
+
+    /// <summary>
+    /// The failed cells whose error was not returned by a worker, but recorded by <see cref="Quarantine"/>.
+    /// </summary>
     private CellSet _abandoned = new();
+
+    /// <summary>The fencing token of the latest lease.</summary>
     private long _token;
 
     /// <param name="count">Number of cells in the shard.</param>
@@ -82,8 +88,13 @@ internal sealed partial class ShardRecord
         if (free.Count == 0)
         {
             // Verification is waived if no silo can perform it: there is only one silo, or all silos have voted.
-            Verification.Waive(request.OtherSilos is null ? [] : FindUnleased(Verification.Pending).Where(
-                p => !request.OtherSilos.Append(request.Silo).Any(s => Verification.CanVerify(s, p))));
+            if (request.OtherSilos is { } otherSilos)
+            {
+                var allSilos = otherSilos.Append(request.Silo);
+                Verification.Waive(FindUnleased(Verification.Pending)
+                    .Where(index => !allSilos.Any(silo => Verification.CanVerify(silo, index))));
+            }
+
             return null;
         }
 
@@ -99,8 +110,8 @@ internal sealed partial class ShardRecord
     /// <param name="holderState">Returns the state of a lease's holder.</param>
     public ShardLease? Hedge(LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState> holderState)
     {
-        foreach (var slowLease in _leases.Where(
-            l => l.Silo != request.Silo && holderState(l) != LeaseHolderState.Alive))
+        var slowLeases = _leases.Where(l => l.Silo != request.Silo && holderState(l) != LeaseHolderState.Alive);
+        foreach (var slowLease in slowLeases)
         {
             // At most two leases share a cell. A hedged lease can itself be hedged once the original is revoked.
             var remaining = GetRemainingCells(slowLease);

@@ -32,8 +32,7 @@ internal sealed class ShardRepository(
     /// <summary>Creates the repository for one shard of a campaign.</summary>
     public ShardRepository(IJobStore store, CampaignRecord campaign, int shard)
         : this(store, campaign.Id, shard, Shard.CountCells(shard, campaign.Cells), campaign.GetIncarnation(),
-            campaign.ContentHash,
-            ReplicaVerification.SelectSample(campaign, shard))
+            campaign.ContentHash, ReplicaVerification.SelectSample(campaign, shard))
     {
     }
 
@@ -46,8 +45,8 @@ internal sealed class ShardRepository(
     public async Task<ShardRecord> LoadAsync() => ToRecord(await RefreshAsync());
 
     /// <summary>
-    /// Leases cells. It reclaims abandoned leases, then leases free cells or, if there are none, hedges the lease of a
-    /// slow worker.
+    /// Leases cells. It first revokes abandoned leases. It then leases free cells or, if there are none, cells that a
+    /// slow worker also holds (a hedged lease).
     /// </summary>
     /// <param name="request">The worker and the number of cells that it wants.</param>
     /// <param name="nowMs">The store's clock.</param>
@@ -59,8 +58,7 @@ internal sealed class ShardRepository(
     /// <param name="isVerificationOverdue">True if only verification remains and it is overdue.</param>
     public Task<Lease?> AcquireLeaseAsync(
         LeaseRequest request, long nowMs, Func<ShardLease, LeaseHolderState>? holderState,
-        Func<ShardLease, int> currentCell,
-        Func<string, bool> hasRecovered, bool isVerificationOverdue = false) =>
+        Func<ShardLease, int> currentCell, Func<string, bool> hasRecovered, bool isVerificationOverdue = false) =>
         UpdateAsync<Lease?>(nowMs, (record, effects) =>
         {
             if (holderState is not null)
@@ -98,7 +96,8 @@ internal sealed class ShardRepository(
     public Task<CommitSummary> CommitAsync(long token, ResultBatch batch, long nowMs = 0, string silo = "")
     {
         var results = batch.Results.Select(bytes => CellResult.Read(bytes)).ToList();
-        var rejected = new CommitSummary(0, 0, results.Count, 0, IsLive: false, IsComplete: false);
+        var rejected = new CommitSummary(
+            Stored: 0, Repeated: 0, Stale: results.Count, Conflicts: 0, IsLive: false, IsComplete: false);
 
         // If the store has lost the shard record, no token is valid and the record must stay unchanged.
         return UpdateAsync(nowMs, (record, effects) => token != 0 && record.IsFresh
@@ -123,12 +122,12 @@ internal sealed class ShardRepository(
     /// <returns>True if the cell was quarantined.</returns>
     public Task<bool> FailAsync(long token, long cell, string error, long nowMs = 0) =>
         UpdateAsync(nowMs, (record, effects) =>
-    {
-        var index = cell < 0 ? -1 : (int)(cell - Shard.FirstCell(shard));
-        var isPoison = record.Fail(token, index);
-        Quarantine(record, effects, isPoison ? [index] : [], error);
-        return isPoison;
-    }, ifRemoved: false);
+        {
+            var index = cell < 0 ? -1 : (int)(cell - Shard.FirstCell(shard));
+            var mustQuarantine = record.Fail(token, index);
+            Quarantine(record, effects, mustQuarantine ? [index] : [], error);
+            return mustQuarantine;
+        }, ifRemoved: false);
 
     /// <summary>Reopens cells and returns the shard to the set of open shards.</summary>
     /// <param name="select">Selects the indices of the cells to reopen from the current record.</param>
@@ -257,8 +256,8 @@ internal sealed class ShardRepository(
             if (effects.All.Count == 0 && after.AsSpan().SequenceEqual(before))
             {
                 // No write will check the version, so a cached record must be compared with the store.
-                if (cached is null || (await RefreshAsync()) is { IsAlive: true } now
-                    && now.Version == snapshot.Version)
+                if (cached is null
+                    || (await RefreshAsync() is { IsAlive: true } current && current.Version == snapshot.Version))
                 {
                     return outcome;
                 }
@@ -290,9 +289,7 @@ internal sealed class ShardRepository(
                 return outcome;
             }
 
-            if (precondition is not null
-                && !((await store.ReadAsync(precondition.Key))[0].Value ?? []).AsSpan().SequenceEqual(
-                    precondition.Value))
+            if (precondition is not null && !await HoldsAsync(precondition))
             {
                 return ifRemoved;
             }
@@ -301,18 +298,26 @@ internal sealed class ShardRepository(
         throw new StoreException($"shard {campaign}/{shard} was not updated because of constant concurrent changes");
     }
 
+    private async Task<bool> HoldsAsync(StoreEffect.Require precondition)
+    {
+        var stored = (await store.ReadAsync(precondition.Key))[0].Value ?? [];
+        return stored.AsSpan().SequenceEqual(precondition.Value);
+    }
+
     private ShardRecord ToRecord(Snapshot snapshot) =>
         snapshot.Bytes is { } bytes ? ShardRecord.Read(bytes) : new ShardRecord(cells, cellsToVerify);
 
     private async Task<Snapshot> RefreshAsync()
     {
-        var read =
-            await (incarnation is null ? store.ReadAsync(Key) : store.ReadAsync(Key, StoreKeys.Incarnation(campaign)));
+        string[] keys = incarnation is null ? [Key] : [Key, StoreKeys.Incarnation(campaign)];
+        var read = await store.ReadAsync(keys);
         var isAlive = incarnation is null
             || (read[1].Value is { } stored && stored.AsSpan().SequenceEqual(incarnation));
         return _snapshot = new Snapshot(read[0].Value, read[0].Version, isAlive);
     }
 
-    /// <summary>The record as it was last read or written.</summary>
+    /// <summary>
+    /// The record as it was last read or written. <c>IsAlive</c> is false if its campaign was removed.
+    /// </summary>
     private sealed record Snapshot(byte[]? Bytes, long Version, bool IsAlive);
 }

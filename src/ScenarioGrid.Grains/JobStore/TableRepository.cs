@@ -5,7 +5,10 @@ using ScenarioGrid.Engine.MarketData;
 
 namespace ScenarioGrid.Grains.JobStore;
 
-/// <summary>The tables in the store, kept per owner and addressed by content hash.</summary>
+/// <summary>
+/// The data tables of campaigns, such as price histories. They are stored per owner and addressed by the hash of their
+/// content.
+/// </summary>
 /// <remarks>
 /// Owners share nothing, so knowing a hash neither grants access to another owner's data nor reveals that it exists.
 /// A table is deleted with the last campaign that refers to it. An upload that no campaign refers to expires after
@@ -24,8 +27,7 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
     /// <summary>The time for which an upload is kept while no campaign refers to it.</summary>
     public static TimeSpan UnusedLifetime { get; } = TimeSpan.FromHours(1);
 
-    /// <summary>Stores a chunk if it is the next one of its table, and verifies the table when it is complete.
-    /// </summary>
+    /// <summary>Stores a chunk if it is the next one of its table, and verifies the table once complete.</summary>
     /// <param name="owner">The owner.</param>
     /// <param name="chunk">The chunk. One without bytes only asks how much is stored.</param>
     /// <returns>The number of bytes stored, which is the offset of the next chunk.</returns>
@@ -136,7 +138,9 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         }
     }
 
-    /// <summary>Returns the effects that record a new campaign's references. They fail if a table is removed first.
+    /// <summary>
+    /// Returns the effects that record a new campaign's references to its tables. The store rejects them if a table is
+    /// removed in the meantime.
     /// </summary>
     /// <exception cref="GridException">TABLE_MISSING.</exception>
     internal async Task<StoreEffect[]> ReferenceAsync(string owner, string campaign, IReadOnlyList<string> hashes)
@@ -156,7 +160,9 @@ public sealed class TableRepository(IJobStore store, AdmissionLimits limits)
         return index.ToEffects();
     }
 
-    /// <summary>Drops the references of a campaign that is being removed, and deletes tables that have no other.
+    /// <summary>
+    /// Drops the references of a campaign that is being removed, and deletes the tables that no other campaign refers
+    /// to.
     /// </summary>
     /// <param name="removed">The campaign.</param>
     /// <param name="stillRemoving">The requirement that its ID does not yet belong to a new campaign.</param>

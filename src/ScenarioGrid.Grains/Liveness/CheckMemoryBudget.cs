@@ -12,8 +12,10 @@ internal sealed class CheckMemoryBudget(long maxBytes)
     private readonly Dictionary<string, long> _bytesByOwner = new(StringComparer.Ordinal);
 
     /// <summary>Creates a budget of an eighth of the process's memory limit.</summary>
-    /// <remarks>Half of the limit belongs to the workers, and the table of visited states doubles when it is
-    /// full.</remarks>
+    /// <remarks>
+    /// The share is small for two reasons: the workers may use half of the limit, and a check's hash table of visited
+    /// states doubles in size whenever it is full.
+    /// </remarks>
     public CheckMemoryBudget()
         : this(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8)
     {
@@ -60,8 +62,10 @@ internal sealed class CheckMemoryBudget(long maxBytes)
         }
     }
 
-    private static GridException Exceeded(string subject, long limit) =>
-        new(GridErrorCode.Busy, FormattableString.Invariant(
-        $"{subject} need more than the {limit >> 20:N0} MiB that they may use on a silo: ")
-        + "try later, start more silos, or use smaller constants");
+    private static GridException Exceeded(string subject, long limitBytes)
+    {
+        var limit = FormattableString.Invariant($"{limitBytes >> 20:N0} MiB");
+        return new GridException(GridErrorCode.Busy, $"{subject} need more than the {limit} that they may use on a "
+            + "silo: try later, start more silos, or use smaller constants");
+    }
 }

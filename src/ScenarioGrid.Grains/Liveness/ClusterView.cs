@@ -30,10 +30,10 @@ public sealed class ClusterView(HeartbeatService heartbeat, TimeProvider time)
         if (IsOlderThan(Volatile.Read(ref _requestedAt), maxAge))
         {
             Volatile.Write(ref _requestedAt, time.GetTimestamp());
-            var at = time.GetTimestamp();
+            var requestedAt = time.GetTimestamp();
             var storeMs = heartbeat.StoreNowMs;
-            Last = new Snapshot(new SiloSnapshot(await heartbeat.ReadHeartbeatsAsync(), storeMs, heartbeat.DataLossMs),
-                at);
+            var heartbeats = await heartbeat.ReadHeartbeatsAsync();
+            Last = new Snapshot(new SiloSnapshot(heartbeats, storeMs, heartbeat.DataLossMs), requestedAt);
         }
 
         return Last;
@@ -49,7 +49,8 @@ public sealed class ClusterView(HeartbeatService heartbeat, TimeProvider time)
     /// <summary>Returns the other silos that could compute a campaign, or null if the view cannot be trusted.</summary>
     public IReadOnlyList<string>? FindCapableSilos(CampaignRecord campaign, Snapshot view) =>
         IsReliable(view)
-            ? view.Silos.FindCapableSilos(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes) : null;
+            ? view.Silos.FindCapableSilos(heartbeat.Silo, campaign.Engine, campaign.Size.WorkerBytes)
+            : null;
 
     private bool IsOlderThan(long at, TimeSpan maxAge) => at == long.MinValue || time.GetElapsedTime(at) > maxAge;
 }

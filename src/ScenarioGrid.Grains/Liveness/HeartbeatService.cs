@@ -52,9 +52,9 @@ public sealed class HeartbeatService(
     private long _lastAttempt = time.GetTimestamp();
     private long _lastProgress = time.GetTimestamp();
     private long _storeMs;
-    private long _storeAt;
+    private long _storeClockReadAt;
     private long _startedMs;
-    private long _cells;
+    private long _finishedCells;
     private double _pathTicks;
     private double _throughput;
     private double _reportedPathTicks;
@@ -106,7 +106,7 @@ public sealed class HeartbeatService(
     public int BusySlots => _slots.Count(s => s.Token != 0);
 
     /// <summary>The store's clock, extrapolated from the last reading with the local clock.</summary>
-    public long StoreNowMs => _storeMs + (long)time.GetElapsedTime(_storeAt).TotalMilliseconds;
+    public long StoreNowMs => _storeMs + (long)time.GetElapsedTime(_storeClockReadAt).TotalMilliseconds;
 
     /// <summary>
     /// True if this silo has been connected to the store for long enough to declare other silos dead. After a store
@@ -136,7 +136,7 @@ public sealed class HeartbeatService(
     {
         lock (_lock)
         {
-            _cells += cells;
+            _finishedCells += cells;
             _pathTicks += pathTicks;
         }
 
@@ -144,7 +144,8 @@ public sealed class HeartbeatService(
     }
 
     /// <summary>
-    /// Reads the store's epoch and clock, and sends the first heartbeat. Call this before taking work.
+    /// Reads the store's clock and its epoch, which changes if the store loses its data. Then sends the first
+    /// heartbeat. Call this before taking work.
     /// </summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task StartAsync()
@@ -220,7 +221,7 @@ public sealed class HeartbeatService(
         var confirmedMs = _epochMonitor.LastHeartbeatMs;
         var host = $"{Environment.MachineName}/{Environment.ProcessId}";
         var payload = new HeartbeatPayload(
-            engine, _startedMs, state, _cells, UpdateThroughput(), _slots, host, WorkerBytes);
+            engine, _startedMs, state, _finishedCells, UpdateThroughput(), _slots, host, WorkerBytes);
         var (storedMs, nowMs) = await store.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(payload));
         if (SinceHeartbeat > SuspectAfter)
         {
@@ -273,10 +274,11 @@ public sealed class HeartbeatService(
     {
         var sent = time.GetTimestamp();
         var now = await store.GetTimeAsync();
+        // A slow response gives an inaccurate reading, so it is used only if there is no earlier one.
         if (time.GetElapsedTime(sent) < TimeSpan.FromMilliseconds(100) || _storeMs == 0)
         {
             _storeMs = now;
-            _storeAt = time.GetTimestamp();
+            _storeClockReadAt = time.GetTimestamp();
             CompareClocks(time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(now));
         }
     }

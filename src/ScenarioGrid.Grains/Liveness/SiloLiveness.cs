@@ -4,11 +4,15 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>
-/// The evaluation of leads-to (liveness) properties on the silo that coordinates a check, within its memory budget.
+/// The evaluation of leads-to properties ("A is always eventually followed by B") on the silo that coordinates a model
+/// check, within its memory budget.
 /// </summary>
 internal static class SiloLiveness
 {
-    /// <summary>Memory for the graph of a model with symmetry, whose full size the search has not measured.</summary>
+    /// <summary>
+    /// Memory allowed for the state graph of a model with symmetry. The search counts equivalent states only once, so
+    /// the size of the full graph is unknown.
+    /// </summary>
     private const long SymmetricGraphBytes = 64 << 20;
 
     /// <summary>

@@ -43,11 +43,15 @@ public sealed class SiloSnapshot
     /// <summary>
     /// Returns the other working silos that run this engine version and have enough memory per worker.
     /// </summary>
-    public IReadOnlyList<string> FindCapableSilos(string except, string engine, long workerBytes) =>
-        [.. _silos.Where(s =>
-        s.Key != except && s.Value.IsAlive
-        && s.Value.Payload is { Slots.Length: > 0, State: HeartbeatService.Working } payload
-        && payload.Engine == engine && payload.WorkerBytes >= workerBytes).Select(s => s.Key)];
+    public IReadOnlyList<string> FindCapableSilos(string except, string engine, long workerBytes)
+    {
+        bool IsCapable(Heartbeat heartbeat) => heartbeat.IsAlive
+            && heartbeat.Payload is { Slots.Length: > 0, State: HeartbeatService.Working } payload
+            && payload.Engine == engine
+            && payload.WorkerBytes >= workerBytes;
+
+        return [.. _silos.Where(silo => silo.Key != except && IsCapable(silo.Value)).Select(silo => silo.Key)];
+    }
 
     /// <summary>
     /// Returns true if a silo is responsive, runs this engine version and is neither draining nor fenced.
@@ -70,7 +74,8 @@ public sealed class SiloSnapshot
         {
             // The silo has shut down cleanly, or is so new that the snapshot does not contain its first heartbeat.
             return ageMs > HeartbeatService.DeadAfter.TotalMilliseconds
-                ? LeaseHolderState.Idle : LeaseHolderState.Alive;
+                ? LeaseHolderState.Idle
+                : LeaseHolderState.Alive;
         }
 
         if (known.IsDead)

@@ -35,7 +35,8 @@ internal sealed class StoreEpochMonitor(IJobStore store, SiloFence fence, ILogge
     {
         _epoch = await store.GetOrSetEpochAsync(Guid.NewGuid().ToString("N"));
         DataLossMs = (await store.ReadAsync(StoreKeys.DataLoss))[0].Value is { } bytes
-            ? BitConverter.ToInt64(bytes) : 0;
+            ? BitConverter.ToInt64(bytes)
+            : 0;
     }
 
     /// <summary>

@@ -47,11 +47,12 @@ internal sealed class CheckPartition(ComputePool compute, CheckMemoryBudget budg
     /// </summary>
     public Task<T> RunSliceAsync<T>(Func<StatePartition, int, T> action) => RunAsync(partition =>
     {
-        var since = Stopwatch.GetTimestamp();
+        var sliceStart = Stopwatch.GetTimestamp();
         var states = _batchSize;
         var result = action(partition, states);
-        _batchSize = Stopwatch.GetElapsedTime(since) > SliceTime
-            ? Math.Max(1, states / 2) : Math.Min(_maxBatchSize, 2 * states);
+        _batchSize = Stopwatch.GetElapsedTime(sliceStart) > SliceTime
+            ? Math.Max(1, states / 2)
+            : Math.Min(_maxBatchSize, 2 * states);
         return result;
     });
 

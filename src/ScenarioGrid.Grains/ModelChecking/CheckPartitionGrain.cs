@@ -44,15 +44,19 @@ internal sealed class CheckPartitionGrain(ComputePool compute, CheckMemoryBudget
 
     public async Task<FoundState?> FindPredecessor(int level, ulong low, ulong high)
     {
-        var smallest = (FoundState?)null;
+        FoundState? smallest = null;
         var from = 0L;
-        while (await _partition.RunSliceAsync((partition, states) =>
+        bool hasMore;
+        do
         {
-            smallest = FoundState.Earliest(smallest, partition.FindPredecessor(level, low, high, from, states));
-            return (from += states) < partition.GetLevelSize(level);
-        }))
-        {
+            hasMore = await _partition.RunSliceAsync((partition, states) =>
+            {
+                smallest = FoundState.Earliest(smallest, partition.FindPredecessor(level, low, high, from, states));
+                from += states;
+                return from < partition.GetLevelSize(level);
+            });
         }
+        while (hasMore);
 
         return smallest;
     }

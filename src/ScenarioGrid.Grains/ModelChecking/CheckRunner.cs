@@ -18,8 +18,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <param name="log">The silo's log.</param>
 internal sealed class CheckRunner(
     CheckRepository checks, IGrainFactory grains, PartitionPlacement placement, ComputePool compute,
-    CheckMemoryBudget budget,
-    HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)
+    CheckMemoryBudget budget, HeartbeatService heartbeat, TimeProvider time, ILogger<CheckRunner> log)
 {
     private const int MaxRestarts = 5;
 
@@ -71,8 +70,8 @@ internal sealed class CheckRunner(
         for (var restarts = 0; ; restarts++)
         {
             // Each silo gets one partition per worker. The number of partitions does not affect the result.
-            var silos = (await placement.GetEligibleSilosAsync()).SelectMany(
-                silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
+            var eligibleSilos = await placement.GetEligibleSilosAsync();
+            var silos = eligibleSilos.SelectMany(silo => Enumerable.Repeat(silo, compute.Threads)).ToList();
             var partitions = new DistributedPartitions(grains, silos, stop);
             try
             {
@@ -81,8 +80,8 @@ internal sealed class CheckRunner(
                 outcome = await SiloLiveness.DecideAsync(model!, outcome, budget, owner, stop);
                 return CheckStatus.From(outcome, time.GetElapsedTime(start));
             }
-            catch (Exception lost) when (restarts < MaxRestarts
-                && lost is not (OperationCanceledException
+            catch (Exception error) when (restarts < MaxRestarts
+                && error is not (OperationCanceledException
                     or GridException { Code: GridErrorCode.Invalid or GridErrorCode.Busy }))
             {
                 // A silo was lost with its states, so the check restarts on the remaining silos.

@@ -46,9 +46,11 @@ internal sealed class DistributedPartitions(
 
     public async Task<bool> ExpandAsync() => (await Task.WhenAll(Partitions.Select(p => p.Expand()))).Contains(true);
 
-    public async Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high) =>
-        (await Task.WhenAll(Partitions.Select(p => p.FindPredecessor(level, low, high)))).Aggregate(
-            FoundState.Earliest)!.Value;
+    public async Task<FoundState> FindPredecessorAsync(int level, ulong low, ulong high)
+    {
+        var candidates = await Task.WhenAll(Partitions.Select(p => p.FindPredecessor(level, low, high)));
+        return candidates.Aggregate(FoundState.Earliest)!.Value;
+    }
 
     /// <summary>Releases the partitions.</summary>
     public void End()

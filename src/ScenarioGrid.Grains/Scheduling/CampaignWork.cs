@@ -20,6 +20,8 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
     private const double MaxRetrySeconds = 1;
     private const double MinPauseSeconds = 0.1;
     private const double MaxPauseSeconds = 30;
+
+    /// <summary>The step between the shards at which successive searches start. A prime spreads them evenly.</summary>
     private const int StealStride = 7919;
 
     private readonly Lock _lock = new();
@@ -59,8 +61,8 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
     public bool IsBeingAudited { get; set; }
 
     /// <summary>
-    /// Returns the index of the open shard at which the next work-stealing search starts. Successive calls return
-    /// different shards.
+    /// Returns the index of the open shard at which to start the next search for cells in shards that other workers
+    /// have started (work stealing). Successive calls return different shards.
     /// </summary>
     public int NextStealIndex(int openShards) =>
         (int)((uint)Interlocked.Add(ref _stealCursor, StealStride) % (uint)openShards);
@@ -88,13 +90,13 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
         }
 
         _emptyRequests = isTaken ? 0 : Math.Min(_emptyRequests + 1, 5);
-        var wait = isTaken ? 0 : Math.Min(MaxRetrySeconds, 0.05 * (1 << _emptyRequests));
-        _retryAt = time.GetTimestamp() + (long)(wait * time.TimestampFrequency);
+        var waitSeconds = isTaken ? 0 : Math.Min(MaxRetrySeconds, 0.05 * (1 << _emptyRequests));
+        _retryAt = time.GetTimestamp() + (long)(waitSeconds * time.TimestampFrequency);
     }
 
     /// <summary>
-    /// Returns true if only verification by other silos remains and the next verification is overdue. The deadline
-    /// depends on the verifications completed, not on those remaining, because a slower silo has more remaining.
+    /// Returns true if every cell has a result, but other silos are taking too long to verify their sample. The
+    /// deadline grows with each completed verification, so a silo that makes steady progress is given time to finish.
     /// </summary>
     public bool IsVerificationOverdue(TimeProvider time) => _idleSince is not 0 and var since
         && time.GetElapsedTime(since).TotalMilliseconds

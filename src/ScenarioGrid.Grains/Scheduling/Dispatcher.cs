@@ -170,18 +170,18 @@ internal sealed class Dispatcher(
             Math.Max(1, (await cluster.GetAsync(WorkerCountInterval)).Silos.Workers));
         var request = new LeaseRequest(heartbeat.Silo, slot, maxCells);
         var current = work.CurrentShard;
-        if (current is not null && await TryLeaseAsync(work, current, request, null) is { } more)
+        if (current is not null && await TryLeaseAsync(work, current, request, null) is { } leased)
         {
-            return more;
+            return leased;
         }
 
         work.MarkExhausted(current);
         while (!work.AllShardsStarted)
         {
+            var id = work.Record.Id;
+            var stillExists = new StoreEffect.Require(StoreKeys.Incarnation(id), work.Record.GetIncarnation());
             var number = await store.TakeNextAsync(
-                StoreKeys.Cursor(work.Record.Id), Shard.CountShards(work.Record.Cells), StoreKeys.OpenShards(
-                    work.Record.Id),
-                new StoreEffect.Require(StoreKeys.Incarnation(work.Record.Id), work.Record.GetIncarnation()));
+                StoreKeys.Cursor(id), Shard.CountShards(work.Record.Cells), StoreKeys.OpenShards(id), stillExists);
             work.AllShardsStarted = number < 0;
             if (number >= 0 && await TryLeaseAsync(work, work.OpenShard((int)number), request, null) is { } fresh)
             {
@@ -232,9 +232,12 @@ internal sealed class Dispatcher(
     {
         var silos = cluster.Last.Silos;
         var lease = await shard.AcquireLeaseAsync(
-            request, heartbeat.StoreNowMs, holderState, held => silos.GetCurrentCell(
-                held, work.Record.Id, shard.Number),
-            silo => !silos.IsDead(silo), work.IsVerificationOverdue(time));
+            request,
+            heartbeat.StoreNowMs,
+            holderState,
+            currentCell: held => silos.GetCurrentCell(held, work.Record.Id, shard.Number),
+            hasRecovered: silo => !silos.IsDead(silo),
+            work.IsVerificationOverdue(time));
         if (lease is null)
         {
             return null;
@@ -261,7 +264,12 @@ internal sealed class Dispatcher(
             Task refresh;
             lock (_lock)
             {
-                refresh = _refresh.IsCompleted && IsStale() ? _refresh = RefreshNowAsync() : _refresh;
+                if (_refresh.IsCompleted && IsStale())
+                {
+                    _refresh = RefreshNowAsync();
+                }
+
+                refresh = _refresh;
             }
 
             await refresh;
@@ -309,7 +317,8 @@ internal sealed class Dispatcher(
         {
             if (!_known.TryGetValue(records[i].Id, out var work) || !work.Record.IsSameIncarnation(records[i]))
             {
-                _known[records[i].Id] = work = new CampaignWork(records[i], store);
+                work = new CampaignWork(records[i], store);
+                _known[records[i].Id] = work;
             }
 
             work.Record = records[i];
@@ -321,7 +330,14 @@ internal sealed class Dispatcher(
 
     private bool HasChanged => Volatile.Read(ref _changes) != Volatile.Read(ref _changesSeen);
 
-    private bool IsStale() => HasChanged || Volatile.Read(ref _refreshedAt) is var at
-        && (at == long.MinValue || time.GetElapsedTime(at) > RefreshInterval);
+    private bool IsStale()
+    {
+        if (HasChanged)
+        {
+            return true;
+        }
 
+        var refreshedAt = Volatile.Read(ref _refreshedAt);
+        return refreshedAt == long.MinValue || time.GetElapsedTime(refreshedAt) > RefreshInterval;
+    }
 }

@@ -11,10 +11,10 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly List<byte[]> _results = [];
-    private TimeSpan _wait = FlushInterval;
+    private TimeSpan _flushAfter = FlushInterval;
     private long _pathTicks;
-    private long _since = time.GetTimestamp();
-    private long _lastResult = time.GetTimestamp();
+    private long _bufferingSince = time.GetTimestamp();
+    private long _lastResultAt = time.GetTimestamp();
 
     /// <summary>The cells that were finished in the latest report.</summary>
     public IReadOnlyList<long> LastCells { get; private set; } = [];
@@ -26,7 +26,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     public int Failed { get; private set; }
 
     /// <summary>True if the buffered results are due to be stored.</summary>
-    public bool IsDue => _results.Count > 0 && time.GetElapsedTime(_since) > _wait;
+    public bool IsDue => _results.Count > 0 && time.GetElapsedTime(_bufferingSince) > _flushAfter;
 
     /// <summary>The buffered results as a batch.</summary>
     public ResultBatch Batch => new([.. _results], _pathTicks);
@@ -36,7 +36,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     {
         if (_results.Count == 0)
         {
-            _since = time.GetTimestamp();
+            _bufferingSince = time.GetTimestamp();
         }
 
         var results = report.Finished.Results.Select(r => CellResult.Read(r)).ToList();
@@ -46,8 +46,8 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
         _pathTicks += report.Finished.PathTicks;
         if (results.Count > 0)
         {
-            var milliseconds = time.GetElapsedTime(_lastResult).TotalMilliseconds;
-            _lastResult = time.GetTimestamp();
+            var milliseconds = time.GetElapsedTime(_lastResultAt).TotalMilliseconds;
+            _lastResultAt = time.GetTimestamp();
             work.Campaign.RecordFinished(results.Count, milliseconds);
             GridMeter.CellSeconds.Record(milliseconds / 1000 / results.Count);
         }
@@ -56,7 +56,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     /// <summary>
     /// Delays the next attempt to store the results after a failed write. Computation continues in the meantime.
     /// </summary>
-    public void Postpone() => _wait = time.GetElapsedTime(_since) + RetryDelay;
+    public void Postpone() => _flushAfter = time.GetElapsedTime(_bufferingSince) + RetryDelay;
 
     /// <summary>Empties the buffer after its results have been stored.</summary>
     public void Clear()
@@ -64,6 +64,6 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
         _results.Clear();
         _pathTicks = 0;
         Failed = 0;
-        _wait = FlushInterval;
+        _flushAfter = FlushInterval;
     }
 }

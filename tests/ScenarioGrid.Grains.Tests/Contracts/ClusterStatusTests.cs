@@ -9,12 +9,21 @@ public class ClusterStatusTests
     [InlineData(1.5, 3.0, 1.0)]
     [InlineData(2, 4.0, 0.0)]
     [InlineData(1, 0.0, 0.0)]
-    public void Imbalance_is_the_maximum_throughput_divided_by_the_mean(double expected, double first, double second) =>
-        Assert.Equal(expected, new ClusterStatus(
-            [Silo("working", first), Silo("working", second), Silo("unresponsive", 100)], 1, 0, 0).Imbalance);
+    public void Imbalance_is_the_maximum_throughput_divided_by_the_mean(
+        double expected, double firstThroughput, double secondThroughput)
+    {
+        var status = CreateStatus(
+            Silo("working", firstThroughput), Silo("working", secondThroughput), Silo("unresponsive", throughput: 100));
+
+        Assert.Equal(expected, status.Imbalance);
+    }
 
     [Fact]
-    public void A_cluster_without_silos_is_balanced() => Assert.Equal(1, new ClusterStatus([], 0, 0, 0).Imbalance);
+    public void A_cluster_without_silos_is_balanced() => Assert.Equal(1, CreateStatus().Imbalance);
 
-    private static SiloSummary Silo(string state, double speed) => new("a", "e", 0, 0, state, 0, speed, [], "h");
+    private static ClusterStatus CreateStatus(params SiloSummary[] silos) =>
+        new(silos, Running: 0, CellsWaiting: 0, StoreMs: 0);
+
+    private static SiloSummary Silo(string state, double throughput) =>
+        new("silo", "engine", StartedMs: 0, HeartbeatAgeMs: 0, state, Cells: 0, throughput, Slots: [], "host");
 }

@@ -10,12 +10,12 @@ public sealed class ComputePoolTests
     [Fact]
     public async Task The_pool_runs_jobs_and_propagates_their_exceptions()
     {
-        using var pool = new ComputePool(2, s_timeout, TimeProvider.System);
+        using var pool = new ComputePool(threads: 2, s_timeout, TimeProvider.System);
         var sum = 0;
         await Task.WhenAll(Enumerable.Range(1, 100).Select(n => pool.RunAsync(() => Interlocked.Add(ref sum, n))));
         Assert.Equal(5050, sum);
-        await Assert.ThrowsAsync<InvalidOperationException>(() => pool.RunAsync(
-            () => throw new InvalidOperationException()));
+        await Assert.ThrowsAsync<InvalidOperationException>(
+            () => pool.RunAsync(() => throw new InvalidOperationException()));
         Assert.Equal(0, pool.AbandonedThreads);
     }
 
@@ -24,7 +24,7 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        using var pool = new ComputePool(2, s_sliceTimeout, time);
+        using var pool = new ComputePool(threads: 2, s_sliceTimeout, time);
         await BlockUntilAbandonedAsync(pool, time, release);
         Assert.Equal(TimeSpan.Zero, pool.StuckFor);
         await BlockUntilAbandonedAsync(pool, time, release);
@@ -45,7 +45,7 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         using var started = new CountdownEvent(4);
-        var pool = new ComputePool(4, TimeSpan.FromMinutes(1), TimeProvider.System);
+        var pool = new ComputePool(threads: 4, TimeSpan.FromMinutes(1), TimeProvider.System);
         for (var i = 0; i < 4; i++)
         {
             _ = pool.RunAsync(() =>
@@ -71,7 +71,7 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        var pool = new ComputePool(1, s_sliceTimeout, time);
+        var pool = new ComputePool(threads: 1, s_sliceTimeout, time);
         await BlockUntilAbandonedAsync(pool, time, release);
         var isDone = false;
         await pool.RunAsync(() => isDone = true).WaitAsync(s_timeout);

@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 
-/// <summary>A component that fails on one path of one cell, starting at a fixed tick.</summary>
+/// <summary>A component that fails on path 5 of one cell, from tick 7 onwards.</summary>
 [Component("test-bomb", Family.Bonds)]
 public sealed class FailingComponent(FailingComponent.Parameters p) : Component
 {
@@ -13,7 +13,7 @@ public sealed class FailingComponent(FailingComponent.Parameters p) : Component
         [Bounds(0, 100)]
         public Quantity<Number> Level { get; init; } = new(1);
 
-        /// <summary>The level at which the component fails.</summary>
+        /// <summary>The value of <see cref="Level"/> in the cell that fails.</summary>
         [Bounds(0, 100)]
         public Quantity<Number> Cell { get; init; } = new(3);
 

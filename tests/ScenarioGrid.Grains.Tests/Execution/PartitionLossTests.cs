@@ -21,7 +21,7 @@ public sealed class PartitionLossTests
     [InlineData(false)]
     public async Task No_cell_fails_and_the_results_are_identical_when_a_silo_leaves_or_dies(bool isGraceful)
     {
-        await using var cluster = await TestCluster.Start(3);
+        await using var cluster = await TestCluster.Start(silos: 3);
         var service = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<ICampaignService>();
         var client = new CampaignClient(service, Caller.Local);
@@ -45,7 +45,7 @@ public sealed class PartitionLossTests
         Assert.Equal(2, cluster.Cluster.Silos.Count);
         Assert.All(results, r => Assert.Null(r.Error));
         Assert.Equal((CampaignState.Completed, Cells, 0), (status.State, status.Done, status.Failed));
-        var (undisturbed, _) = await cluster.Run(new CampaignSubmission(Text, 64));
+        var (undisturbed, _) = await cluster.Run(new CampaignSubmission(Text, BlockPaths: 64));
         Assert.Equal(undisturbed.ResultHash, status.ResultHash);
     }
 

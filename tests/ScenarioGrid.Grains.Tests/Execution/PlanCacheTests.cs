@@ -16,11 +16,11 @@ public sealed class PlanCacheTests
         // This resembles a silo that only hosts partitions. It learns of the new campaign only when its plan is
         // requested.
         var plans = new PlanCache(_grid.Campaigns, TestCluster.Catalog);
-        var first = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 16, skipIdle: false));
+        var first = await _grid.Accept(cells: 1, text: ReferenceCampaign.Text(paths: 16, skipIdle: false));
         Assert.Equal(16, (await plans.GetAsync("job", first.ContentHash)).Campaign.Paths);
-        await _grid.Campaigns.CancelAsync("job", "why");
+        await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
-        var second = await _grid.Accept(1, text: ReferenceCampaign.Text(paths: 32, skipIdle: false));
+        var second = await _grid.Accept(cells: 1, text: ReferenceCampaign.Text(paths: 32, skipIdle: false));
         Assert.Equal(32, (await plans.GetAsync("job", second.ContentHash)).Campaign.Paths);
 
         // A worker that is still on the first campaign gets that plan or an error, but never the second plan.

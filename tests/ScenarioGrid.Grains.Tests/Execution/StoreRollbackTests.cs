@@ -23,7 +23,7 @@ public sealed class StoreRollbackTests
         _store = (SpyStore)(object)store;
         _store.Inner = new MemoryStore(_time);
         _heartbeat = new HeartbeatService(
-            store, "here", 1, "1", _time, new SiloFence(), NullLogger<HeartbeatService>.Instance);
+            store, "here", workers: 1, engine: "1", _time, new SiloFence(), NullLogger<HeartbeatService>.Instance);
         _cluster = new ClusterView(_heartbeat, _time);
     }
 
@@ -34,8 +34,10 @@ public sealed class StoreRollbackTests
     public async Task After_a_rollback_no_silo_counts_as_dead_until_it_has_had_time_to_send_a_heartbeat(
         bool sendsHeartbeatFirst, double outageSeconds)
     {
-        var copy = new MemoryStore(_time);
-        _store.OnCall = (method, arguments) => typeof(IJobStore).GetMethod(method)!.Invoke(copy, arguments);
+        // The replica receives the first two seconds of calls and then falls behind. The silo "there" keeps sending
+        // heartbeats, and the silo "left" sends only one.
+        var replica = new MemoryStore(_time);
+        _store.OnCall = (method, arguments) => typeof(IJobStore).GetMethod(method)!.Invoke(replica, arguments);
         await _heartbeat.StartAsync();
         await AdvanceOneSecond("there");
         await AdvanceOneSecond("left");
@@ -46,7 +48,7 @@ public sealed class StoreRollbackTests
         }
 
         Assert.True(_cluster.IsReliable(await _cluster.GetAsync(TimeSpan.Zero)));
-        _store.Inner = copy;
+        _store.Inner = replica;
         _time.Advance(TimeSpan.FromSeconds(outageSeconds));
         if (sendsHeartbeatFirst)
         {
@@ -66,16 +68,19 @@ public sealed class StoreRollbackTests
         await AdvanceOneSecond("there");
         view = await _cluster.GetAsync(TimeSpan.Zero);
         Assert.True(_cluster.IsReliable(view));
-        var old = new ShardLease(1, 0, "left", 0, 0, false, new CellSet([1]));
-        Assert.Equal(LeaseHolderState.Idle, view.Silos.GetHolderState(old, "job", 0, double.MaxValue));
+        var oldLease = new ShardLease(
+            Token: 1, Attempt: 0, "left", Slot: 0, TakenMs: 0, IsHedge: false, new CellSet([1]));
+        Assert.Equal(LeaseHolderState.Idle, view.Silos.GetHolderState(oldLease, "job", shard: 0, double.MaxValue));
     }
 
-    private async Task AdvanceOneSecond(string other)
+    /// <summary>Advances the clock and writes a heartbeat for this silo and for one other.</summary>
+    private async Task AdvanceOneSecond(string otherSilo)
     {
         _time.Advance(s_second);
-        await ((IJobStore)(object)_store).WriteHeartbeatAsync(other, JsonSerializer.SerializeToUtf8Bytes(
-            new HeartbeatService.HeartbeatPayload(
-                "1", 0, HeartbeatService.Working, 0, 0, [HeartbeatService.WorkerActivity.Idle], "host")));
+        var payload = new HeartbeatService.HeartbeatPayload(
+            Engine: "1", StartedMs: 0, HeartbeatService.Working, Cells: 0, PathTicksPerSecond: 0,
+            [HeartbeatService.WorkerActivity.Idle], "host");
+        await ((IJobStore)(object)_store).WriteHeartbeatAsync(otherSilo, JsonSerializer.SerializeToUtf8Bytes(payload));
         await _heartbeat.SendAsync();
     }
 }

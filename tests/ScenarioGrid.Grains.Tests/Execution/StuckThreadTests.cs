@@ -12,24 +12,26 @@ public sealed class StuckThreadTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
         .Replace("horizon: 600000s", "horizon: 6000s", StringComparison.Ordinal)
-        .Replace("    pool:", "    knot: {kind: test-knot}\n    pool:", StringComparison.Ordinal)
-        + "\nsweep:\n  knot.level: {from: 1, to: 8, steps: 8}\n";
+        .Replace("    pool:", "    hanging: {kind: test-hanging}\n    pool:", StringComparison.Ordinal)
+        + "\nsweep:\n  hanging.level: {from: 1, to: 8, steps: 8}\n";
 
     [Fact]
     public async Task The_instances_of_an_abandoned_thread_are_not_reused()
     {
-        await using var cluster = await TestCluster.Start(1, sliceTimeout: TimeSpan.FromSeconds(3));
+        await using var cluster = await TestCluster.Start(silos: 1, sliceTimeout: TimeSpan.FromSeconds(3));
         try
         {
-            var (status, results) = await cluster.Run(new CampaignSubmission(Text, 64, Id: "knot"));
+            var (status, results) = await cluster.Run(new CampaignSubmission(Text, BlockPaths: 64, Id: "job"));
             Assert.Equal((8, 8, 1), (status.Cells, status.Done, status.Failed));
             var error = results.Single(r => r.Cell == 1).Error;
             Assert.Contains("did not finish within 3 s", error, StringComparison.Ordinal);
+
+            // Each attempt at the hanging cell leaves its own instance of the pool checked out.
             var worker = cluster.Cluster.Silos[0].SiloAddress.ToParsableString() + "#0";
             var checkedOut = 0;
             for (var attempt = 0; attempt < 10; attempt++)
             {
-                var key = GrainId.Create("venues", $"knot/{worker}/{status.SubmittedMs:x}.{attempt}/pool");
+                var key = GrainId.Create("venues", $"job/{worker}/{status.SubmittedMs:x}.{attempt}/pool");
                 checkedOut += (await cluster.Grains.GetGrain<IInstanceGrain>(key).Inspect()).IsCheckedOut ? 1 : 0;
             }
 
@@ -43,7 +45,7 @@ public sealed class StuckThreadTests
 }
 
 /// <summary>A component that hangs in the second cell until it is released.</summary>
-[Component("test-knot", Family.Bonds)]
+[Component("test-hanging", Family.Bonds)]
 public sealed class HangingComponent(HangingComponent.Parameters p) : Component
 {
     public sealed record Parameters

@@ -8,7 +8,7 @@ public sealed class WarmUpTests
     [Theory]
     [InlineData(int.MaxValue)]
     [InlineData(3)]
-    public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int untilWork)
+    public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int slicesUntilWork)
     {
         var warmUp = new WarmUp(BuiltInComponents.Catalog, new ManualTime());
         var slices = 0;
@@ -20,9 +20,9 @@ public sealed class WarmUpTests
                 slices++;
                 return Task.CompletedTask;
             },
-            () => slices >= untilWork);
+            () => slices >= slicesUntilWork);
         Assert.True(warmUp.IsDone);
-        Assert.True(untilWork == 3 ? slices == 3 : slices > 100);
+        Assert.True(slicesUntilWork == 3 ? slices == 3 : slices > 100);
     }
 
     [Fact]

@@ -10,13 +10,17 @@ namespace ScenarioGrid.Grains.Tests.Gateway;
 /// <summary>Tests of the campaign service on a single silo.</summary>
 public sealed class CampaignServiceTests : IAsyncLifetime
 {
+    /// <summary>The work in one cell: 16 paths of 10 ticks.</summary>
+    private const long PathTicksPerCell = 16 * 10;
+
+    /// <summary>A campaign of 600 cells, which fill three shards.</summary>
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
         .Replace("horizon: 600000s", "horizon: 6000s", StringComparison.Ordinal)
         + "\nsweep:\n  vaults.copy: {from: 1, to: 600, steps: 600}\n";
 
     private TestCluster _cluster = null!;
 
-    public async Task InitializeAsync() => _cluster = await TestCluster.Start(1);
+    public async Task InitializeAsync() => _cluster = await TestCluster.Start(silos: 1);
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
@@ -27,7 +31,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal((CampaignState.Completed, 600, 600, 0), (status.State, status.Cells, status.Done, status.Failed));
         Assert.Equal(Enumerable.Range(0, 600).Select(c => (long)c), results.Select(r => r.Cell).Order());
         Assert.Equal(CellResult.Hash(results.OrderBy(r => r.Cell)), status.ResultHash);
-        Assert.Equal(600L * 16 * 10, status.PathTicks);
+        Assert.Equal(600 * PathTicksPerCell, status.PathTicks);
     }
 
     [Theory]
@@ -42,13 +46,13 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task An_identical_submission_returns_the_same_campaign_and_a_different_text_with_its_id_is_rejected()
     {
-        var first = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 64), Caller.Local);
-        var second = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 64), Caller.Local);
+        var first = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64), Caller.Local);
+        var second = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64), Caller.Local);
         Assert.Equal((first.Campaign, true, false), (second.Campaign, first.IsNew, second.IsNew));
-        var other = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 128), Caller.Local);
+        var other = await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 128), Caller.Local);
         Assert.NotEqual(first.Campaign, other.Campaign);
         await AssertRejected(GridErrorCode.Conflict, () => _cluster.Service.SubmitAsync(
-            new CampaignSubmission(Text + "# more\n", 64, Id: first.Campaign), Caller.Local));
+            new CampaignSubmission(Text + "# more\n", BlockPaths: 64, Id: first.Campaign), Caller.Local));
     }
 
     [Fact]
@@ -80,26 +84,26 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     {
         var text = ReferenceCampaign.Text(paths: 4096, skipIdle: false) + "\nrareEvent: vaults.badDebt\n";
         var error = await AssertRejected(GridErrorCode.Invalid, () => _cluster.Service.SubmitAsync(
-            new CampaignSubmission(text, 64, IsPartitioned: true), Caller.Local));
+            new CampaignSubmission(text, BlockPaths: 64, IsPartitioned: true), Caller.Local));
         Assert.Contains("cannot be partitioned across silos", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_campaign_that_exceeds_the_memory_of_a_worker_is_rejected()
     {
-        await using var small = await TestCluster.Start(1, limits: new AdmissionLimits(WorkerBytes: 1 << 20));
+        await using var small = await TestCluster.Start(silos: 1, limits: new AdmissionLimits(WorkerBytes: 1 << 20));
         var large = Text.Replace("paths: 16", "paths: 1000000", StringComparison.Ordinal);
         var error = await AssertRejected(
             GridErrorCode.Invalid, () => small.Service.SubmitAsync(new CampaignSubmission(large, 64), Caller.Local));
         Assert.Contains("limited to 1 MiB. Use at most ", error.Message, StringComparison.Ordinal);
-        await small.Service.SubmitAsync(new CampaignSubmission(Text, 64), Caller.Local);
+        await small.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64), Caller.Local);
     }
 
     [Fact]
     public async Task The_status_explains_that_no_silo_runs_the_engine_of_a_campaign()
     {
         await new CampaignRepository(_cluster.Store, new AdmissionLimits())
-            .AcceptAsync(new CampaignSubmission(Text, 64, Id: "old"), "old", 600, "local", "0.0.9+feed");
+            .AcceptAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "old"), "old", 600, "local", "0.0.9+feed");
         var status = await _cluster.Service.GetStatusAsync("old", Caller.Local);
         Assert.Equal(CampaignState.Running, status.State);
         Assert.StartsWith("no silo is running engine 0.0.9+feed", status.Reason, StringComparison.Ordinal);
@@ -147,11 +151,12 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         foreach (var shard in all.Where(r => r.Cell % 3 != 0).GroupBy(r => (int)(r.Cell / Shard.Capacity)))
         {
             await new ShardRepository(_cluster.Store, "second", shard.Key, Shard.CountCells(shard.Key, 600))
-                .CommitAsync(0, new ResultBatch([.. shard.Select(r => r.ToBytes())], 0));
+                .CommitAsync(token: 0, new ResultBatch([.. shard.Select(r => r.ToBytes())], PathTicks: 0));
         }
 
+        // Two thirds of the 600 cells were restored, which leaves 200 to compute.
         var (status, results) = await Run("second", Text);
-        Assert.Equal((600, 200L * 16 * 10), (status.Done, status.PathTicks));
+        Assert.Equal((600, 200 * PathTicksPerCell), (status.Done, status.PathTicks));
         Assert.Equal(CellResult.Hash(all.OrderBy(r => r.Cell)), CellResult.Hash(results.OrderBy(r => r.Cell)));
     }
 
@@ -159,17 +164,16 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     public async Task A_cancelled_campaign_keeps_its_reason_and_its_results_and_can_be_removed()
     {
         var service = _cluster.Service;
-        await service.SubmitAsync(new CampaignSubmission(Text.Replace("6000s", "600000s", StringComparison.Ordinal), 64,
-            Id: "cancelled"), Caller.Local);
+        var longCampaign = Text.Replace("6000s", "600000s", StringComparison.Ordinal);
+        await service.SubmitAsync(new CampaignSubmission(longCampaign, BlockPaths: 64, Id: "cancelled"), Caller.Local);
         await service.CancelAsync("cancelled", "enough", Caller.Local);
         var status = await service.CancelAsync("cancelled", "again", Caller.Local);
         Assert.Equal((CampaignState.Cancelled, "enough"), (status.State, status.Reason));
         Assert.Contains((await service.GetLogAsync("cancelled", 0, Caller.Local)).Lines,
             l => l.Text == "cancelled: enough");
         await service.RemoveAsync("cancelled", Caller.Local);
-        await AssertRejected(
-            GridErrorCode.UnknownCampaign, () => service.GetSubmissionAsync(
-                "cancelled", new Caller("other", Role.Viewer)));
+        var viewer = new Caller("other", Role.Viewer);
+        await AssertRejected(GridErrorCode.UnknownCampaign, () => service.GetSubmissionAsync("cancelled", viewer));
     }
 
     [Fact]
@@ -178,7 +182,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         var ann = new Caller("ann", Role.Submitter);
         var bob = new Caller("bob", Role.Submitter);
         var service = _cluster.Service;
-        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "anns"), ann);
+        await service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "anns"), ann);
         Assert.Equal("ann", (await service.GetStatusAsync("anns", ann)).Owner);
         Assert.Equal("ann", (await service.GetStatusAsync("anns", Caller.Local)).Owner);
         Assert.Empty(await service.ListAsync(bob));
@@ -187,7 +191,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         await AssertRejected(
             GridErrorCode.Forbidden, () => service.CancelAsync("anns", "no", new Caller("ann", Role.Viewer)));
         await AssertRejected(GridErrorCode.Forbidden, () => service.SubmitAsync(
-            new CampaignSubmission(Text, 64), new Caller("ann", Role.Viewer)));
+            new CampaignSubmission(Text, BlockPaths: 64), new Caller("ann", Role.Viewer)));
         await AssertRejected(GridErrorCode.Forbidden, () => service.GetClusterStatusAsync(ann));
         await AssertRejected(GridErrorCode.Forbidden, () => service.DrainAsync("any", ann));
         await AssertRejected(GridErrorCode.UnknownSilo, () => service.DrainAsync("any", Caller.Local));
@@ -200,10 +204,10 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         var bob = new Caller("bob", Role.Submitter);
         var service = _cluster.Service;
         var other = Text.Replace("6000s", "12000s", StringComparison.Ordinal);
-        await service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "nightly"), ann);
-        var response = await service.SubmitAsync(new CampaignSubmission(other, 64, Id: "nightly"), bob);
+        await service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "nightly"), ann);
+        var response = await service.SubmitAsync(new CampaignSubmission(other, BlockPaths: 64, Id: "nightly"), bob);
         Assert.Equal(("nightly", true), (response.Campaign, response.IsNew));
-        var again = await service.SubmitAsync(new CampaignSubmission(other, 64, Id: "nightly"), bob);
+        var again = await service.SubmitAsync(new CampaignSubmission(other, BlockPaths: 64, Id: "nightly"), bob);
         Assert.Equal(("nightly", false), (again.Campaign, again.IsNew));
         Assert.Equal("nightly", Assert.Single(await service.ListAsync(bob)).Campaign);
         Assert.Equal("bob", (await service.GetStatusAsync("nightly", bob)).Owner);
@@ -220,11 +224,13 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task A_retry_recomputes_only_the_failed_cells()
     {
-        var (before, _) = await Run("again", FailingCampaign("false", "[1, 2, 3]"));
+        var (before, _) = await Run("again", FailingCampaign(throws: "false", levels: "[1, 2, 3]"));
         Assert.Equal(1, before.Failed);
         await _cluster.Service.RetryAsync("again", Caller.Local);
-        var (after, _) = await Run("again", FailingCampaign("false", "[1, 2, 3]"));
+        var (after, _) = await Run("again", FailingCampaign(throws: "false", levels: "[1, 2, 3]"));
         Assert.Equal((3, 1, before.PathTicks), (after.Done, after.Failed, after.PathTicks));
+
+        // The store has the three original results and a second one for the failed cell.
         var stored = await _cluster.Service.GetResultsAsync("again", shard: 0, from: 0, Caller.Local);
         Assert.Equal(4, stored.Batches.SelectMany(PackedResults.ReadOrEmpty).Count());
     }
@@ -232,7 +238,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task A_numeric_fault_is_reported_for_its_cell_and_the_other_cells_complete()
     {
-        var text = FailingCampaign("false", "[1, 2, 3, 4, 5]");
+        var text = FailingCampaign(throws: "false", levels: "[1, 2, 3, 4, 5]");
         var (status, results) = await Run("poison", text);
         Assert.Equal((5, 5, 1), (status.Cells, status.Done, status.Failed));
         var failed = Assert.Single(results, r => r.Error is not null);
@@ -243,7 +249,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     [Fact]
     public async Task A_component_that_throws_fails_its_cell_and_not_the_campaign()
     {
-        var text = FailingCampaign("true", "[1, 2, 3]");
+        var text = FailingCampaign(throws: "true", levels: "[1, 2, 3]");
         var (status, results) = await Run("throws", text);
         Assert.Equal((3, 3, 1), (status.Cells, status.Done, status.Failed));
         Assert.Equal("internal-fault: InvalidOperationException: bomb",
@@ -265,21 +271,23 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     public async Task An_instance_grain_reports_its_state_and_rejects_stale_fencing_tokens()
     {
         var venue = _cluster.Grains.GetGrain<IInstanceGrain>(GrainId.Create("venues", "fence/pool"));
-        await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, 64, Id: "fence"), Caller.Local);
+        await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "fence"), Caller.Local);
         var content =
             (await new CampaignRepository(_cluster.Store, new AdmissionLimits()).FindAsync("fence"))!.ContentHash;
         var index = new ScenarioPlan(ReferenceCampaign.Read(Text)).Campaign.Instances.ToList()
             .FindIndex(i => i.Name == "pool");
+
+        // The checkout succeeds in the grain, but its handle cannot be sent to this client.
         var error = await Assert.ThrowsAsync<GridException>(
-            async () => await venue.CheckOut(7, "fence", content, index));
+            async () => await venue.CheckOut(fencingToken: 7, "fence", content, index));
         Assert.Equal(GridErrorCode.HandleLeftSilo, error.Code);
         var view = await venue.Inspect();
         Assert.Equal(("reference-pool", true, 7), (view.Kind, view.IsCheckedOut, view.FencingToken));
         Assert.Equal(
             GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(async () => await venue.Checkpoint())).Code);
         Assert.Equal(GridErrorCode.Fenced, (await Assert.ThrowsAsync<GridException>(
-            async () => await venue.CheckOut(7, "fence", content, index))).Code);
-        await venue.CheckIn(7, 0, 0, 0);
+            async () => await venue.CheckOut(fencingToken: 7, "fence", content, index))).Code);
+        await venue.CheckIn(fencingToken: 7, cell: 0, block: 0, tick: 0);
         for (var attempt = 0; attempt < 1000 && (await venue.Inspect()).IsCheckedOut; attempt++)
         {
             // Checking in is a one-way call, so the following inspections may overtake it.
@@ -288,6 +296,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Empty(await venue.Checkpoint());
     }
 
+    /// <summary>Returns a campaign with one cell per level, in which the cell with level 3 fails.</summary>
     private static string FailingCampaign(string throws, string levels) => Text
         .Replace("steps: 600", "steps: 8", StringComparison.Ordinal)
         .Replace("    pool:", $"    bomb: {{kind: test-bomb, cell: 3, throws: {throws}}}\n    pool:",
@@ -303,5 +312,5 @@ public sealed class CampaignServiceTests : IAsyncLifetime
 
     private Task<(CampaignStatus Status, List<CellResult> Results)> Run(
         string id, string text, bool isPartitioned = false) =>
-        _cluster.Run(new CampaignSubmission(text, 64, isPartitioned, Id: id));
+        _cluster.Run(new CampaignSubmission(text, BlockPaths: 64, isPartitioned, Id: id));
 }

@@ -13,7 +13,7 @@ public sealed class CampaignRepositoryTests
     public async Task Concurrent_identical_submissions_create_one_campaign()
     {
         var responses = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Task.Run(() =>
-            _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission("text"), "name", 10, "ann", "1"))));
+            _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission("text"), "name", cells: 10, "ann", engine: "1"))));
         Assert.Single(responses.Select(a => a.Campaign).Distinct());
         Assert.Single(responses, a => a.IsNew);
         Assert.Single(await _grid.Campaigns.ListAsync(isActive: true));
@@ -27,7 +27,7 @@ public sealed class CampaignRepositoryTests
             try
             {
                 await _grid.Campaigns.AcceptAsync(
-                    JobStoreFixture.Submission($"text {n}", "job"), "name", 10, "ann", "1");
+                    JobStoreFixture.Submission($"text {n}", "job"), "name", cells: 10, "ann", engine: "1");
                 return "";
             }
             catch (GridException e)
@@ -42,7 +42,7 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task A_generated_id_skips_an_id_that_a_user_chose()
     {
-        await _grid.Accept(10, "name-01");
+        await _grid.Accept(cells: 10, "name-01");
         var response = await _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission("other"), "name", 20, "ann", "1");
         Assert.Equal(("name-02", 10L), (response.Campaign, (await _grid.Campaigns.FindAsync("name-01"))!.Cells));
     }
@@ -51,7 +51,7 @@ public sealed class CampaignRepositoryTests
     public async Task Resubmitting_a_cancelled_campaign_creates_a_new_one_that_survives_removal_of_the_old_one()
     {
         var old = await _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission("text"), "name", 10, "ann", "1");
-        await _grid.Campaigns.CancelAsync(old.Campaign, "why");
+        await _grid.Campaigns.CancelAsync(old.Campaign, "test");
         var next = await _grid.Campaigns.AcceptAsync(JobStoreFixture.Submission("text"), "name", 10, "ann", "1");
         Assert.True(next.IsNew);
         Assert.NotEqual(old.Campaign, next.Campaign);
@@ -65,12 +65,14 @@ public sealed class CampaignRepositoryTests
     {
         var limited = new CampaignRepository(
             _grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 2, MaxQueuedCells: 100));
-        await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 40, "ann", "1");
-        await limited.AcceptAsync(JobStoreFixture.Submission("b"), "b", 40, "ann", "1");
+        await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", cells: 40, "ann", engine: "1");
+        await limited.AcceptAsync(JobStoreFixture.Submission("b"), "b", cells: 40, "ann", engine: "1");
+
+        // Ann has reached her limit of two campaigns, and the queue has room for only 20 more cells.
         foreach (var (owner, cells) in new[] { ("ann", 1L), ("bob", 21L) })
         {
             Assert.Equal(GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(
-                () => limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", cells, owner, "1"))).Code);
+                () => limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", cells, owner, engine: "1"))).Code);
         }
 
         Assert.True((await limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", 20, "bob", "1")).IsNew);
@@ -81,8 +83,9 @@ public sealed class CampaignRepositoryTests
     {
         var limited = new CampaignRepository(
             _grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 1, MaxQueuedCells: 100));
-        await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 90, "ann", "1");
-        Assert.True((await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", 90, "ann", "2")).IsNew);
+        await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", cells: 90, "ann", engine: "1");
+        var response = await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", cells: 90, "ann", engine: "2");
+        Assert.True(response.IsNew);
     }
 
     [Fact]
@@ -99,10 +102,10 @@ public sealed class CampaignRepositoryTests
         for (var round = 0; round < 20; round++)
         {
             var id = $"job{round}";
-            var campaign = await _grid.Accept(3, id, id);
+            var campaign = await _grid.Accept(cells: 3, id, id);
             await _grid.Compute(campaign);
             await Task.WhenAll(
-                Task.Run(() => _grid.Campaigns.CancelAsync(id, "why")), Task.Run(() => _grid.Audit(campaign)));
+                Task.Run(() => _grid.Campaigns.CancelAsync(id, "test")), Task.Run(() => _grid.Audit(campaign)));
             var ended = (await _grid.Campaigns.FindAsync(id))!;
             Assert.True(ended.State == CampaignState.Completed ? ended.Reason is null : ended.ResultHash is null);
             Assert.Equal(ended, await _grid.Campaigns.CancelAsync(id, "later"));
@@ -113,17 +116,17 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task Slow_workers_cannot_write_to_a_removed_campaign()
     {
-        var campaign = await _grid.Accept(600);
-        var late = new ShardRepository(_grid.Store, campaign, 1);
-        var lease = (await JobStoreFixture.AcquireLease(late, "late", maxCells: 2))!;
+        var campaign = await _grid.Accept(cells: 600);
+        var slowWorker = new ShardRepository(_grid.Store, campaign, shard: 1);
+        var lease = (await JobStoreFixture.AcquireLease(slowWorker, "late", maxCells: 2))!;
         await _grid.Compute(campaign);
-        await _grid.Campaigns.CancelAsync("job", "why");
+        await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
         var batch = new ResultBatch([JobStoreFixture.Result(lease.Cells[0]).ToBytes()], 1);
-        Assert.False((await late.CommitAsync(lease.Token, batch)).IsLive);
-        Assert.False(await late.FailAsync(lease.Token, lease.Cells[0], "late"));
-        Assert.False(await late.ReleaseAsync(lease.Token));
-        Assert.Null(await JobStoreFixture.AcquireLease(late));
+        Assert.False((await slowWorker.CommitAsync(lease.Token, batch)).IsLive);
+        Assert.False(await slowWorker.FailAsync(lease.Token, lease.Cells[0], "late"));
+        Assert.False(await slowWorker.ReleaseAsync(lease.Token));
+        Assert.Null(await JobStoreFixture.AcquireLease(slowWorker));
         Assert.Equal(-1, await _grid.Store.TakeNextAsync(StoreKeys.Cursor("job"), 3, StoreKeys.OpenShards("job"),
             new StoreEffect.Require(StoreKeys.Incarnation("job"), campaign.GetIncarnation())));
         await AssertEmpty("job", campaign);
@@ -132,39 +135,38 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task Slow_workers_of_a_removed_campaign_cannot_change_a_new_campaign_with_the_same_id()
     {
-        var first = await _grid.Accept(10);
-        var late = new ShardRepository(_grid.Store, first, 0);
-        var lease = (await JobStoreFixture.AcquireLease(late))!;
-        await _grid.Campaigns.CancelAsync("job", "why");
+        var first = await _grid.Accept(cells: 10);
+        var slowWorker = new ShardRepository(_grid.Store, first, shard: 0);
+        var lease = (await JobStoreFixture.AcquireLease(slowWorker))!;
+        await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
-        var second = await _grid.Accept(10, text: "another text");
-        Assert.Null(await JobStoreFixture.AcquireLease(late, "other"));
-        Assert.Equal(1, (await late.CommitAsync(
+        var second = await _grid.Accept(cells: 10, text: "another text");
+        Assert.Null(await JobStoreFixture.AcquireLease(slowWorker, "other"));
+        Assert.Equal(1, (await slowWorker.CommitAsync(
             lease.Token, new ResultBatch([JobStoreFixture.Result(0).ToBytes()], 1))).Stale);
-        Assert.True((await new ShardRepository(_grid.Store, second, 0).LoadAsync()).IsFresh);
+        Assert.True((await new ShardRepository(_grid.Store, second, shard: 0).LoadAsync()).IsFresh);
     }
 
     [Fact]
     public async Task A_campaign_whose_text_was_damaged_in_the_store_is_not_computed()
     {
-        await _grid.Campaigns.AcceptAsync(
-            JobStoreFixture.Submission("seed: 1", "job"), "name", 1, "ann", ClusterVersion.Compute(
-                BuiltInComponents.Catalog));
-        Assert.Equal("seed: 1", (await _grid.Campaigns.FindWithSubmissionAsync(
-            "job", ClusterVersion.Compute(BuiltInComponents.Catalog)))!.Value.Submission.Text);
+        var engine = ClusterVersion.Compute(BuiltInComponents.Catalog);
+        var submission = JobStoreFixture.Submission("seed: 1", "job");
+        await _grid.Campaigns.AcceptAsync(submission, "name", cells: 1, "ann", engine);
+        Assert.Equal("seed: 1", (await _grid.Campaigns.FindWithSubmissionAsync("job", engine))!.Value.Submission.Text);
         var bytes = (await _grid.Store.ReadAsync(StoreKeys.Submission("job")))[0].Value!;
         bytes = [.. bytes.Select(b => b == (byte)'1' ? (byte)'3' : b)];
-        await _grid.Store.ApplyAsync(new StoreChange("other", 0, [],
-            new StoreEffect.Put(StoreKeys.Submission("job"), bytes)));
-        Assert.Equal(GridErrorCode.CampaignDamaged,
-            (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.FindWithSubmissionAsync(
-                "job", ClusterVersion.Compute(BuiltInComponents.Catalog)))).Code);
+        await _grid.ApplyEffectsAsync(new StoreEffect.Put(StoreKeys.Submission("job"), bytes));
+
+        var error = await Assert.ThrowsAsync<GridException>(
+            () => _grid.Campaigns.FindWithSubmissionAsync("job", engine));
+        Assert.Equal(GridErrorCode.CampaignDamaged, error.Code);
     }
 
     [Fact]
     public async Task A_running_campaign_cannot_be_removed_or_retried()
     {
-        await _grid.Accept(10);
+        await _grid.Accept(cells: 10);
         Assert.Equal(GridErrorCode.NotEnded,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.RemoveAsync("job"))).Code);
         Assert.Equal(GridErrorCode.NotEnded,
@@ -177,15 +179,16 @@ public sealed class CampaignRepositoryTests
     {
         await Complete("job", "text");
         await _grid.Campaigns.RetryAsync("job");
-        await _grid.Campaigns.CancelAsync("job", "why");
+        await _grid.Campaigns.CancelAsync("job", "test");
         Assert.Equal(GridErrorCode.NotEnded,
             (await Assert.ThrowsAsync<GridException>(() => _grid.Campaigns.RetryAsync("job"))).Code);
     }
 
+    /// <summary>Each retry adds two failed cells to the queue, so either pair of limits admits two retries.</summary>
     [Theory]
     [InlineData(2, 100)]
     [InlineData(9, 4)]
-    public async Task Concurrent_retries_do_not_exceed_the_limits(int campaigns, int cells)
+    public async Task Concurrent_retries_do_not_exceed_the_limits(int maxCampaigns, int maxQueuedCells)
     {
         string[] ids = ["a", "b", "c", "d", "e"];
         foreach (var id in ids)
@@ -193,7 +196,7 @@ public sealed class CampaignRepositoryTests
             await Complete(id, id);
         }
 
-        var limited = new CampaignRepository(_grid.Store, new AdmissionLimits(campaigns, cells));
+        var limited = new CampaignRepository(_grid.Store, new AdmissionLimits(maxCampaigns, maxQueuedCells));
         var errorCodes = await Task.WhenAll(ids.Select(id => Task.Run(async () =>
         {
             try
@@ -211,14 +214,14 @@ public sealed class CampaignRepositoryTests
         Assert.Equal(2, running.Count);
         Assert.Equal(running[0], await limited.RetryAsync(running[0].Id));
         await limited.CancelAsync(running[0].Id, "room");
-        var late = ids.First(id => running.All(r => r.Id != id));
-        Assert.Equal(CampaignState.Running, (await limited.RetryAsync(late))!.State);
+        var rejectedId = ids.First(id => running.All(r => r.Id != id));
+        Assert.Equal(CampaignState.Running, (await limited.RetryAsync(rejectedId))!.State);
     }
 
     /// <summary>Creates a completed campaign of ten cells, two of which failed.</summary>
     private async Task Complete(string id, string text)
     {
-        var campaign = await _grid.Accept(10, id, text);
+        var campaign = await _grid.Accept(cells: 10, id, text);
         await _grid.Compute(campaign, fails: c => c < 2);
         await _grid.Audit(campaign);
     }

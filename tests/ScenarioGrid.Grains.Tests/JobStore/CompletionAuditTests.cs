@@ -4,6 +4,10 @@ using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;
 
+/// <summary>
+/// Tests of the final verification of a campaign's results. A campaign of 300 cells has 256 in shard 0 and 44 in shard
+/// 1.
+/// </summary>
 public sealed class CompletionAuditTests
 {
     private readonly JobStoreFixture _grid = new();
@@ -11,7 +15,7 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task An_intact_campaign_completes_with_the_hash_of_its_results()
     {
-        var campaign = await _grid.Accept(300);
+        var campaign = await _grid.Accept(cells: 300);
         await _grid.Compute(campaign, fails: c => c == 7);
         var ended = (await _grid.Audit(campaign))!;
         Assert.Equal(CampaignState.Completed, ended.State);
@@ -24,7 +28,7 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task Passing_cells_are_counted_only_if_the_campaign_has_limits()
     {
-        await _grid.Compute(await _grid.Accept(300, "none"));
+        await _grid.Compute(await _grid.Accept(cells: 300, "none"));
         Assert.Null((await _grid.Audit((await _grid.Campaigns.FindAsync("none"))!))!.Passing);
         _grid.EvaluateLimits = result => (result.Cell % 3) switch
         {
@@ -32,7 +36,7 @@ public sealed class CompletionAuditTests
             1 => Verdict.Undecided,
             _ => Verdict.Fail,
         };
-        await _grid.Compute(await _grid.Accept(300, "some", "other text"));
+        await _grid.Compute(await _grid.Accept(cells: 300, "some", "other text"));
         var ended = (await _grid.Audit((await _grid.Campaigns.FindAsync("some"))!))!;
         Assert.Equal((100, 100), (ended.Passing, ended.Undecided));
     }
@@ -42,13 +46,12 @@ public sealed class CompletionAuditTests
     [InlineData(false)]
     public async Task Results_that_are_missing_or_damaged_are_computed_again(bool isDamaged)
     {
-        var campaign = await _grid.Accept(300);
+        var campaign = await _grid.Accept(cells: 300);
         await _grid.Compute(campaign);
-        var hash = (await Hash(campaign));
-        await _grid.Store.ApplyAsync(new StoreChange("other", 0, [], isDamaged
-            ? [new StoreEffect.Delete(StoreKeys.Results("job", 1)),
-                new StoreEffect.Append(StoreKeys.Results("job", 1), [1, 2, 3])]
-            : [new StoreEffect.Delete(StoreKeys.Results("job", 1))]));
+        var hash = CellResult.Hash(Enumerable.Range(0, 300).Select(c => JobStoreFixture.Result(c)));
+        var resultsKey = StoreKeys.Results("job", shard: 1);
+        StoreEffect[] damage = isDamaged ? [new StoreEffect.Append(resultsKey, [1, 2, 3])] : [];
+        await _grid.ApplyEffectsAsync([new StoreEffect.Delete(resultsKey), .. damage]);
         var running = (await _grid.Audit(campaign))!;
         Assert.Equal((CampaignState.Running, 256L, 44L),
             (running.State, await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Reopened)));
@@ -61,10 +64,11 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task A_shard_that_the_store_lost_is_reopened()
     {
-        var campaign = await _grid.Accept(300);
+        var campaign = await _grid.Accept(cells: 300);
         await _grid.Compute(campaign);
-        await _grid.Store.ApplyAsync(new StoreChange("other", 0, [], new StoreEffect.Delete(StoreKeys.Shard("job", 0)),
-            new StoreEffect.Delete(StoreKeys.Results("job", 0))));
+        await _grid.ApplyEffectsAsync(
+            new StoreEffect.Delete(StoreKeys.Shard("job", shard: 0)),
+            new StoreEffect.Delete(StoreKeys.Results("job", shard: 0)));
         Assert.Equal(CampaignState.Running, (await _grid.Audit(campaign))!.State);
         Assert.Equal(["0"], await _grid.Store.GetMembersAsync(StoreKeys.OpenShards("job")));
         Assert.Equal(44, await _grid.GetCounter(CounterNames.Done));
@@ -75,11 +79,11 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task The_audit_corrects_wrong_counters()
     {
-        var campaign = await _grid.Accept(10);
+        var campaign = await _grid.Accept(cells: 10);
         await _grid.Compute(campaign, fails: c => c < 2);
-        await _grid.Store.ApplyAsync(new StoreChange("other", 0, [],
-            new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Done, 5),
-            new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Failed, -1)));
+        await _grid.ApplyEffectsAsync(
+            new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Done, By: 5),
+            new StoreEffect.Add(StoreKeys.Counters("job"), CounterNames.Failed, By: -1));
         Assert.Equal(CampaignState.Completed, (await _grid.Audit(campaign))!.State);
         Assert.Equal(
             (10L, 2L), (await _grid.GetCounter(CounterNames.Done), await _grid.GetCounter(CounterNames.Failed)));
@@ -88,7 +92,7 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task Another_silo_takes_over_only_when_the_auditor_is_dead()
     {
-        var campaign = await _grid.Accept(10);
+        var campaign = await _grid.Accept(cells: 10);
         await _grid.Compute(campaign);
         await _grid.Campaigns.UpdateAsync("job",
             (r, _) => (r with { State = CampaignState.Auditing, Auditor = "dead" }, []));
@@ -99,10 +103,10 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task The_audit_ignores_a_different_campaign_with_the_same_id()
     {
-        var first = await _grid.Accept(10);
-        await _grid.Campaigns.CancelAsync("job", "why");
+        var first = await _grid.Accept(cells: 10);
+        await _grid.Campaigns.CancelAsync("job", "test");
         await _grid.Campaigns.RemoveAsync("job");
-        var second = await _grid.Accept(10, text: "another text");
+        var second = await _grid.Accept(cells: 10, text: "another text");
         await _grid.Compute(second);
         Assert.Null(await _grid.Audit(first));
         Assert.Equal(CampaignState.Running, (await _grid.Campaigns.FindAsync("job"))!.State);
@@ -111,12 +115,12 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task An_auditor_that_was_presumed_dead_cannot_reopen_cells()
     {
-        var campaign = await _grid.Accept(10);
+        var campaign = await _grid.Accept(cells: 10);
         await _grid.Compute(campaign, fails: c => c == 3);
         var claim = (await _grid.Campaigns.UpdateAsync("job",
             (r, _) => (r with { State = CampaignState.Auditing, Auditor = "zombie" }, [])))!;
         await _grid.Audit(campaign, "s2", isDead: true);
-        var shard = new ShardRepository(_grid.Store, campaign, 0);
+        var shard = new ShardRepository(_grid.Store, campaign, shard: 0);
         Assert.Equal(0, await shard.ReopenAsync(r => [.. r.Failed.Indices], null, claim));
         Assert.True((await shard.LoadAsync()).IsComplete);
     }
@@ -124,7 +128,7 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task A_retry_reopens_only_the_failed_cells()
     {
-        var campaign = await _grid.Accept(300);
+        var campaign = await _grid.Accept(cells: 300);
         await _grid.Compute(campaign, fails: c => c is 3 or 299);
         await _grid.Audit(campaign);
         var retried = (await _grid.Campaigns.RetryAsync("job"))!;
@@ -141,19 +145,16 @@ public sealed class CompletionAuditTests
     [Fact]
     public async Task A_retry_finds_results_that_were_damaged_after_the_campaign_completed()
     {
-        var campaign = await _grid.Accept(300);
+        var campaign = await _grid.Accept(cells: 300);
         await _grid.Compute(campaign);
         var hash = (await _grid.Audit(campaign))!.ResultHash;
-        await _grid.Store.ApplyAsync(
-            new StoreChange("other", 0, [], new StoreEffect.Delete(StoreKeys.Results("job", 1)),
-            new StoreEffect.Append(StoreKeys.Results("job", 1), [2, 2, 3])));
+        var resultsKey = StoreKeys.Results("job", shard: 1);
+        await _grid.ApplyEffectsAsync(
+            new StoreEffect.Delete(resultsKey), new StoreEffect.Append(resultsKey, [2, 2, 3]));
         var retried = (await _grid.Campaigns.RetryAsync("job"))!;
         await _grid.Audit(retried);
         Assert.Equal(CampaignState.Running, (await _grid.Audit(retried))!.State);
         await _grid.Compute(campaign);
         Assert.Equal(hash, (await _grid.Audit(retried))!.ResultHash);
     }
-
-    private static Task<string> Hash(CampaignRecord campaign) => Task.FromResult(
-        CellResult.Hash(Enumerable.Range(0, (int)campaign.Cells).Select(c => JobStoreFixture.Result(c))));
 }

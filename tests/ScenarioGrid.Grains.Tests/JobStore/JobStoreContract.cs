@@ -7,6 +7,11 @@ namespace ScenarioGrid.Grains.Tests.JobStore;
 /// <summary>
 /// The contract tests that every job store must pass. The tests of each implementation derive from this class.
 /// </summary>
+/// <remarks>
+/// A change is written as <c>new(key, expectedVersion, value, effects)</c>. One-letter keys show the type of their
+/// value: "r" and "p" are records, "c" is a group of counters, "s" is a set, "l" is a list and "n" is a counter for
+/// <see cref="IJobStore.TakeNextAsync"/>.
+/// </remarks>
 public abstract class JobStoreContract
 {
     /// <summary>Bytes that would be corrupted if they were treated as text.</summary>
@@ -57,11 +62,11 @@ public abstract class JobStoreContract
     public async Task No_number_is_taken_unless_the_precondition_holds()
     {
         var require = new StoreEffect.Require("life", Binary);
-        Assert.Equal(-1, await Store.TakeNextAsync("n", 5, "taken", require));
+        Assert.Equal(-1, await Store.TakeNextAsync("n", limit: 5, "taken", require));
         Assert.True(await Store.ApplyAsync(new("life", 0, Binary)));
-        Assert.Equal(0, await Store.TakeNextAsync("n", 5, "taken", require));
-        Assert.Equal(-1, await Store.TakeNextAsync("n", 5, "taken", require with { Value = Bytes("other") }));
-        Assert.Equal(1, await Store.TakeNextAsync("n", 5, "taken"));
+        Assert.Equal(0, await Store.TakeNextAsync("n", limit: 5, "taken", require));
+        Assert.Equal(-1, await Store.TakeNextAsync("n", limit: 5, "taken", require with { Value = Bytes("other") }));
+        Assert.Equal(1, await Store.TakeNextAsync("n", limit: 5, "taken"));
         Assert.Equal(["0", "1"], (await Store.GetMembersAsync("taken")).Order());
     }
 
@@ -98,7 +103,7 @@ public abstract class JobStoreContract
         Assert.Equal(Binary, read[0].Value);
         Assert.Equal(Binary, read[1].Value);
         Assert.Equal([], read[2].Value!);
-        Assert.Equal([Binary, []], (await Store.GetEntriesAsync("l", 0, 10)).Values);
+        Assert.Equal([Binary, []], (await Store.GetEntriesAsync("l", from: 0, maxCount: 10)).Values);
         Assert.Equal(Binary, Assert.Single(await Store.GetHeartbeatsAsync()).Payload);
     }
 
@@ -122,7 +127,7 @@ public abstract class JobStoreContract
         Assert.Equal([default], await Store.ReadAsync("gone"));
         Assert.Equal(new() { ["done"] = 5, ["left"] = -2 }, await Store.GetCountersAsync("counters"));
         Assert.Equal(["new"], await Store.GetMembersAsync("set"));
-        Assert.Equal([Bytes("entry")], (await Store.GetEntriesAsync("list", 0, 10)).Values);
+        Assert.Equal([Bytes("entry")], (await Store.GetEntriesAsync("list", from: 0, maxCount: 10)).Values);
     }
 
     [Fact]
@@ -133,7 +138,7 @@ public abstract class JobStoreContract
         Assert.Equal([0, 0, 1], (await Store.ReadAsync("main", "put", "gone")).Select(r => r.Version));
         Assert.Empty(await Store.GetCountersAsync("counters"));
         Assert.Equal(["old"], await Store.GetMembersAsync("set"));
-        Assert.Empty((await Store.GetEntriesAsync("list", 0, 10)).Values);
+        Assert.Empty((await Store.GetEntriesAsync("list", from: 0, maxCount: 10)).Values);
     }
 
     [Fact]
@@ -150,16 +155,16 @@ public abstract class JobStoreContract
     {
         await Store.ApplyAsync(new("r", 0, [1], new StoreEffect.Put("p", [1]), new StoreEffect.Add("c", "x", 1),
             new StoreEffect.Include("s", "m"), new StoreEffect.Append("l", [1])));
-        await Store.TakeNextAsync("n", 5, "taken");
+        await Store.TakeNextAsync("n", limit: 5, "taken");
         await Store.ApplyAsync(new("r", 1, null,
             [.. "p c s l n taken missing".Split(' ').Select(k => new StoreEffect.Delete(k))]));
         Assert.Equal([default, default], await Store.ReadAsync("r", "p"));
         Assert.Empty(await Store.GetCountersAsync("c"));
         Assert.Empty(await Store.GetMembersAsync("s"));
         Assert.Empty(await Store.GetMembersAsync("taken"));
-        Assert.Equal(0, await Store.TakeNextAsync("n", 5, "taken"));
+        Assert.Equal(0, await Store.TakeNextAsync("n", limit: 5, "taken"));
         await Store.ApplyAsync(new("r", 0, null, new StoreEffect.Append("l", [2])));
-        Assert.Equal([[2]], (await Store.GetEntriesAsync("l", 0, 10)).Values);
+        Assert.Equal([[2]], (await Store.GetEntriesAsync("l", from: 0, maxCount: 10)).Values);
     }
 
     [Fact]
@@ -167,11 +172,11 @@ public abstract class JobStoreContract
     {
         var silos = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => ConnectAgain()));
         var taken = await Task.WhenAll(Enumerable.Range(0, 40).Select(i =>
-            Task.Run(() => silos[i % silos.Length].TakeNextAsync("n", 25, "s"))));
+            Task.Run(() => silos[i % silos.Length].TakeNextAsync("n", limit: 25, "s"))));
         Assert.Equal(Enumerable.Repeat(-1L, 15).Concat(Enumerable.Range(0, 25).Select(i => (long)i)), taken.Order());
         var members = await Store.GetMembersAsync("s");
         Assert.Equal(Enumerable.Range(0, 25), members.Select(int.Parse).Order());
-        Assert.Equal(25, await Store.TakeNextAsync("n", 26, "s"));
+        Assert.Equal(25, await Store.TakeNextAsync("n", limit: 26, "s"));
     }
 
     [Fact]
@@ -182,14 +187,14 @@ public abstract class JobStoreContract
             await Store.ApplyAsync(new("r", i, [i], new StoreEffect.Append("l", [i], MaxLength: 4)));
         }
 
-        Assert.Equal([[6], [7], [8], [9]], (await Store.GetEntriesAsync("l", 6, 10)).Values);
-        Assert.Equal([[7], [8]], (await Store.GetEntriesAsync("l", 7, 2)).Values);
-        Assert.Equal([[6], [7]], (await Store.GetEntriesAsync("l", 0, 2)).Values);
-        Assert.Equal(8, (await Store.GetEntriesAsync("l", 0, 2)).Next);
-        Assert.Equal(10, (await Store.GetEntriesAsync("l", 0, 9)).Next);
-        Assert.Equal(9, (await Store.GetEntriesAsync("l", 9, 0)).Next);
-        Assert.Empty((await Store.GetEntriesAsync("l", 10, 5)).Values);
-        Assert.Empty((await Store.GetEntriesAsync("l", 6, 0)).Values);
+        Assert.Equal([[6], [7], [8], [9]], (await Store.GetEntriesAsync("l", from: 6, maxCount: 10)).Values);
+        Assert.Equal([[7], [8]], (await Store.GetEntriesAsync("l", from: 7, maxCount: 2)).Values);
+        Assert.Equal([[6], [7]], (await Store.GetEntriesAsync("l", from: 0, maxCount: 2)).Values);
+        Assert.Equal(8, (await Store.GetEntriesAsync("l", from: 0, maxCount: 2)).Next);
+        Assert.Equal(10, (await Store.GetEntriesAsync("l", from: 0, maxCount: 9)).Next);
+        Assert.Equal(9, (await Store.GetEntriesAsync("l", from: 9, maxCount: 0)).Next);
+        Assert.Empty((await Store.GetEntriesAsync("l", from: 10, maxCount: 5)).Values);
+        Assert.Empty((await Store.GetEntriesAsync("l", from: 6, maxCount: 0)).Values);
     }
 
     [Fact]
@@ -207,7 +212,7 @@ public abstract class JobStoreContract
             var from = all.Count * 2 / 3;
             var expected = all.Skip(Math.Max(from, firstKept)).Take(3);
             Assert.Equal(expected, (await Store.GetEntriesAsync(key, from, 3)).Values);
-            Assert.Equal(all.Skip(firstKept), (await Store.GetEntriesAsync(key, 0, 100)).Values);
+            Assert.Equal(all.Skip(firstKept), (await Store.GetEntriesAsync(key, from: 0, maxCount: 100)).Values);
         }
     }, iter: 20);
 
@@ -215,11 +220,11 @@ public abstract class JobStoreContract
     public async Task Concurrent_writers_lose_no_updates()
     {
         const int writers = 8;
-        const int each = 50;
+        const int writesPerWriter = 50;
         await Task.WhenAll(Enumerable.Range(0, writers).Select(w => Task.Run(async () =>
         {
             var silo = await ConnectAgain();
-            for (var done = 0; done < each;)
+            for (var done = 0; done < writesPerWriter;)
             {
                 var read = (await silo.ReadAsync("sum"))[0];
                 var sum = read.Value is null ? 0 : BitConverter.ToInt32(read.Value);
@@ -229,10 +234,10 @@ public abstract class JobStoreContract
             }
         })));
         var end = (await Store.ReadAsync("sum"))[0];
-        Assert.Equal(writers * each, BitConverter.ToInt32(end.Value!));
-        Assert.Equal(writers * each, end.Version);
-        Assert.All((await Store.GetCountersAsync("counts")).Values, c => Assert.Equal(each, c));
-        Assert.Equal(writers * each, ((await Store.GetEntriesAsync("log", 0, int.MaxValue)).Values).Length);
+        Assert.Equal(writers * writesPerWriter, BitConverter.ToInt32(end.Value!));
+        Assert.Equal(writers * writesPerWriter, end.Version);
+        Assert.All((await Store.GetCountersAsync("counts")).Values, c => Assert.Equal(writesPerWriter, c));
+        Assert.Equal(writers * writesPerWriter, (await Store.GetEntriesAsync("log", 0, int.MaxValue)).Values.Length);
     }
 
     [Fact]

@@ -19,15 +19,16 @@ internal sealed class JobStoreFixture
     /// </summary>
     public Func<CellResult, Verdict>? EvaluateLimits { get; set; }
 
-    public static CampaignSubmission Submission(string text, string? id = null) => new(text, 64, Id: id);
+    public static CampaignSubmission Submission(string text, string? id = null) => new(text, BlockPaths: 64, Id: id);
 
+    /// <summary>Creates a result with arbitrary values that differ from cell to cell.</summary>
     public static CellResult Result(long cell, bool isFailed = false) => isFailed
         ? new CellResult(cell, [], "numeric-fault")
         : new CellResult(cell, [new Estimate(cell * 1.5, 0, 1, 0.25, 16)], null);
 
     public async Task<CampaignRecord> Accept(long cells, string id = "job", string text = "text")
     {
-        await Campaigns.AcceptAsync(Submission(text, id), "name", cells, "ann", "1");
+        await Campaigns.AcceptAsync(Submission(text, id), "name", cells, "ann", engine: "1");
         return (await Campaigns.FindAsync(id))!;
     }
 
@@ -48,10 +49,18 @@ internal sealed class JobStoreFixture
     }
 
     public static Task<Lease?> AcquireLease(ShardRepository shard, string silo = "s1", int maxCells = 256) =>
-        shard.AcquireLeaseAsync(new LeaseRequest(silo, 0, maxCells), 1_000, null, _ => -1, _ => false);
+        shard.AcquireLeaseAsync(
+            new LeaseRequest(silo, Slot: 0, maxCells), nowMs: 1_000, holderState: null, currentCell: _ => -1,
+            hasRecovered: _ => false);
 
     public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isDead = false) =>
         new CompletionAudit(Campaigns, Store, CreateAssessorAsync).RunAsync(campaign, silo, _ => isDead);
+
+    /// <summary>
+    /// Changes the store directly. Effects need a change to carry them, so this writes an unused key.
+    /// </summary>
+    public Task ApplyEffectsAsync(params StoreEffect[] effects) =>
+        Store.ApplyAsync(new StoreChange("unused", ExpectedVersion: 0, Value: [], effects));
 
     public async Task<long> GetCounter(string counter, string id = "job") =>
         (await Campaigns.GetCountersAsync(id)).GetValueOrDefault(counter);

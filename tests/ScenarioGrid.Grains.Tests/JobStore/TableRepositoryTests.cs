@@ -23,7 +23,7 @@ public sealed class TableRepositoryTests
     [Fact]
     public async Task An_upload_continues_where_it_stopped_and_ignores_repeated_chunks()
     {
-        var table = CreateTable(1, 2 * Chunk + 5);
+        var table = CreateTable(seed: 1, length: 2 * Chunk + 5);
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 0));
         Assert.Equal(Chunk, await WriteAsync("ann", table, 2 * Chunk));
@@ -40,7 +40,7 @@ public sealed class TableRepositoryTests
     [Fact]
     public async Task Bytes_that_do_not_match_the_hash_are_rejected_and_deleted()
     {
-        var table = CreateTable(1, Chunk + 5);
+        var table = CreateTable(seed: 1, length: Chunk + 5);
         await Tables.WriteAsync("ann", new TableChunk(table.Hash, Chunk + 5, 0, new byte[Chunk]));
         await AssertErrorAsync(GridErrorCode.Invalid, () => WriteAsync("ann", table, Chunk));
         Assert.False(await IsStoredAsync("ann", table));
@@ -52,7 +52,7 @@ public sealed class TableRepositoryTests
     [Fact]
     public async Task A_table_that_the_store_has_damaged_is_not_used()
     {
-        var table = CreateTable(1, 10);
+        var table = CreateTable(seed: 1, length: 10);
         await UploadAsync("ann", table);
         await _store.ApplyAsync(new StoreChange(StoreKeys.TableChunk("ann", table.Hash, 0), 1, new byte[10]));
         await AssertErrorAsync(GridErrorCode.TableDamaged, () => Tables.LoadAsync("ann", [table.Hash]));
@@ -65,9 +65,11 @@ public sealed class TableRepositoryTests
     [InlineData(null, Chunk, 5, 10)]
     [InlineData(null, Chunk, -Chunk, Chunk)]
     [InlineData(null, 2 * Chunk, 0, 10)]
-    public Task A_malformed_chunk_is_rejected(string? hash, int length, int offset, int size) => AssertErrorAsync(
-        GridErrorCode.Invalid, () => Tables.WriteAsync(
-            "ann", new(hash ?? new string('a', 64), length, offset, new byte[size])));
+    public Task A_malformed_chunk_is_rejected(string? hash, int tableLength, int offset, int chunkLength)
+    {
+        var chunk = new TableChunk(hash ?? new string('a', 64), tableLength, offset, new byte[chunkLength]);
+        return AssertErrorAsync(GridErrorCode.Invalid, () => Tables.WriteAsync("ann", chunk));
+    }
 
     [Fact]
     public async Task Concurrent_uploads_do_not_exceed_the_quota_and_other_owners_are_unaffected()
@@ -75,15 +77,16 @@ public sealed class TableRepositoryTests
         var errors = await Task.WhenAll(Enumerable.Range(0, 8).Select(seed =>
             Task.Run(() => Record.ExceptionAsync(() => UploadAsync("ann", CreateTable(seed, 2 * Chunk))))));
 
+        // The quota of four chunks has room for two of the eight tables.
         Assert.Equal(2, errors.Count(error => error is null));
         Assert.Equal(6, errors.Count(error => error is GridException { Code: GridErrorCode.Busy }));
-        await UploadAsync("bob", CreateTable(0, 4 * Chunk));
+        await UploadAsync("bob", CreateTable(seed: 0, length: 4 * Chunk));
     }
 
     [Fact]
     public async Task A_hash_gives_no_access_to_the_table_of_another_owner_or_campaign()
     {
-        var table = CreateTable(1, 10);
+        var table = CreateTable(seed: 1, length: 10);
         await UploadAsync("ann", table);
         await AcceptAsync("ann", "first", table);
 
@@ -97,8 +100,8 @@ public sealed class TableRepositoryTests
     [Fact]
     public async Task A_table_is_deleted_with_its_last_campaign_and_an_unused_upload_expires()
     {
-        var used = CreateTable(1, 2 * Chunk);
-        var unused = CreateTable(2, 2 * Chunk);
+        var used = CreateTable(seed: 1, length: 2 * Chunk);
+        var unused = CreateTable(seed: 2, length: 2 * Chunk);
         await UploadAsync("ann", used);
         await WriteAsync("ann", unused, 0);
         await AcceptAsync("ann", "first", used);
@@ -114,13 +117,13 @@ public sealed class TableRepositoryTests
         await Tables.LoadAsync("ann", [used.Hash]);
         await RemoveAsync("second");
         Assert.False(await IsStoredAsync("ann", used));
-        await UploadAsync("ann", CreateTable(3, 4 * Chunk));
+        await UploadAsync("ann", CreateTable(seed: 3, length: 4 * Chunk));
     }
 
     [Fact]
     public async Task A_campaign_is_never_accepted_without_its_table_while_another_is_removed()
     {
-        var table = CreateTable(1, 10);
+        var table = CreateTable(seed: 1, length: 10);
         for (var round = 0; round < 200; round++)
         {
             await UploadAsync("ann", table);

@@ -24,27 +24,27 @@ public sealed class SiloSnapshotTests
     [InlineData(-1, false, 10_500, double.MaxValue, LeaseHolderState.Idle)]
     [InlineData(500, false, -20_000, double.MaxValue, LeaseHolderState.Alive)]
     public void The_state_of_a_lease_holder_follows_from_its_heartbeat_and_the_age_of_the_lease(
-        long heartbeatAgeMs, bool isWorking, long ageMs, double deadlineMs, LeaseHolderState expected) =>
+        long heartbeatAgeMs, bool isWorking, long leaseAgeMs, double deadlineMs, LeaseHolderState expected) =>
         Assert.Equal(expected, CreateSnapshot(heartbeatAgeMs, isWorking ? "job" : "other")
-            .GetHolderState(s_lease with { TakenMs = RequestedMs - ageMs }, "job", 3, deadlineMs));
+            .GetHolderState(s_lease with { TakenMs = RequestedMs - leaseAgeMs }, "job", shard: 3, deadlineMs));
 
     [Fact]
     public void The_current_cell_is_matched_by_campaign_shard_and_token()
     {
-        Assert.Equal(1, CreateSnapshot(0, "job").GetCurrentCell(s_lease, "job", 3));
-        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease, "job", 4));
-        Assert.Equal(-1, CreateSnapshot(0, "other").GetCurrentCell(s_lease, "job", 3));
-        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease with { Token = 8 }, "job", 3));
+        Assert.Equal(1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(s_lease, "job", shard: 3));
+        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(s_lease, "job", shard: 4));
+        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "other").GetCurrentCell(s_lease, "job", shard: 3));
+        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease with { Token = 8 }, "job", shard: 3));
     }
 
     [Theory]
     [InlineData("job", 0, 2)]
     [InlineData("job", 1, 1)]
     [InlineData("other", 0, 1)]
-    public void Only_the_cells_that_a_holder_has_started_are_counted(string campaign, int first, int started) =>
+    public void Only_the_cells_that_a_holder_has_started_are_counted(string campaign, int firstCell, int started) =>
         Assert.Equal(started,
-            CreateSnapshot(0, campaign).CountStartedCells(
-                s_lease with { Cells = new CellSet(Enumerable.Range(first, 16)) }, "job", 3));
+            CreateSnapshot(heartbeatAgeMs: 0, campaign).CountStartedCells(
+                s_lease with { Cells = new CellSet(Enumerable.Range(firstCell, 16)) }, "job", shard: 3));
 
     [Fact]
     public void A_silo_that_shut_down_cleanly_is_removed_but_not_dead()
@@ -64,9 +64,12 @@ public sealed class SiloSnapshotTests
     /// Creates a snapshot in which the silo "ann" computes cell 1 of shard 3. A negative heartbeat age leaves the silo
     /// out.
     /// </summary>
-    private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign) => new(heartbeatAgeMs < 0 ? [] :
-        [new HeartbeatRecord(
-            "ann", JsonSerializer.SerializeToUtf8Bytes(new HeartbeatService.HeartbeatPayload("1", 0, "working", 0, 0,
-            [new HeartbeatService.WorkerActivity(campaign, 3, 7, 3 * Shard.Capacity + 1)], "host")), heartbeatAgeMs)],
-            RequestedMs);
+    private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign)
+    {
+        var worker = new HeartbeatService.WorkerActivity(campaign, Shard: 3, s_lease.Token, Shard.FirstCell(3) + 1);
+        var payload = new HeartbeatService.HeartbeatPayload(
+            Engine: "1", StartedMs: 0, "working", Cells: 0, PathTicksPerSecond: 0, [worker], "host");
+        var heartbeat = new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(payload), heartbeatAgeMs);
+        return new SiloSnapshot(heartbeatAgeMs < 0 ? [] : [heartbeat], RequestedMs);
+    }
 }

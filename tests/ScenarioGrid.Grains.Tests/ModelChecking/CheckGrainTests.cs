@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Tests.ModelChecking;
 public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFixture<CheckGrainTests.ThreeSilos>
 {
     /// <summary>
-    /// The expected counts are the same as in the model tests, and match those of the TLC model checker.
+    /// The expected counts are the same as in the model tests, and match those of TLC, the model checker of TLA+.
     /// </summary>
     [Fact]
     public async Task State_counts_match_those_of_TLC()
@@ -32,14 +32,14 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [InlineData("rounding-18-decimals", 2)]
     [InlineData("index-write", 0)]
     [InlineData("vacuous", 0)]
-    public async Task Verdicts_and_traces_match_a_single_threaded_check(string name, int trace)
+    public async Task Verdicts_and_traces_match_a_single_threaded_check(string name, int traceLength)
     {
         var request = Request(name);
         var model = request.ParseModel();
-        var singleThreaded = Exploration.Run(model, 1, request.MaxStates, 1 << 24, _ => { }, default);
+        var singleThreaded = ExploreOnOneThread(model, request.MaxStates);
         var outcome = await RunCheck(silos.Cluster, request);
 
-        Assert.Equal(trace, outcome.Rules[0].Trace.Count);
+        Assert.Equal(traceLength, outcome.Rules[0].Trace.Count);
         Assert.Equal(Text(singleThreaded), Text(outcome));
     }
 
@@ -59,7 +59,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task A_silo_decides_leads_to_only_within_its_memory_budget()
     {
         var model = Request("bridge").ParseModel();
-        var decided = Exploration.Run(model, 1, long.MaxValue, 1 << 24, _ => { }, default);
+        var decided = ExploreOnOneThread(model, long.MaxValue);
         var rules = decided.Rules.Select(rule => rule.Kind == RuleKind.LeadsTo ? rule with { Holds = null } : rule);
         var pending = decided with { Rules = [.. rules] };
         foreach (var (bytes, expected) in new[] { (1 << 10, pending), (1 << 20, decided) })
@@ -77,7 +77,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     public async Task A_search_that_reaches_the_state_limit_stops_at_the_same_level_as_a_single_thread()
     {
         var request = Request("two-phase", "n=5") with { MaxStates = 1000 };
-        var singleThreaded = Exploration.Run(request.ParseModel(), 1, request.MaxStates, 1 << 24, _ => { }, default);
+        var singleThreaded = ExploreOnOneThread(request.ParseModel(), request.MaxStates);
 
         Assert.False(singleThreaded.IsExhaustive);
         Assert.Equal(Text(singleThreaded), Text(await RunCheck(silos.Cluster, request)));
@@ -112,9 +112,14 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     }
 
     [Fact]
-    public async Task A_viewer_cannot_submit_a_check() =>
-        Assert.Equal(GridErrorCode.Forbidden, (await Assert.ThrowsAsync<GridException>(
-        () => silos.Cluster.Service.SubmitCheckAsync(Request("lending"), new Caller("eve", Role.Viewer)))).Code);
+    public async Task A_viewer_cannot_submit_a_check()
+    {
+        var viewer = new Caller("eve", Role.Viewer);
+        var rejection = await Assert.ThrowsAsync<GridException>(
+            () => silos.Cluster.Service.SubmitCheckAsync(Request("lending"), viewer));
+
+        Assert.Equal(GridErrorCode.Forbidden, rejection.Code);
+    }
 
     [Fact]
     public async Task A_check_is_rejected_until_the_memory_budget_has_capacity()
@@ -134,20 +139,20 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [Fact]
     public async Task A_check_restarts_when_a_silo_dies()
     {
-        await using var cluster = await TestCluster.Start(3);
+        await using var cluster = await TestCluster.Start(silos: 3);
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         var backoff = new PollingBackoff();
         var job = await cluster.Service.SubmitCheckAsync(Request("two-phase", "n=8"), Caller.Local);
         while (job.Status!.Distinct <= 1000)
         {
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
             job = await cluster.Service.PollCheckAsync(job.Id, Caller.Local);
         }
 
         await cluster.Cluster.KillSiloAsync(cluster.Cluster.Silos[^1]);
         while (job.State == CheckState.Running)
         {
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
             try
             {
                 job = await cluster.Service.PollCheckAsync(job.Id, Caller.Local);
@@ -169,7 +174,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     [Fact]
     public async Task A_check_that_is_not_polled_ends_and_frees_its_memory()
     {
-        await using var cluster = await TestCluster.Start(2);
+        await using var cluster = await TestCluster.Start(silos: 2);
         CheckMemoryBudget[] budgets = [.. cluster.Cluster.Silos.Select(s =>
             cluster.Cluster.GetSiloServiceProvider(s.SiloAddress).GetRequiredService<CheckMemoryBudget>())];
         var request = Request("two-phase", "n=10");
@@ -178,16 +183,16 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var id = (await cluster.Service.SubmitCheckAsync(request, Caller.Local)).Id;
         while ((await cluster.Service.PollCheckAsync(id, Caller.Local)).Status!.Distinct < 1000)
         {
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
         }
 
-        Assert.All(budgets, r => Assert.True(r.UsedBytes > 0));
+        Assert.All(budgets, budget => Assert.True(budget.UsedBytes > 0));
         var management = cluster.Cluster.GetSiloServiceProvider(cluster.Cluster.Silos[0].SiloAddress)
             .GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-        while (budgets.Any(r => r.UsedBytes > 0))
+        while (budgets.Any(budget => budget.UsedBytes > 0))
         {
             await management.ForceActivationCollection(TimeSpan.Zero);
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
         }
     }
 
@@ -206,7 +211,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var id = (await service.SubmitCheckAsync(counter, owner)).Id;
         while ((await service.PollCheckAsync(id, owner)).Status!.Distinct < 2)
         {
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
         }
 
         var poll = await Assert.ThrowsAsync<GridException>(() => service.PollCheckAsync(id, stranger));
@@ -220,16 +225,23 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
         var ended = await Assert.ThrowsAsync<GridException>(
             () => new CampaignClient(service, owner).FollowCheckAsync(id, _ => { }, stop.Token));
         Assert.Equal(GridErrorCode.Cancelled, ended.Code);
-        while (cluster.Silos.Any(
-            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>()
-                .UsedBytes > 0))
+        var budgets = cluster.Silos.Select(
+            silo => cluster.GetSiloServiceProvider(silo.SiloAddress).GetRequiredService<CheckMemoryBudget>());
+        while (budgets.Any(budget => budget.UsedBytes > 0))
         {
-            await backoff.WaitAsync(true, stop.Token);
+            await backoff.WaitAsync(madeProgress: true, stop.Token);
         }
     }
 
     private static CheckRequest Request(string model, params string[] constants) => new(
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "models", $"{model}.yaml")), constants, 10_000_000);
+
+    private static CheckOutcome ExploreOnOneThread(CheckModel model, long maxStates)
+    {
+        const int Threads = 1;
+        const long MemoryBytes = 1 << 24;
+        return Exploration.Run(model, Threads, maxStates, MemoryBytes, _ => { }, default);
+    }
 
     private static string Text(CheckOutcome outcome) => JsonSerializer.Serialize(outcome with { Bytes = 0 });
 
@@ -246,7 +258,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     {
         public TestCluster Cluster { get; private set; } = null!;
 
-        public async Task InitializeAsync() => Cluster = await TestCluster.Start(3);
+        public async Task InitializeAsync() => Cluster = await TestCluster.Start(silos: 3);
 
         public async Task DisposeAsync() => await Cluster.DisposeAsync();
     }

@@ -22,50 +22,52 @@ public sealed class CampaignWorkTests
     [Fact]
     public void Leases_shrink_as_the_cells_run_out()
     {
-        var work = CreateWork(256);
-        Assert.Equal(32, work.ComputeLeaseSize(1, 1000, 4));
+        var work = CreateWork(cells: 256);
+        Assert.Equal(32, work.ComputeLeaseSize(cellPathTicks: 1, slicePathTicks: 1000, workers: 4));
         work.Done = 240;
-        Assert.Equal(2, work.ComputeLeaseSize(1, 1000, 4));
+        Assert.Equal(2, work.ComputeLeaseSize(cellPathTicks: 1, slicePathTicks: 1000, workers: 4));
     }
 
     [Fact]
     public void The_deadline_is_three_times_the_slowest_recent_cell_and_at_least_3_seconds()
     {
-        var work = CreateWork(256);
-        Assert.Equal(double.MaxValue, work.EstimateDeadlineMs(10));
-        work.RecordFinished(4, 400);
-        Assert.Equal(3000, work.EstimateDeadlineMs(1));
-        work.RecordFinished(1, 1000);
-        Assert.Equal(30_000, work.EstimateDeadlineMs(10));
+        var work = CreateWork(cells: 256);
+        Assert.Equal(double.MaxValue, work.EstimateDeadlineMs(cells: 10));
+        work.RecordFinished(cells: 4, milliseconds: 400);
+        Assert.Equal(3000, work.EstimateDeadlineMs(cells: 1));
+        work.RecordFinished(cells: 1, milliseconds: 1000);
+        Assert.Equal(30_000, work.EstimateDeadlineMs(cells: 10));
     }
 
     [Theory]
     [InlineData(2, 60)]
     [InlineData(20, 4)]
-    public void Final_verification_is_awaited_as_long_as_it_makes_timely_progress(int secondsEach, int awaited)
+    public void Final_verification_is_awaited_as_long_as_it_makes_timely_progress(
+        int secondsPerVerification, int expectedWaitSeconds)
     {
-        var work = CreateWork(256);
+        var work = CreateWork(cells: 256);
         var time = new ManualTime();
-        work.RecordFinished(1, 1000);
+        work.RecordFinished(cells: 1, milliseconds: 1000);
         time.Advance(TimeSpan.FromMinutes(1));
         var second = 0;
         for (; second < 60 && !work.IsVerificationOverdue(time); second++)
         {
             work.UpdateCounters(new Dictionary<string, long>
             {
-                [CounterNames.Done] = 256, [CounterNames.Confirmed] = 100 + second / secondsEach,
+                [CounterNames.Done] = 256,
+                [CounterNames.Confirmed] = 100 + second / secondsPerVerification,
             });
             work.RecordRequest(isTaken: false, time);
             time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        Assert.Equal(awaited, second);
+        Assert.Equal(expectedWaitSeconds, second);
     }
 
     [Fact]
     public void Exhausting_an_old_shard_does_not_clear_the_current_shard()
     {
-        var work = CreateWork(1000);
+        var work = CreateWork(cells: 1000);
         var first = work.OpenShard(0);
         var second = work.OpenShard(1);
         work.CurrentShard = second;
@@ -78,14 +80,14 @@ public sealed class CampaignWorkTests
     [Fact]
     public void The_pause_after_store_failures_doubles_up_to_30_seconds()
     {
-        var work = CreateWork(256);
+        var work = CreateWork(cells: 256);
         var time = new ManualTime();
         foreach (var seconds in new[] { 0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 30, 30 })
         {
             Assert.Equal(seconds, MeasurePause(isStoreDown: true), 1e-6);
         }
 
-        work.RecordFinished(1, 10);
+        work.RecordFinished(cells: 1, milliseconds: 10);
         Assert.Equal(0.1, MeasurePause(isStoreDown: true), 1e-6);
 
         // A failing cell may itself be at fault. The pause stays short so that a campaign with many of them ends soon.
@@ -104,5 +106,5 @@ public sealed class CampaignWorkTests
     }
 
     private static CampaignWork CreateWork(long cells) =>
-        new(new CampaignRecord("c", "ann", "1", cells, Priority.Normal, "text", 0), s_store);
+        new(new CampaignRecord("job", "ann", Engine: "1", cells, Priority.Normal, "hash", SubmittedMs: 0), s_store);
 }

@@ -15,6 +15,8 @@ namespace ScenarioGrid.Grains.Tests.Scheduling;
 /// <summary>Tests of the dispatcher's store requests, and of its behaviour when the store hangs.</summary>
 public sealed class DispatcherTests
 {
+    private static readonly string Engine = ClusterVersion.Compute(BuiltInComponents.Catalog);
+
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
         + "\nsweep:\n  vaults.copy: {from: 1, to: 600, steps: 600}\n";
 
@@ -35,13 +37,13 @@ public sealed class DispatcherTests
     public async Task Workers_share_one_request_to_a_hanging_store_and_computation_continues()
     {
         var dispatcher = await Start();
-        var work = (await dispatcher.AcquireWorkAsync(0))!;
+        var work = (await dispatcher.AcquireWorkAsync(slot: 0))!;
         _time.Advance(TimeSpan.FromSeconds(1));
         var hanging = new TaskCompletionSource<string[]>();
         _store.Members = hanging.Task;
         Assert.False(dispatcher.HasEnded(work.Lease.Campaign));
-        var second = dispatcher.AcquireWorkAsync(1);
-        var third = dispatcher.AcquireWorkAsync(2);
+        var second = dispatcher.AcquireWorkAsync(slot: 1);
+        var third = dispatcher.AcquireWorkAsync(slot: 2);
         Assert.False(second.IsCompleted || third.IsCompleted);
         _store.Calls.Clear();
         _time.Advance(TimeSpan.FromSeconds(3.5));
@@ -58,7 +60,7 @@ public sealed class DispatcherTests
         var dispatcher = await Start();
         for (var second = 0; second < 8; second++)
         {
-            Assert.NotNull(await dispatcher.AcquireWorkAsync(0));
+            Assert.NotNull(await dispatcher.AcquireWorkAsync(slot: 0));
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
@@ -68,29 +70,31 @@ public sealed class DispatcherTests
     [Fact]
     public async Task A_campaign_that_needs_more_memory_than_this_silo_has_is_left_to_one_that_has_it()
     {
-        var dispatcher = await Start(new CellSize(1, 1, 1, WorkerBytes: 2_000));
-        Assert.Null(await dispatcher.AcquireWorkAsync(0));
-        await SendHeartbeat("small", 1_999);
-        await SendHeartbeat("large", 2_000);
+        var dispatcher = await Start(new CellSize(PathTicks: 1, SlicePathTicks: 1, ResultBytes: 1, WorkerBytes: 2_000));
+        Assert.Null(await dispatcher.AcquireWorkAsync(slot: 0));
+        await SendHeartbeat("small", workerBytes: 1_999);
+        await SendHeartbeat("large", workerBytes: 2_000);
         for (var second = 0; second < 4; second++)
         {
             _time.Advance(TimeSpan.FromSeconds(1));
             await _heartbeat.SendAsync();
         }
 
-        Assert.Null(await dispatcher.AcquireWorkAsync(0));
+        Assert.Null(await dispatcher.AcquireWorkAsync(slot: 0));
 
         // If no silo has enough memory, the cells are attempted here so that the campaign ends.
         await _inner.RemoveHeartbeatAsync("large");
         _time.Advance(TimeSpan.FromSeconds(2));
-        Assert.NotNull(await dispatcher.AcquireWorkAsync(0));
+        Assert.NotNull(await dispatcher.AcquireWorkAsync(slot: 0));
     }
 
-    private Task SendHeartbeat(string silo, long workerBytes) =>
-        _inner.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(
-        new HeartbeatService.HeartbeatPayload(
-            ClusterVersion.Compute(BuiltInComponents.Catalog), 0, HeartbeatService.Working, 0, 0,
-            [HeartbeatService.WorkerActivity.Idle], "host", workerBytes)));
+    private Task SendHeartbeat(string silo, long workerBytes)
+    {
+        var payload = new HeartbeatService.HeartbeatPayload(
+            Engine, StartedMs: 0, HeartbeatService.Working, Cells: 0, PathTicksPerSecond: 0,
+            [HeartbeatService.WorkerActivity.Idle], "host", workerBytes);
+        return _inner.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(payload));
+    }
 
     private async Task<Dispatcher> Start(CellSize size = default)
     {
@@ -99,14 +103,13 @@ public sealed class DispatcherTests
         var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var fence = new SiloFence();
         _heartbeat = new HeartbeatService(
-            store, "here", 3, ClusterVersion.Compute(
-                BuiltInComponents.Catalog), _time, fence, NullLogger<HeartbeatService>.Instance)
+            store, "here", workers: 3, Engine, _time, fence, NullLogger<HeartbeatService>.Instance)
         {
             WorkerBytes = 1_000,
         };
         await _heartbeat.StartAsync();
-        await campaigns.AcceptAsync(new CampaignSubmission(Text, 64, Id: "job"), "job", 600, "ann",
-            ClusterVersion.Compute(BuiltInComponents.Catalog), size);
+        var submission = new CampaignSubmission(Text, BlockPaths: 64, Id: "job");
+        await campaigns.AcceptAsync(submission, "job", cells: 600, "ann", Engine, size);
         return new Dispatcher(store, campaigns, plans, new ClusterView(_heartbeat, _time), _heartbeat, fence,
             new WorkSignal(), _time, NullLogger<Dispatcher>.Instance);
     }

@@ -10,57 +10,60 @@ public sealed class FairShareTests
     public void Campaigns_share_the_workers_by_priority_regardless_of_cell_size() =>
         Gen.Select(Gen.Double[1, 100], Gen.Double[1, 100], Gen.Double[1, 100]).Sample((low, normal, high) =>
         {
-            var fair = new FairShare();
-            var given = new Dictionary<string, double>();
-            CampaignRecord[] all =
+            var scheduler = new FairShare();
+            var workReceived = new Dictionary<string, double>();
+            CampaignRecord[] campaigns =
                 [Record("l", Priority.Low), Record("n", Priority.Normal), Record("h", Priority.High)];
             double[] sizes = [low, normal, high];
             for (var turn = 0; turn < 40_000; turn++)
             {
-                var next = fair.Order(all)[0];
-                var size = sizes[Array.IndexOf(all, next)];
-                fair.Charge(next, size);
-                given[next.Id] = given.GetValueOrDefault(next.Id) + size;
+                var next = scheduler.Order(campaigns)[0];
+                var size = sizes[Array.IndexOf(campaigns, next)];
+                scheduler.Charge(next, size);
+                workReceived[next.Id] = workReceived.GetValueOrDefault(next.Id) + size;
             }
 
-            var total = given.Values.Sum();
-            foreach (var campaign in all)
+            var total = workReceived.Values.Sum();
+            foreach (var campaign in campaigns)
             {
+                // The weights of the three priorities add up to 1 + 4 + 16 = 21.
                 var share = FairShare.GetWeight(campaign.Priority) / 21;
-                Assert.InRange(given[campaign.Id] / total, 0.95 * share, 1.05 * share);
+                Assert.InRange(workReceived[campaign.Id] / total, 0.95 * share, 1.05 * share);
             }
         }, iter: 5);
 
     [Fact]
     public void A_new_or_previously_idle_campaign_neither_starves_nor_monopolises_the_workers()
     {
-        var fair = new FairShare();
-        CampaignRecord[] two = [Record("busy", Priority.Normal), Record("stuck", Priority.Normal)];
+        var scheduler = new FairShare();
+        // The campaign "stuck" has no work available until the last loop.
+        CampaignRecord[] initial = [Record("busy", Priority.Normal), Record("stuck", Priority.Normal)];
         for (var turn = 0; turn < 1000; turn++)
         {
-            fair.Order(two);
-            fair.Charge(two[0], 1);
+            scheduler.Order(initial);
+            scheduler.Charge(initial[0], 1);
         }
 
-        CampaignRecord[] three = [.. two, Record("new", Priority.Normal)];
+        CampaignRecord[] withNew = [.. initial, Record("new", Priority.Normal)];
         var turns = new Dictionary<string, int>();
         for (var turn = 0; turn < 100; turn++)
         {
-            var next = fair.Order(three).First(c => c.Id != "stuck");
-            fair.Charge(next, 1);
+            var next = scheduler.Order(withNew).First(c => c.Id != "stuck");
+            scheduler.Charge(next, 1);
             turns[next.Id] = turns.GetValueOrDefault(next.Id) + 1;
         }
 
         Assert.InRange(turns["new"], 48, 52);
         for (var turn = 0; turn < 90; turn++)
         {
-            var next = fair.Order(three)[0];
-            fair.Charge(next, 1);
+            var next = scheduler.Order(withNew)[0];
+            scheduler.Charge(next, 1);
             turns[next.Id] = turns.GetValueOrDefault(next.Id) + 1;
         }
 
         Assert.InRange(turns["stuck"], 28, 32);
     }
 
-    private static CampaignRecord Record(string id, Priority priority) => new(id, "ann", "1", 10, priority, id, 0);
+    private static CampaignRecord Record(string id, Priority priority) =>
+        new(id, "ann", Engine: "1", Cells: 10, priority, ContentHash: id, SubmittedMs: 0);
 }

@@ -19,35 +19,36 @@ public sealed class WorkerSlotTests
     public async Task A_worker_reports_itself_as_idle_while_it_audits_a_campaign()
     {
         var store = DispatchProxy.Create<IJobStore, SpyStore>();
-        var watched = (SpyStore)(object)store;
-        watched.Inner = new MemoryStore(TimeProvider.System);
+        var spy = (SpyStore)(object)store;
+        spy.Inner = new MemoryStore(TimeProvider.System);
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
         var fence = new SiloFence();
         var signal = new WorkSignal();
         var time = TimeProvider.System;
+        var engine = ClusterVersion.Compute(BuiltInComponents.Catalog);
         var heartbeat = new HeartbeatService(
-            store, "here", 2, ClusterVersion.Compute(
-                BuiltInComponents.Catalog), time, fence, NullLogger<HeartbeatService>.Instance);
+            store, "here", workers: 2, engine, time, fence, NullLogger<HeartbeatService>.Instance);
         await heartbeat.StartAsync();
         var dispatcher = new Dispatcher(store, campaigns, new PlanCache(campaigns, TestCluster.Catalog),
             new ClusterView(heartbeat, time), heartbeat, fence, signal, time, NullLogger<Dispatcher>.Instance);
-        await campaigns.AcceptAsync(
-            new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), 64), "job", 1,
-            "ann", ClusterVersion.Compute(BuiltInComponents.Catalog));
+        var submission = new CampaignSubmission(ReferenceCampaign.Text(paths: 16, skipIdle: false), BlockPaths: 64);
+        await campaigns.AcceptAsync(submission, "job", cells: 1, "ann", engine);
 
         using var stop = new CancellationTokenSource();
-        var busy = new TaskCompletionSource<int>();
-        watched.OnCall = (method, _) =>
+        var busyWorkers = new TaskCompletionSource<int>();
+        spy.OnCall = (method, _) =>
         {
+            // Only the audit reads stored results.
             if (method == nameof(IJobStore.GetEntriesAsync))
             {
-                busy.TrySetResult(heartbeat.BusySlots);
+                busyWorkers.TrySetResult(heartbeat.BusySlots);
                 stop.Cancel();
             }
         };
-        await new WorkerSlot(0, dispatcher, heartbeat, fence, _ => new OneCell(dispatcher), signal, time,
-            NullLogger.Instance).RunAsync(stop.Token);
-        Assert.Equal(0, await busy.Task);
+        var worker = new WorkerSlot(
+            slot: 0, dispatcher, heartbeat, fence, _ => new OneCell(dispatcher), signal, time, NullLogger.Instance);
+        await worker.RunAsync(stop.Token);
+        Assert.Equal(0, await busyWorkers.Task);
     }
 
     /// <summary>
@@ -59,8 +60,9 @@ public sealed class WorkerSlotTests
 
         public async Task<WorkReport> Advance(CancellationToken cancellation)
         {
-            Assert.Null(await dispatcher.AcquireWorkAsync(1));
-            return new WorkReport(new ResultBatch([new CellResult(0, [], "failed").ToBytes()], 1), -1, IsDone: true);
+            Assert.Null(await dispatcher.AcquireWorkAsync(slot: 1));
+            var batch = new ResultBatch([new CellResult(0, [], "failed").ToBytes()], PathTicks: 1);
+            return new WorkReport(batch, Cell: -1, IsDone: true);
         }
 
         public Task End() => Task.CompletedTask;

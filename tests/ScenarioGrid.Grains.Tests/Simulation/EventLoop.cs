@@ -8,10 +8,14 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// </summary>
 public sealed class EventLoop(int seed, bool isTraced)
 {
-    private readonly PriorityQueue<(Node? Node, Action Action), (long At, long Tie)> _events = new();
+    // The constants of the 64-bit FNV-1a hash.
+    private const ulong FnvOffsetBasis = 14695981039346656037;
+    private const ulong FnvPrime = 1099511628211;
+
+    private readonly PriorityQueue<(Node? Node, Action Action), (long At, long Sequence)> _events = new();
     private readonly List<string> _trace = [];
-    private ulong _traceHash = 14695981039346656037;
-    private long _ties;
+    private ulong _traceHash = FnvOffsetBasis;
+    private long _sequence;
 
     public int Seed => seed;
 
@@ -38,7 +42,7 @@ public sealed class EventLoop(int seed, bool isTraced)
 
     /// <summary>Schedules an action on a node, or outside all nodes if the node is null.</summary>
     public void Schedule(Node? node, TimeSpan after, Action action) =>
-        _events.Enqueue((node, action), (Now + Math.Max(0, after.Ticks), ++_ties));
+        _events.Enqueue((node, action), (Now + Math.Max(0, after.Ticks), ++_sequence));
 
     /// <summary>
     /// Schedules a continuation after a short random delay, so that the seed determines the order of concurrent
@@ -51,10 +55,10 @@ public sealed class EventLoop(int seed, bool isTraced)
     {
         foreach (var c in message)
         {
-            _traceHash = (_traceHash ^ c) * 1099511628211;
+            _traceHash = (_traceHash ^ c) * FnvPrime;
         }
 
-        _traceHash = (_traceHash ^ (ulong)Now) * 1099511628211;
+        _traceHash = (_traceHash ^ (ulong)Now) * FnvPrime;
         if (isTraced)
         {
             _trace.Add(string.Create(CultureInfo.InvariantCulture,
@@ -74,7 +78,7 @@ public sealed class EventLoop(int seed, bool isTraced)
     public bool Run(Func<bool> isFinished, TimeSpan timeLimit)
     {
         var end = Now + timeLimit.Ticks;
-        var outside = SynchronizationContext.Current;
+        var originalContext = SynchronizationContext.Current;
         try
         {
             while (Violation is null && !isFinished() && _events.TryDequeue(out var next, out var when))
@@ -97,7 +101,7 @@ public sealed class EventLoop(int seed, bool isTraced)
         }
         finally
         {
-            SynchronizationContext.SetSynchronizationContext(outside);
+            SynchronizationContext.SetSynchronizationContext(originalContext);
         }
 
         return isFinished();

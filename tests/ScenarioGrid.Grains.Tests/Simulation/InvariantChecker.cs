@@ -17,10 +17,10 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
 {
     private static readonly long s_deadAfterMs = (long)HeartbeatService.DeadAfter.TotalMilliseconds;
 
-    private readonly Dictionary<string, long> _tokens = [];
-    private readonly Dictionary<string, int> _blames = [];
+    private readonly Dictionary<string, long> _lastTokens = [];
+    private readonly Dictionary<string, int> _deathsByCell = [];
     private readonly Dictionary<string, (long LastMs, long GapEndMs)> _heartbeats = [];
-    private readonly Dictionary<string, SortedDictionary<int, (int Done, int Failed)>> _sums = [];
+    private readonly Dictionary<string, SortedDictionary<int, (int Done, int Failed)>> _totalsByCampaign = [];
 
     /// <summary>True if cells may crash or hang their process.</summary>
     public bool MayKill { get; set; }
@@ -71,7 +71,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     /// <summary>Reloads the expected totals after the store was rolled back.</summary>
     public void Reload()
     {
-        foreach (var (campaign, shards) in _sums)
+        foreach (var (campaign, shards) in _totalsByCampaign)
         {
             foreach (var shard in shards.Keys.ToList())
             {
@@ -82,7 +82,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     }
 
     /// <summary>Clears the expected totals after the store lost all its data.</summary>
-    public void Reset() => _sums.Clear();
+    public void Reset() => _totalsByCampaign.Clear();
 
     /// <summary>Returns the expected results of a campaign, allowing for healthy cells that were quarantined.</summary>
     public IEnumerable<CellResult> GetExpectedResults(string campaign, long cells)
@@ -102,36 +102,41 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
 
     private void CheckShard(Node from, StoreChange change, string campaign, int shard, byte[] bytes)
     {
-        var sums = _sums.TryGetValue(campaign, out var known) ? known : _sums[campaign] = [];
+        if (!_totalsByCampaign.TryGetValue(campaign, out var totals))
+        {
+            totals = [];
+            _totalsByCampaign[campaign] = totals;
+        }
+
         if (change.Value is null)
         {
-            sums.Remove(shard);
+            totals.Remove(shard);
             return;
         }
 
         var after = ShardRecord.Read(change.Value);
         var before = bytes.Length > 0 ? ShardRecord.Read(bytes) : new ShardRecord(after.Count);
-        sums[shard] = (after.Done.Count, after.Failed.Count);
+        totals[shard] = (after.Done.Count, after.Failed.Count);
         var name = $"{campaign}/{shard}";
         CheckLeases(name, before, after);
         CheckCells(from, change, name, campaign, shard, before, after);
         var counters = store.Contents.GetCountersAsync(StoreKeys.Counters(campaign)).Result;
-        Require(counters.GetValueOrDefault(CounterNames.Done) == sums.Values.Sum(s => s.Done)
-            && counters.GetValueOrDefault(CounterNames.Failed) == sums.Values.Sum(s => s.Failed),
+        Require(counters.GetValueOrDefault(CounterNames.Done) == totals.Values.Sum(s => s.Done)
+            && counters.GetValueOrDefault(CounterNames.Failed) == totals.Values.Sum(s => s.Failed),
             $"{name}: counters are not the sums over the shards: {string.Join(' ', counters)}");
         Require(MayBeWrong || counters.GetValueOrDefault(CounterNames.Conflicts) == 0, $"{name}: results conflict");
         Require(after.IsComplete || !before.IsComplete
             || store.Contents.GetMembersAsync(StoreKeys.OpenShards(campaign)).Result.Contains($"{shard}"),
-                $"{name}: the shard is incomplete but is not in the set of open shards");
+            $"{name}: the shard is incomplete but is not in the set of open shards");
     }
 
     private void CheckLeases(string name, ShardRecord before, ShardRecord after)
     {
         foreach (var lease in after.Leases.Where(l => !before.IsLive(l.Token)))
         {
-            var last = _tokens.GetValueOrDefault(name);
+            var last = _lastTokens.GetValueOrDefault(name);
             Require(lease.Token > last, $"{name}: token {lease.Token} after {last}");
-            _tokens[name] = Math.Max(last, lease.Token);
+            _lastTokens[name] = Math.Max(last, lease.Token);
         }
 
         for (var index = 0; index < after.Count; index++)
@@ -154,15 +159,15 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         for (var index = 0; index < after.Count; index++)
         {
             var isNew = after.Done.Contains(index) && !before.Done.Contains(index);
-            var isCorrected = MayBeWrong && before.Done.Contains(index) && before.GetHash(index) != after.GetHash(
-                index);
+            var isCorrected = MayBeWrong && before.Done.Contains(index)
+                && before.GetHash(index) != after.GetHash(index);
             Require((isNew || (isCorrected && after.Done.Contains(index))) == entries.ContainsKey(index),
                 $"{name}: the stored results differ from the counted results at cell {index}");
             if (before.Done.Contains(index) && !after.Done.Contains(index))
             {
                 Require(ReadCampaign(campaign) is { State: CampaignState.Auditing },
                     $"{name}: cell {index} was reopened outside an audit");
-                _blames.Remove($"{name}/{index}");
+                _deathsByCell.Remove($"{name}/{index}");
             }
 
             var isDeath = isNew && entries[index].Error?.StartsWith("SILO_DEATH", StringComparison.Ordinal) == true;
@@ -187,13 +192,12 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     private void CheckResult(
         string name, CellBehaviour behaviour, CellResult result, bool isDeath, int index, CellResult expected)
     {
-        var isExpected =
-            PackedResults.ComputeHash(result.ToCanonicalBytes()) == PackedResults.ComputeHash(
-                expected.ToCanonicalBytes());
+        var isExpected = PackedResults.ComputeHash(result.ToCanonicalBytes())
+            == PackedResults.ComputeHash(expected.ToCanonicalBytes());
         if (isDeath && behaviour != CellBehaviour.Crashes)
         {
             HealthyQuarantined++;
-            isExpected = _blames.GetValueOrDefault($"{name}/{index}") >= ShardRecord.MaxDeaths;
+            isExpected = _deathsByCell.GetValueOrDefault($"{name}/{index}") >= ShardRecord.MaxDeaths;
         }
 
         Require(isExpected || MayBeWrong,
@@ -202,7 +206,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
 
     private void CheckSiloDeath(string name, int index, ShardRecord before, ShardRecord after)
     {
-        _blames[$"{name}/{index}"] = _blames.GetValueOrDefault($"{name}/{index}") + 1;
+        _deathsByCell[$"{name}/{index}"] = _deathsByCell.GetValueOrDefault($"{name}/{index}") + 1;
         AttributedDeaths++;
         var lost = before.Leases.Where(l => l.Cells.Contains(index) && !after.IsLive(l.Token)).ToList();
 
@@ -224,14 +228,14 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         if (after.State == CampaignState.Completed && before.State != CampaignState.Completed)
         {
             Completed++;
-            var sums = _sums[after.Id];
-            Require(sums.Values.Sum(s => (long)s.Done) == after.Cells, $"{after.Id}: completed with open cells");
+            var totals = _totalsByCampaign[after.Id];
+            Require(totals.Values.Sum(s => (long)s.Done) == after.Cells, $"{after.Id}: completed with open cells");
             var counters = store.Contents.GetCountersAsync(StoreKeys.Counters(after.Id)).Result;
             var isRight = after.ResultHash == CellResult.Hash(GetExpectedResults(after.Id, after.Cells));
             var isDisputed = counters.GetValueOrDefault(CounterNames.Disputed) > 0;
             Require(isRight || MayBeWrong, $"{after.Id}: hash differs");
-            UndetectedWrong = UndetectedWrong + (isRight || isDisputed ? 0 : 1);
-            Disputed = Disputed + (isDisputed ? 1 : 0);
+            UndetectedWrong += isRight || isDisputed ? 0 : 1;
+            Disputed += isDisputed ? 1 : 0;
             Require(counters[CounterNames.Done] == after.Cells,
                 $"{after.Id}: completed, counters {string.Join(' ', counters)}");
         }

@@ -10,55 +10,59 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
     private EventLoop Loop => simulation.Loop;
 
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        Call(f => f.SubmitAsync(submission, caller));
+        Call(service => service.SubmitAsync(submission, caller));
 
-    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => Call(f => f.WriteTableAsync(chunk, caller));
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
+        Call(service => service.WriteTableAsync(chunk, caller));
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
-        Call(f => f.ReadTableAsync(hash, offset, campaign, caller));
+        Call(service => service.ReadTableAsync(hash, offset, campaign, caller));
 
-    public Task<CampaignStatus[]> ListAsync(Caller caller) => Call(f => f.ListAsync(caller));
+    public Task<CampaignStatus[]> ListAsync(Caller caller) => Call(service => service.ListAsync(caller));
 
     public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
-        Call(f => f.GetStatusAsync(campaign, caller));
+        Call(service => service.GetStatusAsync(campaign, caller));
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
-        Call(f => f.GetSubmissionAsync(campaign, caller));
+        Call(service => service.GetSubmissionAsync(campaign, caller));
 
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
-        Call(f => f.GetResultsAsync(campaign, shard, from, caller));
+        Call(service => service.GetResultsAsync(campaign, shard, from, caller));
 
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
-        Call(f => f.GetLogAsync(campaign, from, caller));
+        Call(service => service.GetLogAsync(campaign, from, caller));
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
-        Call(f => f.CancelAsync(campaign, reason, caller));
+        Call(service => service.CancelAsync(campaign, reason, caller));
 
-    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => Call(f => f.RetryAsync(campaign, caller));
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
+        Call(service => service.RetryAsync(campaign, caller));
 
-    public Task RemoveAsync(string campaign, Caller caller) => Call(async f =>
+    public Task RemoveAsync(string campaign, Caller caller) => Call(async service =>
     {
-        await f.RemoveAsync(campaign, caller);
+        await service.RemoveAsync(campaign, caller);
         return true;
     });
 
-    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => Call(f => f.GetClusterStatusAsync(caller));
+    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
+        Call(service => service.GetClusterStatusAsync(caller));
 
-    public Task DrainAsync(string silo, Caller caller) => Call(async f =>
+    public Task DrainAsync(string silo, Caller caller) => Call(async service =>
     {
-        await f.DrainAsync(silo, caller);
+        await service.DrainAsync(silo, caller);
         return true;
     });
 
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        Call(f => f.SubmitCheckAsync(request, caller));
+        Call(service => service.SubmitCheckAsync(request, caller));
 
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => Call(f => f.PollCheckAsync(check, caller));
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
+        Call(service => service.PollCheckAsync(check, caller));
 
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => Call(f => f.ListChecksAsync(caller));
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => Call(service => service.ListChecksAsync(caller));
 
     public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        Call(f => f.CancelCheckAsync(check, reason, caller));
+        Call(service => service.CancelCheckAsync(check, reason, caller));
 
     private async Task<T> Call<T>(Func<ICampaignService, Task<T>> call)
     {
@@ -66,9 +70,9 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
         {
             try
             {
-                if (simulation.LiveSilos is { Count: > 0 } up)
+                if (simulation.LiveSilos is { Count: > 0 } liveSilos)
                 {
-                    return await CallOnce(up[Loop.Random.Next(up.Count)], call);
+                    return await CallOnce(liveSilos[Loop.Random.Next(liveSilos.Count)], call);
                 }
             }
             catch (Exception e) when (e is TimeoutException or GridException { Code: GridErrorCode.StoreDown })

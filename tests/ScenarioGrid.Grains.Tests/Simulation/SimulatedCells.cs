@@ -18,7 +18,8 @@ public static class SimulatedCells
             {
                 var drawn = (CellBehaviour)(behaviour + 1);
                 return drawn is CellBehaviour.Crashes or CellBehaviour.Hangs && !mayKill
-                    ? CellBehaviour.Succeeds : drawn;
+                    ? CellBehaviour.Succeeds
+                    : drawn;
             }
         }
 
@@ -32,8 +33,10 @@ public static class SimulatedCells
 
     /// <summary>Returns true if a faulty silo gets this cell wrong. The outcome is deterministic.</summary>
     public static bool IsWrong(Node node, ulong seed, long cell) =>
+        // The second character of a node's name is the number of its machine.
         Mix(seed + node.Name[1], cell) < node.WrongShare * ulong.MaxValue;
 
+    /// <summary>Hashes a seed and a cell to a pseudo-random number, with the mixing function of SplitMix64.</summary>
     private static ulong Mix(ulong seed, long cell)
     {
         var x = seed * 0x9E3779B97F4A7C15 + (ulong)cell * 0xBF58476D1CE4E5B9;

@@ -31,7 +31,7 @@ public sealed class SimulatedClient
 
     public Node Node { get; }
 
-    private (int Lives, int Rollbacks) Losses => (_simulation.Store.TotalLosses, _simulation.Store.Rollbacks);
+    private (int TotalLosses, int Rollbacks) Losses => (_simulation.Store.TotalLosses, _simulation.Store.Rollbacks);
 
     public async Task Run()
     {
@@ -59,11 +59,12 @@ public sealed class SimulatedClient
     }
 
     /// <summary>Submits a campaign unless its id is given, polls it until it ends, and verifies its results.</summary>
-    private async Task<CampaignStatus?> RunToEnd(CampaignSubmission? submission, bool mayCancel, string? known = null)
+    private async Task<CampaignStatus?> RunToEnd(
+        CampaignSubmission? submission, bool mayCancel, string? existingId = null)
     {
-        for (var campaign = known; ;)
+        for (var campaign = existingId; ;)
         {
-            var before = Losses;
+            var lossesBefore = Losses;
             try
             {
                 campaign ??= (await _service.SubmitAsync(submission!, _caller)).Campaign;
@@ -79,7 +80,7 @@ public sealed class SimulatedClient
                     _loop.Trace(Node, $"{campaign}: {status.State} {status.Done}/{status.Cells}");
                     if (status.HasEnded)
                     {
-                        await VerifyResults(status, before);
+                        await VerifyResults(status, lossesBefore);
                         return status;
                     }
 
@@ -90,8 +91,10 @@ public sealed class SimulatedClient
                 or GridErrorCode.Conflict or GridErrorCode.Busy)
             {
                 _loop.Trace(Node, $"{e.CodeText}: {e.Message}");
-                if (campaign is not null && (e.Code == GridErrorCode.StoreLost ? Losses.Lives == 0
-                    : e.Code == GridErrorCode.UnknownCampaign && before == Losses))
+                var isUnexplained = e.Code == GridErrorCode.StoreLost
+                    ? Losses.TotalLosses == 0
+                    : e.Code == GridErrorCode.UnknownCampaign && lossesBefore == Losses;
+                if (campaign is not null && isUnexplained)
                 {
                     _loop.ReportViolation($"{campaign} was accepted and is lost: {e.Message}");
                 }
@@ -108,7 +111,7 @@ public sealed class SimulatedClient
         }
     }
 
-    private async Task VerifyResults(CampaignStatus status, (int, int) before)
+    private async Task VerifyResults(CampaignStatus status, (int, int) lossesBefore)
     {
         if (status.State != CampaignState.Completed)
         {
@@ -130,7 +133,7 @@ public sealed class SimulatedClient
             }
         }
 
-        if (before == Losses && CellResult.Hash(results.Values) != status.ResultHash)
+        if (lossesBefore == Losses && CellResult.Hash(results.Values) != status.ResultHash)
         {
             _loop.ReportViolation(
                 $"{status.Campaign}: the {results.Count} results read do not match the campaign's hash");
@@ -139,7 +142,6 @@ public sealed class SimulatedClient
 
     private async Task Tolerate<T>(GridErrorCode code, Func<Task<T>> call)
     {
-        var before = Losses;
         try
         {
             await call();
@@ -156,12 +158,12 @@ public sealed class SimulatedClient
         var cells = _loop.Random.Next(_simulation.Options.MinCells, _simulation.Options.MaxCells + 1);
         var seed = _simulation.Loop.Seed * 100L + _number * 10 + ++_submissions;
         var paths = new[] { 16, 2000, 100_000 }[_loop.Random.Next(3)];
-        return new CampaignSubmission(
-            ReferenceCampaign.Text(paths, skipIdle: false)
-                .Replace("20240607", seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
-            + string.Create(CultureInfo.InvariantCulture,
-                $"\nsweep:\n  vaults.copy: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n"),
-            64, Priority: (Priority)_loop.Random.Next(3), Id: id);
+        const string ReferenceSeed = "20240607";
+        var scenario = ReferenceCampaign.Text(paths, skipIdle: false)
+            .Replace(ReferenceSeed, seed.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        var sweep = FormattableString.Invariant(
+            $"\nsweep:\n  vaults.copy: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n");
+        return new CampaignSubmission(scenario + sweep, 64, Priority: (Priority)_loop.Random.Next(3), Id: id);
     }
 
     private Task Wait(double minSeconds, double maxSeconds) => Node.Delay(_loop.Between(minSeconds, maxSeconds));

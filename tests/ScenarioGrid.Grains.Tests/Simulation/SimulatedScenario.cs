@@ -34,7 +34,7 @@ public sealed class SimulatedScenario(
     private readonly Queue<long> _cells = [];
     private ScenarioPlan _plan = null!;
     private Lease _lease = null!;
-    private double _remaining;
+    private double _secondsLeft;
 
     public async Task Begin(Lease lease)
     {
@@ -48,7 +48,7 @@ public sealed class SimulatedScenario(
         }
 
         _lease = lease;
-        _remaining = 0;
+        _secondsLeft = 0;
         _cells.Clear();
         foreach (var cell in lease.Cells)
         {
@@ -61,26 +61,31 @@ public sealed class SimulatedScenario(
         cancellation.ThrowIfCancellationRequested();
         var loop = silo.Node.Loop;
         var results = new List<byte[]>();
-        var ended = new List<long>();
-        var spent = 0.0;
-        while (_cells.Count > 0 && spent < options.SliceSeconds)
+        var finishedCells = new List<long>();
+        var secondsSpent = 0.0;
+        while (_cells.Count > 0 && secondsSpent < options.SliceSeconds)
         {
             var cell = _cells.Peek();
-            _remaining = _remaining > 0 ? _remaining : options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
-            var step = Math.Min(_remaining, options.SliceSeconds - spent);
-            _remaining -= step;
-            spent += step;
-            if (_remaining <= 0)
+            if (_secondsLeft <= 0)
+            {
+                // A new cell takes between 0.2 and 1.8 times the mean duration.
+                _secondsLeft = options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
+            }
+
+            var step = Math.Min(_secondsLeft, options.SliceSeconds - secondsSpent);
+            _secondsLeft -= step;
+            secondsSpent += step;
+            if (_secondsLeft <= 0)
             {
                 await InjectFailure(cell, cancellation);
                 results.Add(Result(cell));
-                ended.Add(cell);
+                finishedCells.Add(cell);
                 _cells.Dequeue();
             }
         }
 
-        await silo.Node.Delay(TimeSpan.FromSeconds(spent * silo.Node.Slowness), cancellation);
-        ended.ForEach(c => silo.RecordExecution(_lease.Campaign, c));
+        await silo.Node.Delay(TimeSpan.FromSeconds(secondsSpent * silo.Node.Slowness), cancellation);
+        finishedCells.ForEach(c => silo.RecordExecution(_lease.Campaign, c));
         return new WorkReport(
             new ResultBatch([.. results], results.Count), _cells.Count > 0 ? _cells.Peek() : -1, _cells.Count == 0);
     }
@@ -96,8 +101,9 @@ public sealed class SimulatedScenario(
         var result = SimulatedCells.GetResult(_plan.Campaign.Seed, cell, options.MayKill);
         if (SimulatedCells.IsWrong(silo.Node, _plan.Campaign.Seed, cell))
         {
-            return (result with { Estimates = [new Estimate(silo.Node.Name[1], 0, 1, 0.5, 16)], Error = null })
-                .ToBytes();
+            // The wrong value depends on the machine's number, so two faulty silos do not agree.
+            var wrongEstimate = new Estimate(silo.Node.Name[1], 0, 1, 0.5, 16);
+            return (result with { Estimates = [wrongEstimate], Error = null }).ToBytes();
         }
 
         return (result.Error is null ? result : result with { Error = $"numeric-fault on {silo.Node.Name}" }).ToBytes();

@@ -60,7 +60,8 @@ public sealed class SimulatedStore
     }
 
     /// <summary>
-    /// Makes the store unavailable for a while. It comes back without the writes of the given final period.
+    /// Makes the store unavailable for a while. It comes back without the writes that it received during the last
+    /// <paramref name="lostPeriod"/> before the restart.
     /// </summary>
     public void Restart(TimeSpan downtime, TimeSpan lostPeriod)
     {
@@ -71,7 +72,7 @@ public sealed class SimulatedStore
 
         _loop.Trace(null, $"store restarts, {lostPeriod.TotalSeconds:0.00} s are lost");
         IsDown = true;
-        var until = _loop.Now - lostPeriod.Ticks;
+        var keepUntil = _loop.Now - lostPeriod.Ticks;
         _loop.Schedule(null, downtime, () =>
         {
             IsDown = false;
@@ -79,7 +80,7 @@ public sealed class SimulatedStore
             if (lostPeriod > TimeSpan.Zero)
             {
                 Rollbacks++;
-                _writes.RemoveAll(w => w.At > until);
+                _writes.RemoveAll(w => w.At > keepUntil);
                 Contents = new MemoryStore(_clock);
                 foreach (var (at, write) in _writes)
                 {
@@ -114,7 +115,7 @@ public sealed class SimulatedStore
 
     private static string Format<T>(T response) => response switch
     {
-        Array many => $"{many.Length} items",
+        Array items => $"{items.Length} items",
         Dictionary<string, long> counts => string.Join(' ', counts.Select(c => $"{c.Key}={c.Value}")),
         string => "text",
         _ => $"{response}",

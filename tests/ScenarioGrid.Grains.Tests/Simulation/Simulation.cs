@@ -9,7 +9,8 @@ public sealed class Simulation
     /// <summary>Time after the last fault in which every campaign must have ended.</summary>
     public static readonly TimeSpan EndsWithin = TimeSpan.FromSeconds(900);
 
-    private static readonly LinkFaults s_unreliableNetwork = new(0.03, 0.03, 0.03, 0.1, 1.5);
+    private static readonly LinkFaults s_unreliableNetwork =
+        new(RequestLost: 0.03, ResponseLost: 0.03, Duplicated: 0.03, Delayed: 0.1, MaxDelaySeconds: 1.5);
 
     private readonly Host[] _hosts;
     private readonly Dictionary<(string Campaign, long Cell), int> _executed = [];
@@ -114,10 +115,7 @@ public sealed class Simulation
                 Temporarily(5, 30, () => node.Slowness = Loop.Between(2, 20).TotalSeconds, () => node.Slowness = 1);
                 break;
             case FaultKind.Disconnect:
-                Temporarily(
-                    1, 25,
-                    () => node.DropsRequests = node.DropsResponses = true,
-                    () => node.DropsRequests = node.DropsResponses = false);
+                Temporarily(1, 25, () => SetDisconnected(node, true), () => SetDisconnected(node, false));
                 break;
             case FaultKind.DisconnectOneWay when Loop.Chance(0.5):
                 Temporarily(1, 25, () => node.DropsRequests = true, () => node.DropsRequests = false);
@@ -143,6 +141,13 @@ public sealed class Simulation
         }
     }
 
+    private static void SetDisconnected(Node node, bool isDisconnected)
+    {
+        node.DropsRequests = isDisconnected;
+        node.DropsResponses = isDisconnected;
+    }
+
+    /// <summary>Begins a fault now, and ends it after a random time between the two bounds.</summary>
     private void Temporarily(double minSeconds, double maxSeconds, Action begin, Action end)
     {
         begin();

@@ -19,6 +19,7 @@ public sealed record SimulationOptions
     /// <summary>Fraction of the cells that a second silo verifies.</summary>
     public double VerifiedShare { get; init; }
 
+    /// <summary>Number of workers on each silo.</summary>
     public int Slots { get; init; } = 2;
 
     public int Clients { get; init; } = 2;
@@ -62,10 +63,18 @@ public sealed record SimulationOptions
             .Where(_ => random.Next(4) > 0).ToArray();
         return new SimulationOptions
         {
-            Silos = silos, Slots = slots, Clients = random.Next(1, 4),
-            MaxCells = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, 700), CellSeconds = cellSeconds,
-            SliceSeconds = Math.Max(0.1, cellSeconds / 4), MayKill = random.Next(3) == 0, Faults = kinds,
-            MeanFaultInterval = 2 + 10 * random.NextDouble(), ClientsManageCampaigns = random.Next(2) == 0,
+            Silos = silos,
+            Slots = slots,
+            Clients = random.Next(1, 4),
+
+            // The largest campaign keeps all workers busy for about 40 seconds.
+            MaxCells = (int)Math.Clamp(40 * silos * slots / cellSeconds, 5, 700),
+            CellSeconds = cellSeconds,
+            SliceSeconds = Math.Max(0.1, cellSeconds / 4),
+            MayKill = random.Next(3) == 0,
+            Faults = kinds,
+            MeanFaultInterval = 2 + 10 * random.NextDouble(),
+            ClientsManageCampaigns = random.Next(2) == 0,
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
         };
     }

@@ -17,14 +17,14 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [Fact]
     public void Every_campaign_ends_with_exactly_one_correct_result_per_cell_under_random_faults()
     {
-        if (Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEED") is { Length: > 0 } one)
+        if (Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEED") is { Length: > 0 } seedText)
         {
-            Assert.Null(Replay(int.Parse(one, CultureInfo.InvariantCulture)));
+            Assert.Null(Replay(int.Parse(seedText, CultureInfo.InvariantCulture)));
             return;
         }
 
-        var seeds = int.TryParse(Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEEDS"),
-            CultureInfo.InvariantCulture, out var wanted) ? wanted : SeedsByDefault;
+        var seedCountText = Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEEDS");
+        var seeds = int.TryParse(seedCountText, CultureInfo.InvariantCulture, out var count) ? count : SeedsByDefault;
         var violations = new List<string>();
         var faults = 0;
         var completed = 0;
@@ -91,8 +91,9 @@ public sealed class SimulationTests(ITestOutputHelper output)
         {
             var simulation = new Simulation(seed, new SimulationOptions
             {
-                Silos = 2 + seed % 2, FailingSilos = 1, Faults = [FaultKind.StoreRestart, FaultKind.UnreliableNetwork,
-                    FaultKind.Slow],
+                Silos = 2 + seed % 2,
+                FailingSilos = 1,
+                Faults = [FaultKind.StoreRestart, FaultKind.UnreliableNetwork, FaultKind.Slow],
             });
             Assert.Null(simulation.Run());
             Assert.True(simulation.Store.Checker.Completed > 0);

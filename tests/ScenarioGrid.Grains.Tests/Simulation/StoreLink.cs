@@ -27,8 +27,7 @@ public sealed class StoreLink(EventLoop loop, Node node, SimulatedStore store, F
         Call($"apply {change.Key} on {change.ExpectedVersion}", s => s.ApplyAsync(change), change, isWrite: true);
 
     public Task<long> TakeNextAsync(string counter, long limit, string set, StoreEffect.Require? require = null) =>
-        Call($"take {counter}", s => s.TakeNextAsync(counter, limit, set, require),
-            isWrite: true);
+        Call($"take {counter}", s => s.TakeNextAsync(counter, limit, set, require), isWrite: true);
 
     public Task<Dictionary<string, long>> GetCountersAsync(string key) =>
         Call($"counters {key}", s => s.GetCountersAsync(key));
@@ -39,11 +38,11 @@ public sealed class StoreLink(EventLoop loop, Node node, SimulatedStore store, F
         Call($"entries {key} {from}", s => s.GetEntriesAsync(key, from, maxCount));
 
     public Task<(long? LastMs, long NowMs)> WriteHeartbeatAsync(string silo, byte[] payload) =>
-        Call("beat", s => s.WriteHeartbeatAsync(silo, payload), heartbeatOf: silo, isWrite: true);
+        Call("heartbeat", s => s.WriteHeartbeatAsync(silo, payload), heartbeatOf: silo, isWrite: true);
 
-    public Task<HeartbeatRecord[]> GetHeartbeatsAsync() => Call("beats", s => s.GetHeartbeatsAsync());
+    public Task<HeartbeatRecord[]> GetHeartbeatsAsync() => Call("heartbeats", s => s.GetHeartbeatsAsync());
 
-    public Task RemoveHeartbeatAsync(string silo) => Call("forget", async s =>
+    public Task RemoveHeartbeatAsync(string silo) => Call("remove heartbeat", async s =>
     {
         await s.RemoveHeartbeatAsync(silo);
         return silo;

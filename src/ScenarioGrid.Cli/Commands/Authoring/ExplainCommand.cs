@@ -47,9 +47,9 @@ internal static class ExplainCommand
             }
 
             var glossary = new Glossary(parsed.GetDocumentedCatalog());
-            var page = parsed.GetValue(name) is { Length: > 0 } asked
-                ? glossary.Find(GetCurrentName(asked)) ?? throw new CommandException(
-                    ExitCode.NotFound, glossary.DescribeUnknownName(asked))
+            var page = parsed.GetValue(name) is { Length: > 0 } topic
+                ? glossary.Find(GetCurrentName(topic)) ?? throw new CommandException(
+                    ExitCode.NotFound, glossary.DescribeUnknownName(topic))
                 : glossary.GetIndex();
             page.Print(parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
         });

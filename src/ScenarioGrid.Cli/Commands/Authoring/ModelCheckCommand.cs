@@ -32,15 +32,8 @@ internal static class ModelCheckCommand
             Description = "Override a constant, as in --set W=7 (repeatable)", HelpName = "constant=n",
         };
         var threads = CommonOptions.Workers();
-        var states = new Option<long>("--max-states")
-        {
-            Description = "Stop after this many states", HelpName = "n", DefaultValueFactory = _ => 500_000_000,
-        };
-        var memory = new Option<int>("--memory")
-        {
-            Description = "Memory for states; older states are moved to disk", HelpName = "MiB",
-            DefaultValueFactory = _ => 2048,
-        };
+        var stateLimit = CreateStateLimitOption();
+        var memory = CreateMemoryOption();
         var replay = new Option<string?>("--replay")
         {
             Description = "Write a campaign that reproduces the first counterexample", HelpName = "file",
@@ -50,7 +43,7 @@ internal static class ModelCheckCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("model-check", Description) { file };
         command.Aliases.Add("check");
-        CommonOptions.AddTo(command, set, threads, states, memory, cluster, replay, output, noColor);
+        CommonOptions.AddTo(command, set, threads, stateLimit, memory, cluster, replay, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var path = parsed.GetValue(file)!;
@@ -60,7 +53,8 @@ internal static class ModelCheckCommand
             var problems = new DiagnosticBag();
             var printer = new CheckPrinter(terminal, parsed.GetValue(output) == "json");
             await using var link = parsed.GetValue(cluster) is { } address
-                ? await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop) : null;
+                ? await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop)
+                : null;
             foreach (var point in GetSweepPoints(path, bytes, constants))
             {
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
@@ -73,8 +67,8 @@ internal static class ModelCheckCommand
                 }
 
                 var clock = Stopwatch.StartNew();
-                void Show(ExplorationProgress now) => ShowProgress(terminal, now, clock);
-                var maxStates = parsed.GetValue(states);
+                void Show(ExplorationProgress progress) => ShowProgress(terminal, progress, clock);
+                var maxStates = parsed.GetValue(stateLimit);
                 CheckOutcome Explore() => Exploration.Run(
                     model, CommonOptions.CheckWorkers(parsed.GetValue(threads)), maxStates,
                     parsed.GetValue(memory) * 1024L * 1024, Show, stop);
@@ -84,10 +78,10 @@ internal static class ModelCheckCommand
                     : (await RunCompletion.RunCancellableAsync(Explore, stop), clock.Elapsed);
                 terminal.HideProgress();
                 printer.Add(model, outcome, point, time);
-                if (parsed.GetValue(replay) is { } to
+                if (parsed.GetValue(replay) is { } replayFile
                     && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
                 {
-                    WriteReplay(model, violated, parsed.GetCatalog(), to, terminal);
+                    WriteReplay(model, violated, parsed.GetCatalog(), replayFile, terminal);
                 }
             }
 
@@ -97,10 +91,25 @@ internal static class ModelCheckCommand
         return command;
     }
 
-    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long states) =>
-        new(
-        Encoding.UTF8.GetString(text),
-        [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))], states);
+    private static Option<long> CreateStateLimitOption() => new("--max-states")
+    {
+        Description = "Stop after this many states",
+        HelpName = "n",
+        DefaultValueFactory = _ => 500_000_000,
+    };
+
+    private static Option<int> CreateMemoryOption() => new("--memory")
+    {
+        Description = "Memory for states; older states are moved to disk",
+        HelpName = "MiB",
+        DefaultValueFactory = _ => 2048,
+    };
+
+    private static CheckRequest CreateRequest(byte[] text, Dictionary<string, BigInteger> constants, long maxStates)
+    {
+        string[] overrides = [.. constants.Select(c => FormattableString.Invariant($"{c.Key}={c.Value}"))];
+        return new CheckRequest(Encoding.UTF8.GetString(text), overrides, maxStates);
+    }
 
     /// <summary>Rejects a model whose counterexamples cannot be replayed, before time is spent on the search.</summary>
     private static void CheckReplay(CheckModel model, ComponentCatalog catalog)
@@ -115,10 +124,12 @@ internal static class ModelCheckCommand
         }
     }
 
-    /// <summary>Writes a counterexample as a campaign. A failure is only noted, so that the verdict is still shown.
+    /// <summary>
+    /// Writes a counterexample as a campaign. If that is not possible, it prints the reason instead of throwing, so
+    /// that the verdict is still shown.
     /// </summary>
     private static void WriteReplay(
-        CheckModel model, RuleOutcome violated, ComponentCatalog catalog, string to, Terminal terminal)
+        CheckModel model, RuleOutcome violated, ComponentCatalog catalog, string replayFile, Terminal terminal)
     {
         var problems = new DiagnosticBag();
         var campaign = Replay.CreateCampaign(model, violated.Trace, catalog, problems);
@@ -128,28 +139,29 @@ internal static class ModelCheckCommand
             var reason = problems.HasErrors
                 ? problems.ToString()
                 : $"no action of the counterexample to {violated.Name} is listed under replay.actions";
-            terminal.WriteMessage($"{to} was not written: {reason}");
+            terminal.WriteMessage($"{replayFile} was not written: {reason}");
             return;
         }
 
-        File.WriteAllText(to, campaign.Text);
-        terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: scenariogrid run {to}");
+        File.WriteAllText(replayFile, campaign.Text);
+        terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: scenariogrid run {replayFile}");
     }
 
-    private static void ShowProgress(Terminal terminal, ExplorationProgress now, Stopwatch clock)
+    private static void ShowProgress(Terminal terminal, ExplorationProgress progress, Stopwatch clock)
     {
         if (terminal.CanShowProgress)
         {
+            var statesPerSecond = progress.Distinct / clock.Elapsed.TotalSeconds;
             terminal.ShowProgress(FormattableString.Invariant(
-                $"{now.Distinct:N0} states, {now.Distinct / clock.Elapsed.TotalSeconds:N0}/s, depth {now.Depth}, ")
-                + FormattableString.Invariant($"frontier {now.Frontier:N0}"));
+                $"{progress.Distinct:N0} states, {statesPerSecond:N0}/s, depth {progress.Depth}, ")
+                + FormattableString.Invariant($"frontier {progress.Frontier:N0}"));
         }
     }
 
-    private static Dictionary<string, BigInteger> ParseConstants(string[] set)
+    private static Dictionary<string, BigInteger> ParseConstants(string[] overrides)
     {
         var constants = new Dictionary<string, BigInteger>(StringComparer.Ordinal);
-        foreach (var text in set)
+        foreach (var text in overrides)
         {
             var (name, value) = CheckConstants.ParseOverride(text)
                 ?? throw new CommandException(ExitCode.Usage, $"'{text}' is not a valid constant; write name=number");
@@ -161,7 +173,7 @@ internal static class ModelCheckCommand
 
     /// <summary>Returns every combination of the swept constants that are not overridden.</summary>
     private static IEnumerable<List<(string Constant, BigInteger Value)>> GetSweepPoints(
-        string path, byte[] bytes, Dictionary<string, BigInteger> set)
+        string path, byte[] bytes, Dictionary<string, BigInteger> overrides)
     {
         var problems = new DiagnosticBag();
         var sweep = CheckConstants.ReadSweep(path, bytes, problems);
@@ -171,7 +183,7 @@ internal static class ModelCheckCommand
         }
 
         IEnumerable<List<(string Constant, BigInteger Value)>> points = [[]];
-        foreach (var axis in sweep.Where(axis => !set.ContainsKey(axis.Constant)))
+        foreach (var axis in sweep.Where(axis => !overrides.ContainsKey(axis.Constant)))
         {
             points = points.SelectMany(
                 point => axis.Values.Select(value => point.Append((axis.Constant, value)).ToList()));

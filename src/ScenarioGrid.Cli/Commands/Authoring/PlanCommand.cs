@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Globalization;
+using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -32,10 +32,10 @@ internal static class PlanCommand
         command.SetAction(async (parsed, _) =>
         {
             var campaign = await input.ReadAsync(parsed);
-            var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
+            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
             var cost = RunCost.Measure(plan);
-            Print(plan, cost, count, parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
+            Print(plan, cost, workerCount, parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
             return ExitCode.Ok;
         });
         return command;
@@ -43,39 +43,39 @@ internal static class PlanCommand
 
     private static void Print(ScenarioPlan plan, RunCost cost, int workers, string output, Terminal terminal)
     {
-        var parallel = Math.Min(workers, Environment.ProcessorCount);
-        var seconds = cost.EstimateSeconds(plan) / parallel;
+        var usedCores = Math.Min(workers, Environment.ProcessorCount);
+        var seconds = cost.EstimateSeconds(plan) / usedCores;
         if (output == "json")
         {
-            PrintJson(plan, cost, parallel, seconds);
+            PrintJson(plan, cost, usedCores, seconds);
             return;
         }
 
         if (output == "table")
         {
-            PrintFacts(plan, cost, parallel, seconds, terminal);
+            PrintFacts(plan, cost, usedCores, seconds, terminal);
         }
 
         PrintCells(plan, output, terminal);
     }
 
-    private static void PrintFacts(ScenarioPlan plan, RunCost cost, int parallel, double seconds, Terminal terminal)
+    private static void PrintFacts(ScenarioPlan plan, RunCost cost, int usedCores, double seconds, Terminal terminal)
     {
         var campaign = plan.Campaign;
-        var names = string.Join(", ", plan.Cells.SweptAxes.Select(a => a.Name));
-        var named = Enumerable.Range(0, (int)(plan.Cells.Count - plan.Cells.SweptCount))
+        var axisNames = string.Join(", ", plan.Cells.SweptAxes.Select(a => a.Name));
+        var presetNames = Enumerable.Range(0, (int)(plan.Cells.Count - plan.Cells.SweptCount))
             .Select(c => $", {campaign.GetCellName(plan.Cells.SweptCount + c)}").ToList();
         var design = campaign.Sweep.Design switch
         {
-            Design.Sobol => $"Sobol points over {names}",
-            Design.Saltelli => $"pairs of Sobol points over {names}",
-            Design.LatinHypercube => $"Latin hypercube over {names}",
-            _ when names.Length == 0 => "nothing is swept",
+            Design.Sobol => $"Sobol points over {axisNames}",
+            Design.Saltelli => $"pairs of Sobol points over {axisNames}",
+            Design.LatinHypercube => $"Latin hypercube over {axisNames}",
+            _ when axisNames.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
-        } + string.Concat(named.Take(MaxCellsShown)) + (named.Count > MaxCellsShown ? ", ..." : "");
+        } + string.Concat(presetNames.Take(MaxCellsShown)) + (presetNames.Count > MaxCellsShown ? ", ..." : "");
         var tick = QuantityFormat.Text(campaign.TickSeconds, Second.Info);
         var work = Text($"{Terminal.FormatCount(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
-        var cores = Text($"{parallel} of {Environment.ProcessorCount} cores");
+        var cores = Text($"{usedCores} of {Environment.ProcessorCount} cores");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
@@ -86,8 +86,10 @@ internal static class PlanCommand
         Terminal.WriteLine();
     }
 
-    private static void PrintJson(
-        ScenarioPlan plan, RunCost cost, int parallel, double seconds) => JsonOutput.Print(json =>
+    private static void PrintJson(ScenarioPlan plan, RunCost cost, int usedCores, double seconds) =>
+        JsonOutput.Print(json => WriteJson(json, plan, cost, usedCores, seconds));
+
+    private static void WriteJson(Utf8JsonWriter json, ScenarioPlan plan, RunCost cost, int usedCores, double seconds)
     {
         json.WriteString("campaign", plan.Campaign.Name);
         json.WriteNumber("cells", plan.Cells.Count);
@@ -96,7 +98,7 @@ internal static class PlanCommand
         json.WriteNumber("instances", plan.Campaign.Instances.Count);
         json.WriteNumber("shocks", plan.Campaign.Shocks.Count);
         json.WriteNumber("memoryBytesPerWorker", cost.Bytes);
-        json.WriteNumber("workers", parallel);
+        json.WriteNumber("workers", usedCores);
         json.WriteNumber("secondsEstimated", seconds);
         json.WriteNumber("pathTicks", PathTicks(plan));
         json.WriteNumber("nanosecondsPerPathTick", cost.SecondsPerPathTick * 1e9);
@@ -107,8 +109,9 @@ internal static class PlanCommand
         }
 
         json.WriteEndObject();
-    });
+    }
 
+    /// <summary>Returns the total work: the number of ticks on all paths of all cells.</summary>
     private static double PathTicks(ScenarioPlan plan) =>
         (double)plan.Cells.Count * plan.Campaign.Paths * plan.Campaign.Ticks;
 

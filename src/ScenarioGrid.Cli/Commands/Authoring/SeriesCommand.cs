@@ -20,7 +20,7 @@ internal static class SeriesCommand
             HelpName = "file",
             Arity = ArgumentArity.OneOrMore,
         };
-        var layout = PriceFileOptions.All.ToDictionary(option => option, CreateOption);
+        var formatOptions = PriceFileOptions.All.ToDictionary(option => option, CreateOption);
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("series",
@@ -30,13 +30,13 @@ internal static class SeriesCommand
             + "option once for all files, or once per file with 'auto' for its default.\n\n"
             + "Example: scenariogrid series eth.csv btc.csv --from 2020-01-01");
         command.Arguments.Add(files);
-        CommonOptions.AddTo(command, [.. layout.Values, output, noColor]);
+        CommonOptions.AddTo(command, [.. formatOptions.Values, output, noColor]);
         command.SetAction(parsed =>
         {
             try
             {
                 var paths = parsed.GetValue(files)!;
-                var values = layout.ToDictionary(pair => pair.Key, pair => parsed.GetValue(pair.Value) ?? []);
+                var values = formatOptions.ToDictionary(pair => pair.Key, pair => parsed.GetValue(pair.Value) ?? []);
                 var join = new PriceJoin(
                     [.. paths.Select((path, file) => PriceFile.Read(path, GetOptions(values, file, paths.Length)))]);
                 PrintWarnings(join);
@@ -96,9 +96,9 @@ internal static class SeriesCommand
         }
     }
 
-    private static IEnumerable<(string Name, Func<PriceBars, FormattedValue> Value)> Statistics(List<PriceBars> all)
+    private static IEnumerable<(string Name, Func<PriceBars, FormattedValue> Value)> Statistics(List<PriceBars> files)
     {
-        var returns = all.ToDictionary(b => b, b => new Sample(b.Returns()));
+        var returns = files.ToDictionary(b => b, b => new Sample(b.Returns()));
         yield return ("file", b => new FormattedValue(b.File, b.File));
         yield return ("first bar", b => Time(b.Rows[0]));
         yield return ("last bar", b => Time(b.Rows[^1]));
@@ -112,20 +112,21 @@ internal static class SeriesCommand
         yield return ("lowest", b => Number(returns[b].Min));
         yield return ("highest", b => Number(returns[b].Max));
         yield return ("excess kurtosis", b => Number(returns[b].ExcessKurtosis));
-        if (all.Count == 1)
+        if (files.Count == 1)
         {
             yield break;
         }
 
-        FormattedValue With(PriceBars bars, bool overGaps)
+        // The correlation with the first file. With overGaps, it includes the returns that span missing bars.
+        FormattedValue Correlation(PriceBars bars, bool overGaps)
         {
-            var (own, others) = all[0].CommonReturns(bars, overGaps);
-            return Number(Moments.Correlation(own, others));
+            var (firstFileReturns, otherReturns) = files[0].CommonReturns(bars, overGaps);
+            return Number(Moments.Correlation(firstFileReturns, otherReturns));
         }
 
-        yield return ("returns in common", b => Number(all[0].CommonReturns(b, overGaps: false).Own.Length));
-        yield return ("correlation", b => With(b, overGaps: false));
-        yield return ("correlation over gaps", b => With(b, overGaps: true));
+        yield return ("returns in common", b => Number(files[0].CommonReturns(b, overGaps: false).Own.Length));
+        yield return ("correlation", b => Correlation(b, overGaps: false));
+        yield return ("correlation over gaps", b => Correlation(b, overGaps: true));
     }
 
     private static FormattedValue Number(double value) =>

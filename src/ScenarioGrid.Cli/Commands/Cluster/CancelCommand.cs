@@ -10,18 +10,18 @@ internal static class CancelCommand
 {
     public static Command Create()
     {
-        var verb = new CampaignCommandBuilder();
+        var builder = new CampaignCommandBuilder();
         var reason = new Option<string>("--reason")
         {
             Description = "Reason to record in the log",
             HelpName = "text",
             DefaultValueFactory = _ => "",
         };
-        return verb.Create("cancel", "Cancel a campaign or a model check.\n\n"
+        return builder.Create("cancel", "Cancel a campaign or a model check.\n\n"
             + "The finished cells of a campaign remain available to 'show'.\n\n"
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
-            var name = parsed.GetValue(verb.Campaign)!;
+            var name = parsed.GetValue(builder.Campaign)!;
             if (name.StartsWith(CheckJob.IdPrefix, StringComparison.Ordinal))
             {
                 var job = await link.Client.CancelCheckAsync(name, parsed.GetValue(reason)!);

@@ -51,18 +51,21 @@ internal static class ClusterCommand
         command.SetAction(async (parsed, stop) =>
         {
             var count = parsed.GetValue(silos);
-            var first = parsed.GetValue(port);
+            var firstPort = parsed.GetValue(port);
             CommonOptions.Require(count is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
-            CommonOptions.Require(first is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
+            CommonOptions.Require(
+                firstPort is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
             var terminal = new Terminal(noColor: true);
             terminal.WriteMessage($"starting a store and {count} silos; logs are in {path}");
             var manager = new DevClusterManager(path, terminal) { Plugins = Plugin.FindAll(parsed.GetCatalog()) };
-            var state = await manager.UpAsync(count, first, stop);
+            var state = await manager.UpAsync(count, firstPort, stop);
             Print(state);
-            var flag = path == ClusterState.DefaultFolder ? "" : $" --cluster {state.Address?.Text}";
-            terminal.WriteMessage($"next: scenariogrid submit examples/coupled-crisis.yaml{flag} | scenariogrid cluster status"
-                + (flag.Length > 0 ? $" --dir {path}" : ""));
+            var isDefaultFolder = path == ClusterState.DefaultFolder;
+            var clusterOption = isDefaultFolder ? "" : $" --cluster {state.Address?.Text}";
+            var folderOption = isDefaultFolder ? "" : $" --dir {path}";
+            terminal.WriteMessage($"next: scenariogrid submit examples/coupled-crisis.yaml{clusterOption} | "
+                + $"scenariogrid cluster status{folderOption}");
             return ExitCode.Ok;
         });
         return command;

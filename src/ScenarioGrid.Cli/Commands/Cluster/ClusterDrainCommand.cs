@@ -37,8 +37,8 @@ internal static class ClusterDrainCommand
             var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
             var found = Find(status.Silos, parsed.GetValue(silo)!);
             await link.Service.DrainAsync(found.Silo, ClusterConnection.Caller);
-            var left = await WaitUntilLeftAsync(link, found.Silo, stop);
-            Terminal.WriteLine(FormattableString.Invariant($"{found.Silo} has left; working silos: {left}"));
+            var workingSilos = await WaitUntilLeftAsync(link, found.Silo, stop);
+            Terminal.WriteLine(FormattableString.Invariant($"{found.Silo} has left; working silos: {workingSilos}"));
             return ExitCode.Ok;
         });
         return command;
@@ -61,8 +61,8 @@ internal static class ClusterDrainCommand
     /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
     private static async Task<int> WaitUntilLeftAsync(ClusterConnection link, string silo, CancellationToken stop)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_timeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeout.CancelAfter(s_timeout);
         try
         {
             while (true)
@@ -73,7 +73,7 @@ internal static class ClusterDrainCommand
                     return silos.Count(s => s.State == HeartbeatService.Working);
                 }
 
-                await Task.Delay(s_pollInterval, limit.Token);
+                await Task.Delay(s_pollInterval, timeout.Token);
             }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)

@@ -15,8 +15,10 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 internal static class ClusterStatusCommand
 {
     private static readonly string[] Columns =
-        ["silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine",
-            "started"];
+        [
+            "silo", "host", "state", "busy", "slots", "cells", "pathTicksPerSecond", "heartbeatAgeMs", "engine",
+            "started",
+        ];
 
     private static readonly string[] Titles =
         ["silo", "host", "state", "busy", "slots", "cells", "path-ticks/s", "heartbeat age ms", "engine", "started"];
@@ -38,7 +40,7 @@ internal static class ClusterStatusCommand
             var address = ClusterOption.FindSpecified(parsed.GetValue(cluster));
             if (address is null && ClusterState.Read(parsed.GetValue(folder)!) is { } state)
             {
-                NoteProcesses(state, terminal);
+                ReportExitedProcesses(state, terminal);
                 address = ClusterOption.Local(state)
                     ?? throw new CommandException(
                         ExitCode.Unreachable, "no silo is running; start one with: scenariogrid cluster up");
@@ -46,14 +48,15 @@ internal static class ClusterStatusCommand
 
             await using var link = await ClusterConnection.OpenAsync(
                 address ?? ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, stop);
-            Print(await link.Service.GetClusterStatusAsync(ClusterConnection.Caller), parsed.GetValue(output)!, terminal);
+            var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
+            Print(status, parsed.GetValue(output)!, terminal);
             return ExitCode.Ok;
         });
         return command;
     }
 
     /// <summary>Reports each process of a development cluster that has exited.</summary>
-    private static void NoteProcesses(ClusterState state, Terminal terminal)
+    private static void ReportExitedProcesses(ClusterState state, Terminal terminal)
     {
         foreach (var silo in state.Silos.Where(s => !s.Process.IsAlive))
         {
@@ -97,8 +100,8 @@ internal static class ClusterStatusCommand
         return
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != "idle"), silo.Slots.Length, silo.Cells,
-            new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)), silo.HeartbeatAgeMs,
-            silo.Engine,
+            new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)),
+            silo.HeartbeatAgeMs, silo.Engine,
             new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
                 Terminal.FormatDuration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];

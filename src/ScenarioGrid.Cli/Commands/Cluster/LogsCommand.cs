@@ -13,12 +13,12 @@ internal static class LogsCommand
 
     public static Command Create()
     {
-        var verb = new CampaignCommandBuilder();
+        var builder = new CampaignCommandBuilder();
         var follow = new Option<bool>("--follow", "-f") { Description = "Keep printing until the campaign ends" };
-        return verb.Create("logs", "Print the event log of a campaign.\n\n"
+        return builder.Create("logs", "Print the event log of a campaign.\n\n"
             + "Example: scenariogrid logs coupled-crisis-01 --follow", async (link, parsed, _, stop) =>
         {
-            var id = (await link.FindAsync(parsed.GetValue(verb.Campaign)!)).Campaign;
+            var id = (await link.FindAsync(parsed.GetValue(builder.Campaign)!)).Campaign;
             for (var next = 0L; ; await Task.Delay(s_pollInterval, stop))
             {
                 // Read the status first. If the campaign has ended by then, the log is complete.

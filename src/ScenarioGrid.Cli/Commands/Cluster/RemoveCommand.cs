@@ -35,21 +35,23 @@ internal static class RemoveCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var named = parsed.GetValue(names)!;
+            var ids = parsed.GetValue(names)!;
             var isConfirmed = parsed.GetValue(yes);
             if (parsed.GetValue(cluster) is null or ClusterAddress.None)
             {
                 // Resolve all names first, so that a wrong one is reported before anything is deleted.
-                var paths = named.Select(name => CommonOptions.GetRunPath(parsed.GetValue(runs)!, name)).Distinct().ToList();
-                return paths.Select(path => RemoveLocal(path, isConfirmed)).FirstOrDefault(
-                    exit => exit != ExitCode.Ok, ExitCode.Ok);
+                var root = parsed.GetValue(runs)!;
+                var paths = ids.Select(name => CommonOptions.GetRunPath(root, name)).Distinct().ToList();
+                return paths
+                    .Select(path => RemoveLocal(path, isConfirmed))
+                    .FirstOrDefault(exit => exit != ExitCode.Ok, ExitCode.Ok);
             }
 
             var exitCode = ExitCode.Ok;
-            for (var i = 0; i < named.Length && exitCode == ExitCode.Ok; i++)
+            for (var i = 0; i < ids.Length && exitCode == ExitCode.Ok; i++)
             {
                 exitCode = await RemoveRemoteAsync(
-                    ClusterOption.GetRequired(parsed.GetValue(cluster)), named[i], isConfirmed, stop);
+                    ClusterOption.GetRequired(parsed.GetValue(cluster)), ids[i], isConfirmed, stop);
             }
 
             return exitCode;

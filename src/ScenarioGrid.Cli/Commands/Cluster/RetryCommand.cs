@@ -9,13 +9,13 @@ internal static class RetryCommand
 {
     public static Command Create()
     {
-        var verb = new CampaignCommandBuilder();
-        return verb.Create("retry", "Recompute the failed, damaged or disputed cells.\n\n"
+        var builder = new CampaignCommandBuilder();
+        return builder.Create("retry", "Recompute the failed, damaged or disputed cells.\n\n"
             + "The campaign must have completed. The next 'show' updates the local run folder.\n\n"
             + "Example: scenariogrid retry coupled-crisis-01",
             async (link, parsed, terminal, _) =>
         {
-            var before = await link.FindAsync(parsed.GetValue(verb.Campaign)!);
+            var before = await link.FindAsync(parsed.GetValue(builder.Campaign)!);
             var id = before.Campaign;
             await link.Service.RetryAsync(id, ClusterConnection.Caller);
             Terminal.WriteLine(before.Failed > 0

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Models;
 using ScenarioGrid.Silo.Hosting;

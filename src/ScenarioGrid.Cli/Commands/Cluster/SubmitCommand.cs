@@ -33,8 +33,10 @@ internal static class SubmitCommand
             DefaultValueFactory = _ => "normal",
         };
         priority.AcceptOnlyFromAmong("low", "normal", "high");
-        var partitioned = new Option<bool>(
-            "--partitioned") { Description = "Split each scenario across several silos" };
+        var partitioned = new Option<bool>("--partitioned")
+        {
+            Description = "Split each scenario across several silos",
+        };
         var noWait = new Option<bool>("--no-wait") { Description = "Print the id and return without waiting" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
@@ -45,12 +47,12 @@ internal static class SubmitCommand
         CommonOptions.AddTo(command, cluster, runs, id, block, priority, partitioned, noWait, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
-            var paths = CommonOptions.CheckBlock(parsed.GetValue(block));
+            var blockPaths = CommonOptions.CheckBlock(parsed.GetValue(block));
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var address = ClusterOption.GetRequired(parsed.GetValue(cluster));
-            var submission = new CampaignSubmission(campaign.Text, paths, parsed.GetValue(partitioned),
+            var submission = new CampaignSubmission(campaign.Text, blockPaths, parsed.GetValue(partitioned),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId };
@@ -72,9 +74,9 @@ internal static class SubmitCommand
     private static void PrintResponse(
         Campaign campaign, SubmitResponse response, string output, bool isDetached, Terminal terminal)
     {
-        var known = response.IsNew ? "" : ", already submitted";
+        var repeatNote = response.IsNew ? "" : ", already submitted";
         terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} cells ")
-            + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{known}"));
+            + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{repeatNote}"));
         if (isDetached && output == "json")
         {
             JsonOutput.Print(json =>
@@ -96,7 +98,8 @@ internal static class SubmitCommand
 
         if (isDetached)
         {
-            terminal.WriteMessage($"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
+            terminal.WriteMessage(
+                $"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
         }
     }
 

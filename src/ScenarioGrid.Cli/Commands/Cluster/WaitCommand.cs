@@ -30,20 +30,20 @@ internal static class WaitCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
             if (parsed.GetValue(timeout) is { } text)
             {
-                limit.CancelAfter(TimeoutOption.Parse(text));
+                deadline.CancelAfter(TimeoutOption.Parse(text));
             }
 
             var terminal = new Terminal(noColor: true);
             try
             {
                 await using var link = await ClusterConnection.OpenAsync(
-                    ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, limit.Token);
-                return await WaitForAllAsync(link, parsed.GetValue(ids)!, terminal, limit.Token);
+                    ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, deadline.Token);
+                return await WaitForAllAsync(link, parsed.GetValue(ids)!, terminal, deadline.Token);
             }
-            catch (OperationCanceledException) when (limit.IsCancellationRequested && !stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (deadline.IsCancellationRequested && !stop.IsCancellationRequested)
             {
                 terminal.WriteMessage($"timed out after {parsed.GetValue(timeout)}; the campaigns keep running");
                 return ExitCode.TimedOut;

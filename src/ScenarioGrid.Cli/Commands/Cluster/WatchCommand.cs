@@ -12,14 +12,14 @@ internal static class WatchCommand
 
     public static Command Create()
     {
-        var verb = new CampaignCommandBuilder();
-        return verb.Create("watch", "Show the progress of a campaign until it ends.\n\n"
+        var builder = new CampaignCommandBuilder();
+        return builder.Create("watch", "Show the progress of a campaign until it ends.\n\n"
             + "After Ctrl-C the campaign keeps running. "
             + "The exit code is that of 'run': 99 fail, 98 undecided or not tested, 1 incomplete or "
             + "disputed.\n\n"
             + "Example: scenariogrid watch coupled-crisis-01", async (link, parsed, terminal, stop) =>
         {
-            var id = (await link.FindAsync(parsed.GetValue(verb.Campaign)!)).Campaign;
+            var id = (await link.FindAsync(parsed.GetValue(builder.Campaign)!)).Campaign;
             try
             {
                 var status = await WatchAsync(link, id, terminal, stop);

@@ -100,7 +100,9 @@ internal sealed class CampaignInput
             ?? throw new CommandException(problems);
     }
 
-    /// <summary>Binds a campaign on a pool thread, because reading its price files can take seconds.</summary>
+    /// <summary>
+    /// Builds the campaign from its source on a pool thread, because reading its price files can take seconds.
+    /// </summary>
     private static async Task<Campaign> BindAsync(CampaignSource source, IReadOnlyList<string> overrides)
     {
         var problems = new DiagnosticBag();
@@ -110,20 +112,22 @@ internal sealed class CampaignInput
     /// <summary>Reads a file, up to four times the size limit, so that the parser can report the excess.</summary>
     internal static byte[] ReadBounded(string path)
     {
-        var isInput = path == "-";
-        if (!isInput && !System.IO.File.Exists(path))
+        var isStandardInput = path == "-";
+        if (!isStandardInput && !System.IO.File.Exists(path))
         {
             throw new CommandException(ExitCode.Usage, $"there is no file {path}");
         }
 
-        if (!isInput && new FileInfo(path).Length == 0)
+        if (!isStandardInput && new FileInfo(path).Length == 0)
         {
             // Pipes and devices also report a length of 0, and reading them could block forever.
-            return !path.StartsWith("/dev/", StringComparison.Ordinal) ? [] : throw new CommandException(
-                ExitCode.Usage, $"{path} is not a regular file; write - to read from standard input");
+            return path.StartsWith("/dev/", StringComparison.Ordinal)
+                ? throw new CommandException(
+                    ExitCode.Usage, $"{path} is not a regular file; write - to read from standard input")
+                : [];
         }
 
-        using var file = isInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);
+        using var file = isStandardInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);
         var bytes = new byte[SpecText.MaxBytes * 4];
         return bytes[..file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)];
     }

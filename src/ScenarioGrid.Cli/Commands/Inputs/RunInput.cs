@@ -40,17 +40,17 @@ internal sealed class RunInput
     {
         var root = parsed.GetValue(Runs)!;
         var catalog = parsed.GetCatalog();
-        var flag = parsed.GetValue(Cluster);
+        var clusterText = parsed.GetValue(Cluster);
         var localPath = CommonOptions.FindRunPath(root, id);
         var hasLocalCopy = localPath is not null;
-        if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(flag) is not { } address)
+        if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(clusterText) is not { } address)
         {
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
 
         // A run computed on this machine takes precedence unless --cluster is given.
         var isLocalRun = hasLocalCopy && RunManifest.Read(Path.Combine(localPath!, "manifest.json")).Cluster is null;
-        var isExplicit = flag is not null;
+        var isExplicit = clusterText is not null;
         if (isLocalRun && !isExplicit)
         {
             terminal.WriteMessage($"{id} is a local run; for the campaign with this id on the cluster, add --cluster "

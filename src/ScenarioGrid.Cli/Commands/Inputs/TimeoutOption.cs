@@ -22,13 +22,13 @@ internal static class TimeoutOption
     public static TimeSpan Parse(string text)
     {
         const double maxSeconds = 31 * 86_400;
-        var seconds = text.Length == 0 ? 0 : text[^1] switch { 'h' => 3600, 'm' => 60, _ => 1 };
+        var secondsPerUnit = text.Length == 0 ? 0 : text[^1] switch { 'h' => 3600, 'm' => 60, _ => 1 };
         var digits = text.TrimEnd('s', 'm', 'h');
         var isTime = text.Length - digits.Length <= 1
             && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _);
-        var number = isTime ? double.Parse(digits, CultureInfo.InvariantCulture) * seconds : -1;
-        CommonOptions.Require(number is >= 0 and <= maxSeconds,
+        var seconds = isTime ? double.Parse(digits, CultureInfo.InvariantCulture) * secondsPerUnit : -1;
+        CommonOptions.Require(seconds is >= 0 and <= maxSeconds,
             $"--timeout is '{text}'; write 90s, 10m or 2h, at most 31 days");
-        return TimeSpan.FromSeconds(number);
+        return TimeSpan.FromSeconds(seconds);
     }
 }

@@ -39,21 +39,23 @@ internal static class BalanceCommand
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (searched, found, reverseStress) = await rounds.SearchAsync(
+                var (searched, results, reverseStress) = await rounds.SearchAsync(
                     runRound => RobustSearch.RunAsync(campaign, runRound), stop);
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
-                    searched.WithOnlyCells(found.Select(r => r.Cell)), parsed.GetValue(search.Block),
+                    searched.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
-                folder.Add([.. found.Select((result, index) => result with { Cell = index })]);
+                folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
                 RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);
                 var outcome = await RunCompletion.WriteAsync(folder, stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
                 var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);
-                RunCompletion.PrintNextSteps(folder, FormattableString.Invariant(
-                    $"{found.Count} of {campaign.Sweep.Cells} cells, {Terminal.FormatCount(rounds.PathTicks)} path-ticks in ")
-                    + Terminal.FormatDuration(clock.Elapsed.TotalSeconds), terminal);
+                var work = Terminal.FormatCount(rounds.PathTicks);
+                var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
+                var summary = FormattableString.Invariant(
+                    $"{results.Count} of {campaign.Sweep.Cells} cells, {work} path-ticks in {duration}");
+                RunCompletion.PrintNextSteps(folder, summary, terminal);
                 return exit;
             }, stop);
         });

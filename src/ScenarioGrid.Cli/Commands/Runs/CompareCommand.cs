@@ -43,16 +43,18 @@ internal static class CompareCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             var baseline = Split(parsed.GetValue(from.Run)!);
             var other = Split(parsed.GetValue(to)!);
-            using var first = await from.OpenAsync(parsed, baseline.Run, terminal, stop);
-            using var second = baseline.Run == other.Run
-                ? null : await from.OpenAsync(parsed, other.Run, terminal, stop);
-            var a = Read(first, baseline.Cell);
-            var b = Read(second ?? first, other.Cell);
+            using var fromRun = await from.OpenAsync(parsed, baseline.Run, terminal, stop);
+            using var toRun = baseline.Run == other.Run
+                ? null
+                : await from.OpenAsync(parsed, other.Run, terminal, stop);
+            var fromCell = Read(fromRun, baseline.Cell);
+            var toCell = Read(toRun ?? fromRun, other.Cell);
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
-                .Select(l => ChangeLimit.Parse(l, b.Campaign, problems)).ToList();
+                .Select(text => ChangeLimit.Parse(text, toCell.Campaign, problems)).ToList();
             Terminal.WriteWarnings(problems.Warnings);
-            foreach (var limit in changeLimits.OfType<ChangeLimit>().Where(l => a.Find(l.Measure, l.Statistic) is null))
+            var unknown = changeLimits.OfType<ChangeLimit>().Where(l => fromCell.Find(l.Measure, l.Statistic) is null);
+            foreach (var limit in unknown)
             {
                 var name = Diagnostic.Quote($"{limit.Measure}.{limit.Statistic}");
                 problems.Add("--fail-if", 1, 1, "UNKNOWN_MEASURE",
@@ -64,10 +66,10 @@ internal static class CompareCommand
                 throw new CommandException(problems);
             }
 
-            var comparison = CellComparison.Compare(a, b, [.. changeLimits.Select(w => w!)]);
+            var comparison = CellComparison.Compare(fromCell, toCell, [.. changeLimits.Select(limit => limit!)]);
             if (parsed.GetValue(output) == "table")
             {
-                Print(comparison, Title(baseline.Run, a), Title(other.Run, b), terminal);
+                Print(comparison, Title(baseline.Run, fromCell), Title(other.Run, toCell), terminal);
             }
             else
             {
@@ -102,8 +104,8 @@ internal static class CompareCommand
     {
         if (folder.Manifest.DisputedCells > 0)
         {
-            throw new CommandException(
-                ExitCode.Failed, $"{folder.Id}: {ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells)}");
+            var dispute = ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells);
+            throw new CommandException(ExitCode.Failed, $"{folder.Id}: {dispute}");
         }
 
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
@@ -113,7 +115,8 @@ internal static class CompareCommand
             $"{folder.Id} has no cell {number}; its cells are 0 to {folder.Grid.Count - 1}"));
         var result = folder.Read().FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
             ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
-        return result.Error is null ? new ComparedCell(folder.Campaign, folder.Grid, result)
+        return result.Error is null
+            ? new ComparedCell(folder.Campaign, folder.Grid, result)
             : throw new CommandException(
                 ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
     }
@@ -156,12 +159,8 @@ internal static class CompareCommand
         }
 
         Terminal.WriteLine();
-        terminal.WriteTable(["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(m =>
-            (IReadOnlyList<StyledText>)
-            [
-                m.Label, OutcomePrinter.FormatValue(m.From.Value, m.Unit), OutcomePrinter.FormatValue(m.To.Value, m.Unit),
-                m.DifferenceText, m.IntervalText, FormatChange(m),
-            ])]);
+        terminal.WriteTable(
+            ["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(CreateRow)]);
         if (comparison.Limits.Count > 0)
         {
             Terminal.WriteLine();
@@ -170,6 +169,16 @@ internal static class CompareCommand
                     (IReadOnlyList<StyledText>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }
     }
+
+    private static IReadOnlyList<StyledText> CreateRow(ComparedMeasure measure) =>
+    [
+        measure.Label,
+        OutcomePrinter.FormatValue(measure.From.Value, measure.Unit),
+        OutcomePrinter.FormatValue(measure.To.Value, measure.Unit),
+        measure.DifferenceText,
+        measure.IntervalText,
+        FormatChange(measure),
+    ];
 
     private static StyledText FormatChange(ComparedMeasure measure) => measure.Change switch
     {

@@ -71,7 +71,8 @@ internal static class ListCommand
 
             if (ClusterOption.Find(parsed.GetValue(cluster)) is not null)
             {
-                terminal.WriteMessage("a local cluster is running; list its campaigns with: scenariogrid list --cluster local");
+                terminal.WriteMessage(
+                    "a local cluster is running; list its campaigns with: scenariogrid list --cluster local");
             }
 
             return ExitCode.Ok;

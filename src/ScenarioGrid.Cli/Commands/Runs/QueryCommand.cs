@@ -42,9 +42,9 @@ internal static partial class QueryCommand
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
             var statement = parsed.GetValue(sql)!;
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            limit.CancelAfter(TimeoutOption.Parse(parsed.GetValue(timeout)!));
-            var stopOrTimeout = limit.Token;
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            deadline.CancelAfter(TimeoutOption.Parse(parsed.GetValue(timeout)!));
+            var stopOrTimeout = deadline.Token;
             var scratch = Directory.CreateTempSubdirectory("scenariogrid-").FullName;
             try
             {
@@ -75,7 +75,10 @@ internal static partial class QueryCommand
         return command;
     }
 
-    /// <summary>Returns the labels of categorical axes, so that queries use the same names as exports.</summary>
+    /// <summary>
+    /// Returns the labels of the swept parameters whose values are choices rather than numbers, so that queries use the
+    /// same names as exports.
+    /// </summary>
     private static IEnumerable<(string, IEnumerable<(double, string)>)> GetLabels(RunFolder folder) =>
         folder.Grid.Axes.Where(a => a.Unit is null).Select(a => (ResultTable.GetColumnName(a.Name, null),
             (a.ListedLevels ?? []).Concat(a.ExtraLabels.Keys).Select(v => (v, ReportData.Label(a, v)))));
@@ -84,13 +87,15 @@ internal static partial class QueryCommand
     {
         stop.ThrowIfCancellationRequested();
         RowWriter? rows = null;
-        query.Run(sql, head => rows = new RowWriter(Console.Out, output, Distinct(head), terminal), row =>
-            rows!.Add(Array.ConvertAll(row, SpellInfinity)), stop);
+        query.Run(
+            sql,
+            columns => rows = new RowWriter(Console.Out, output, MakeUnique(columns), terminal),
+            row => rows!.Add(Array.ConvertAll(row, SpellInfinity)),
+            stop);
         rows?.Dispose();
     }
 
-    /// <summary>Replaces an infinite number by text, because it would otherwise be written like a missing value.
-    /// </summary>
+    /// <summary>Replaces an infinite number by text, which keeps it distinct from a missing value.</summary>
     private static object? SpellInfinity(object? value) => value switch
     {
         double.PositiveInfinity or float.PositiveInfinity => "Infinity",
@@ -111,8 +116,8 @@ internal static partial class QueryCommand
         // mentions none, such as "show tables", gets all of them.
         string[] optionalTables = ["series", FeedbackTable.Name, PathTable.BaseCaseTable, PathTable.StressCaseTable];
         bool IsMentioned(string name) => sql.Contains(name, StringComparison.OrdinalIgnoreCase);
-        foreach (var name in optionalTables.Append("cells").Any(IsMentioned)
-            ? optionalTables.Where(IsMentioned) : optionalTables)
+        var mentionsAnyTable = optionalTables.Append("cells").Any(IsMentioned);
+        foreach (var name in mentionsAnyTable ? optionalTables.Where(IsMentioned) : optionalTables)
         {
             try
             {
@@ -132,17 +137,19 @@ internal static partial class QueryCommand
     }
 
     /// <summary>Returns the files of the table <c>cells</c>.</summary>
-    /// <remarks>These are the run's own parts if possible. An unfinished large run is limited to its complete parts.
-    /// Otherwise the table is written to the scratch folder; a wide one only with the columns that the query names.
+    /// <remarks>
+    /// The run's own Parquet files are used if the run is complete or large. For an unfinished large run, they cover
+    /// only the shards that are complete. In all other cases the table is written to the scratch folder. A table with
+    /// very many columns is always written there, with only the columns that the query names.
     /// </remarks>
     private static async Task<IReadOnlyList<string>> GetCellFilesAsync(
         RunFolder folder, string scratch, string sql, CancellationToken stop)
     {
         var table = new ResultTable(folder.Campaign, folder.Grid);
-        var usesParts = !table.IsWide && (folder.Manifest.State == "completed" || folder.IsLarge);
-        if (usesParts && folder.Files("cells") is { Count: > 0 } parts)
+        var usesRunFiles = !table.IsWide && (folder.Manifest.State == "completed" || folder.IsLarge);
+        if (usesRunFiles && folder.Files("cells") is { Count: > 0 } runFiles)
         {
-            return parts;
+            return runFiles;
         }
 
         var words = Word().Matches(sql).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
@@ -170,7 +177,7 @@ internal static partial class QueryCommand
     private static partial Regex Word();
 
     /// <summary>Adds suffixes to repeated column names, because JSON keys must be unique.</summary>
-    private static List<string> Distinct(IReadOnlyList<string> names)
+    private static List<string> MakeUnique(IReadOnlyList<string> names)
     {
         var distinct = new List<string>();
         foreach (var name in names)

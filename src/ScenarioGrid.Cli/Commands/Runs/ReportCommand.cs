@@ -37,7 +37,8 @@ internal static class ReportCommand
                 $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
                 + $"read the results with: scenariogrid query {folder.Id} \"select ...\"");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
-            var outcome = await RunCompletion.RunCancellableAsync(() => StoredRun.Analyse(folder, withSeries: true), stop);
+            var outcome = await RunCompletion.RunCancellableAsync(
+                () => StoredRun.Analyse(folder, withSeries: true), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(outcome, stream));
             ShowCommand.WarnIfUnfinished(folder, new Terminal(noColor: true));

@@ -31,7 +31,7 @@ internal static class ResumeCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
+            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             using var folder = await CommonOptions.OpenAsync(
                 parsed.GetValue(runs)!, parsed.GetValue(run)!, parsed.GetCatalog(), repair: true);
             var engine = EngineVersion.Compute(folder.Campaign.Catalog);
@@ -46,11 +46,12 @@ internal static class ResumeCommand
             if (parsed.GetValue(paths) is { } pathCount)
             {
                 using var extended = await CreateExtendedRunAsync(
-                    folder, pathCount, count, parsed.GetValue(runs)!, terminal);
-                return await RunCommand.ExecuteAsync(extended, count, parsed.GetValue(output)!, terminal, stop, folder);
+                    folder, pathCount, workerCount, parsed.GetValue(runs)!, terminal);
+                return await RunCommand.ExecuteAsync(
+                    extended, workerCount, parsed.GetValue(output)!, terminal, stop, earlier: folder);
             }
 
-            CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), count);
+            CommonOptions.CheckMemory(new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), workerCount);
             if (folder.Manifest.Cluster is { } cluster && folder.Count < folder.Grid.Count)
             {
                 terminal.WriteMessage(
@@ -59,7 +60,7 @@ internal static class ResumeCommand
             }
 
             folder.Resume(DateTime.UtcNow);
-            return await RunCommand.ExecuteAsync(folder, count, parsed.GetValue(output)!, terminal, stop);
+            return await RunCommand.ExecuteAsync(folder, workerCount, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
@@ -76,8 +77,8 @@ internal static class ResumeCommand
 
         if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.BaseCaseTable)))
         {
-            terminal.WriteMessage($"all paths will be recomputed: {folder.Id} did not store them, because it has too many, "
-                + "uses importance splitting or was made by an earlier version");
+            terminal.WriteMessage($"all paths will be recomputed: {folder.Id} did not store them, because it has too "
+                + "many, uses importance splitting or was made by an earlier version");
         }
 
         var campaign = await CampaignInput.ReadAsync(

@@ -120,14 +120,14 @@ internal static class ReverseStressCommand
         }
     }
 
-    /// <summary>Returns the row for one stress direction applied on its own.</summary>
+    /// <summary>Returns the row for one uncertainty that is stressed on its own.</summary>
     private static IReadOnlyList<StyledText> CreateRow(ReverseStressResult result, int index)
     {
         var text = result.CreateText();
         string Format(double severity) => text.FormatValue(index, severity);
 
         var direction = result.Directions[index];
-        StyledText[] declared = [direction.Name, Format(0), Format(1)];
+        StyledText[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
         if (result.SingleStresses[index] is not { } point)
         {
             var maxSeverity = Math.Min(direction.MaxSeverity, ReverseStressSearch.MaxDistance);

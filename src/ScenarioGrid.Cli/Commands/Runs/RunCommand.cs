@@ -33,15 +33,15 @@ internal static class RunCommand
         CommonOptions.AddTo(command, runs, id, block, workers, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
-            var paths = CommonOptions.CheckBlock(parsed.GetValue(block));
-            var count = CommonOptions.CheckWorkers(parsed.GetValue(workers));
+            var blockPaths = CommonOptions.CheckBlock(parsed.GetValue(block));
+            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed);
-            CommonOptions.CheckMemory(new ScenarioPlan(campaign, paths), count);
+            CommonOptions.CheckMemory(new ScenarioPlan(campaign, blockPaths), workerCount);
             using var folder = RunFolder.Create(
-                parsed.GetValue(runs)!, parsed.GetValue(id), campaign, paths, DateTime.UtcNow);
+                parsed.GetValue(runs)!, parsed.GetValue(id), campaign, blockPaths, DateTime.UtcNow);
             var terminal = new Terminal(parsed.GetValue(noColor));
-            return await ExecuteAsync(folder, count, parsed.GetValue(output)!, terminal, stop);
+            return await ExecuteAsync(folder, workerCount, parsed.GetValue(output)!, terminal, stop);
         });
         return command;
     }
@@ -58,20 +58,20 @@ internal static class RunCommand
         RunFolder? earlier = null)
     {
         var clock = Stopwatch.StartNew();
-        var known = folder.Count;
-        var progress = new LocalProgress(terminal, known, folder.Campaign.Ticks);
-        var knownText = known > 0 ? FormattableString.Invariant($", {known} cells already done") : "";
+        var initialCells = folder.Count;
+        var progress = new LocalProgress(terminal, initialCells, folder.Campaign.Ticks);
+        var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} cells already done") : "";
         terminal.WriteMessage(FormattableString.Invariant(
             $"{folder.Id}: {folder.Grid.Count} cells x {folder.Campaign.PathsText} paths x ")
-            + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{knownText}"));
+            + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
         try
         {
             var outcome = await ComputeAsync(folder, workers, progress.Show, stop, earlier);
             terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, outcome, output, terminal, stop);
-            var took = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
-            var what = FormattableString.Invariant($"{folder.Count - known} cells in {took}");
-            RunCompletion.PrintNextSteps(folder, what, terminal);
+            var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
+            var summary = FormattableString.Invariant($"{folder.Count - initialCells} cells in {duration}");
+            RunCompletion.PrintNextSteps(folder, summary, terminal);
             return exit;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -83,17 +83,23 @@ internal static class RunCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.WriteMessage($"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage(
+                $"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
-            terminal.WriteMessage($"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage(
+                $"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
             throw;
         }
     }
-    /// <summary>Computes what is missing in a folder and writes its report; the folder says how it ended.</summary>
-    /// <returns>What it came to; null for a large run.</returns>
+
+    /// <summary>
+    /// Computes the missing cells of a run, writes its report and records in its manifest whether it completed or was
+    /// interrupted.
+    /// </summary>
+    /// <returns>The outcome, or null if the run is too large for a report.</returns>
     public static async Task<RunOutcome?> ComputeAsync(
         RunFolder folder, int workers, Action<RunProgress> progress, CancellationToken stop, RunFolder? earlier = null)
     {

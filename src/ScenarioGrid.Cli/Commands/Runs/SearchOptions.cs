@@ -45,7 +45,8 @@ internal sealed class SearchOptions
         {
             if (parsed.GetValue(_cluster) is { } address)
             {
-                await using var link = await ClusterConnection.OpenAsync(ClusterOption.GetRequired(address), terminal, stop);
+                await using var link = await ClusterConnection.OpenAsync(
+                    ClusterOption.GetRequired(address), terminal, stop);
                 return await RunOnAsync(SearchGrid.FromCluster(link, campaign.Catalog));
             }
 

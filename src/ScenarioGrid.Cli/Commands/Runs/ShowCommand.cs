@@ -48,7 +48,8 @@ internal static class ShowCommand
     {
         if (folder.Manifest.DisputedCells > 0)
         {
-            terminal.WriteMessage($"{folder.Id}: {ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells)}");
+            var dispute = ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells);
+            terminal.WriteMessage($"{folder.Id}: {dispute}");
         }
 
         if (folder.Count < folder.Grid.Count)
@@ -57,7 +58,8 @@ internal static class ShowCommand
         }
         else if (folder.Manifest.State != "completed")
         {
-            terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
+            terminal.WriteMessage(
+                $"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
         }
     }
 

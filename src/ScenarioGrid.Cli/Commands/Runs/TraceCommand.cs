@@ -20,8 +20,11 @@ public static class TraceCommand
 {
     public static Command Create()
     {
-        var source = new Argument<string>(
-            "run|file") { Description = "Run id or campaign file", HelpName = "run|file" };
+        var source = new Argument<string>("run|file")
+        {
+            Description = "Run id or campaign file",
+            HelpName = "run|file",
+        };
         source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var run = new RunInput(source);
         var cell = new Option<long>("--cell") { Description = "Cell number", HelpName = "n", Required = true };
@@ -85,7 +88,7 @@ public static class TraceCommand
     /// <summary>
     /// Returns the plan and, if the run stored them, the values by which the cell's paths are ranked.
     /// </summary>
-    private static async Task<(ScenarioPlan Plan, double[]? Known)> PlanAsync(
+    private static async Task<(ScenarioPlan Plan, double[]? Ranking)> PlanAsync(
         RunInput run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
@@ -94,7 +97,8 @@ public static class TraceCommand
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
-        return (new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths), PathTable.ReadFirstObjective(folder, cell));
+        var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
+        return (plan, PathTable.ReadFirstObjective(folder, cell));
     }
 
     private static int PrintTimeline(
@@ -120,7 +124,7 @@ public static class TraceCommand
 
     private static int Replay(
         ScenarioPlan plan, long cell, int path, (int First, int Last) window, List<Column> columns, string output,
-            Terminal terminal, CancellationToken stop)
+        Terminal terminal, CancellationToken stop)
     {
         double[]? measures = null;
         var exit = ExitCode.Ok;
@@ -148,14 +152,14 @@ public static class TraceCommand
 
         if (measures is not null)
         {
-            NoteMeasures(plan.Campaign, cell, path, measures, terminal);
+            PrintMeasures(plan.Campaign, cell, path, measures, terminal);
         }
 
         return exit;
     }
 
     /// <summary>Prints the measures of the path to standard error, so that standard output remains one table.</summary>
-    private static void NoteMeasures(Campaign campaign, long cell, int path, double[] measures, Terminal terminal)
+    private static void PrintMeasures(Campaign campaign, long cell, int path, double[] measures, Terminal terminal)
     {
         terminal.WriteMessage(string.Create(
             CultureInfo.InvariantCulture, $"cell {cell}, path {path}, measures of the whole path:"));
@@ -164,7 +168,8 @@ public static class TraceCommand
         {
             var name = campaign.Measures[m].Name.PadRight(width);
             var unit = campaign.Measures[m].Port.Unit.Symbol;
-            terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture, $"  {name}  {measures[m]:R} {unit}").TrimEnd());
+            var line = string.Create(CultureInfo.InvariantCulture, $"  {name}  {measures[m]:R} {unit}");
+            terminal.WriteMessage(line.TrimEnd());
         }
     }
 
@@ -211,8 +216,8 @@ public static class TraceCommand
                 ExitCode.NotFound, $"there is no instance '{instance}'{Suggestion.Text(instance, names)}");
         }
 
-        var bound = ScenarioFactory.CreateInstances(plan);
-        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), bound, Vec.MaxWidth);
+        var instances = ScenarioFactory.CreateInstances(plan);
+        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), instances, Vec.MaxWidth);
         var columns = new List<Column>();
         for (var i = 0; i < campaign.Instances.Count; i++)
         {
@@ -224,7 +229,7 @@ public static class TraceCommand
                     && (withState || ports[port].Kind is LaneKind.Output or LaneKind.Push))
                 {
                     columns.AddRange(
-                        GetPortColumns(spec, ports[port], new LaneAddress(i, port, 0), bound[i].Lanes[port]));
+                        GetPortColumns(spec, ports[port], new LaneAddress(i, port, 0), instances[i].Lanes[port]));
                 }
             }
         }
@@ -232,7 +237,10 @@ public static class TraceCommand
         return columns;
     }
 
-    /// <summary>Returns one column per row of each lane. For internal state, only the first row is included.</summary>
+    /// <summary>
+    /// Returns the columns of a port. A lane can hold several values per path (rows), such as one per cohort, and each
+    /// gets a column. For internal state, only the first row is included.
+    /// </summary>
     private static IEnumerable<Column> GetPortColumns(InstanceSpec spec, PortInfo port, LaneAddress at, Lane[] lanes)
     {
         var rows = port.Kind == LaneKind.State ? 1 : lanes.Select(l => l.Rows).FirstOrDefault();

@@ -61,7 +61,8 @@ internal static class UiCommand
         var terminal = new Terminal(noColor: true);
         var address = "";
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
-        var access = new PageAccess(next => terminal.WriteMessage($"A browser logged in. For another one: {GetUrl(next)}"));
+        var access = new PageAccess(
+            nextSecret => terminal.WriteMessage($"A browser logged in. For another one: {GetUrl(nextSecret)}"));
         await using var app = PageServer.Build(cache, portNumber, access);
         try
         {

@@ -37,14 +37,17 @@ internal static class VerifyCommand
             var terminal = new Terminal(noColor: true);
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             CheckEngine(folder, terminal);
-            var only = parsed.GetValue(cell);
-            var count = Count(parsed.GetValue(cells), folder.Count);
-            var sample = only is null ? ReproducibilityCheck.Sample(folder.Campaign.Seed, folder.Read(), count)
-                : [.. folder.Read().Where(r => r.Cell == only).Take(1)];
+            var requestedCell = parsed.GetValue(cell);
+            var count = GetSampleSize(parsed.GetValue(cells), folder.Count);
+            var sample = requestedCell is null
+                ? ReproducibilityCheck.Sample(folder.Campaign.Seed, folder.Read(), count)
+                : [.. folder.Read().Where(r => r.Cell == requestedCell).Take(1)];
             if (sample.Count == 0)
             {
-                throw new CommandException(ExitCode.NotFound, only is null ? $"{folder.Id} has no results to check"
-                    : FormattableString.Invariant($"{folder.Id} has no result of cell {only}"));
+                var message = requestedCell is null
+                    ? $"{folder.Id} has no results to check"
+                    : FormattableString.Invariant($"{folder.Id} has no result of cell {requestedCell}");
+                throw new CommandException(ExitCode.NotFound, message);
             }
 
             var plan = new ScenarioPlan(
@@ -72,16 +75,16 @@ internal static class VerifyCommand
         }
     }
 
-    private static int Count(string? text, long known)
+    private static int GetSampleSize(string? text, long resultCount)
     {
         if (text == "all")
         {
-            return (int)known;
+            return (int)resultCount;
         }
 
         if (text is null)
         {
-            return Math.Clamp((int)Math.Ceiling(known * 0.05), MinSampleSize, MaxSampleSize);
+            return Math.Clamp((int)Math.Ceiling(resultCount * 0.05), MinSampleSize, MaxSampleSize);
         }
 
         var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count);

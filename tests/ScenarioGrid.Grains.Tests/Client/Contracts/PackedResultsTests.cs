@@ -24,12 +24,12 @@ public sealed class PackedResultsTests
 
     [Fact]
     public void A_damaged_entry_is_either_read_or_rejected_as_invalid_data() =>
-        Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((offset, value, cut) =>
+        Gen.Select(Gen.Int[0, 400], Gen.Byte, Gen.Int[0, 400]).Sample((offset, value, maxLength) =>
         {
             var entry = PackedResults.Pack(
                 [.. Enumerable.Range(0, 9).Select(c => JobStoreFixture.Result(c).ToBytes())]);
             entry[offset % entry.Length] = value;
-            var damaged = entry[..Math.Min(entry.Length, cut)];
+            var damaged = entry[..Math.Min(entry.Length, maxLength)];
             var results = PackedResults.ReadOrEmpty(damaged);
             try
             {
