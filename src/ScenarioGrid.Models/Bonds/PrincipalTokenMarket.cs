@@ -10,21 +10,25 @@ namespace ScenarioGrid.Models.Bonds;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The tick lasts h years and T years remain to maturity. The volatility multiplier v, the normal draw Z, systemic
-/// jumps and price feedback work as in every market. A is the asset price: <c>spot</c> times the price of the
-/// <c>underlying</c> relative to its initial value:
+/// The tick lasts dt years, and T years remain to maturity. The yield follows a Vasicek process r with jumps, with k =
+/// yieldReversion and a standard normal draw Z. Shocks multiply its volatility by v. The asset price A is <c>spot</c>
+/// times the price of the <c>underlying</c> relative to its initial value. The index is the amount of the asset that
+/// backs one token. It falls by slashShare in a slashing:
 /// </para>
 /// <code>
-/// r'     = m + (r - m) exp(-k h) + v sigma sqrt((1 - exp(-2 k h)) / (2k)) Z + jumps,  at least 0;   y = r + rateShift
-/// index' = index exp(y h) (1 - slashShare)                 the last factor applies only in a slashing
-/// b      = index / peak index
-/// face   = A b                                             redemption value of a token if it matured now
-/// token  = A min(exp(-y T), b)                             yield until maturity can make up a shortfall
-/// yield token = face - token
+/// next r           = yield + (r - yield) * exp(-k * dt) + jumps
+///                    + v * yieldVolatility * sqrt((1 - exp(-2 * k * dt)) / (2 * k)) * Z
+/// current yield    y = max(r + rateShift, 0)
+/// next index       = index * exp(y * dt)
+/// backing          = index / highest index so far
+/// face value       = A * backing
+/// principal token  = A * min(exp(-y * T), backing)
+/// yield token      = face value - principal token
 /// </code>
 /// <para>
-/// Price deviations from other causes fade in proportion to the remaining time to maturity. The model assumes that the
-/// asset earns the market's expected yield until maturity.
+/// The face value is the redemption value if the token matured now. The yield until maturity can make up a loss from
+/// slashing, because the model assumes that the asset earns the market's expected yield. Systemic jumps and the price
+/// impact of trades work as in every market, but fade in proportion to the remaining time to maturity.
 /// </para>
 /// <para>
 /// Sources: O. Vasicek, "An equilibrium characterization of the term structure", Journal of Financial Economics 5
@@ -118,21 +122,23 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     /// <summary>Price of the yield token, which receives the asset's yield until maturity.</summary>
     [Bounds(0)] public Lane<UsdPerToken> YieldTokenPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Final);
 
-    private double Years => p.Maturity / Tick.SecondsPerYear;
+    private double InitialYears => p.Maturity / Tick.SecondsPerYear;
 
     /// <summary>
     /// Variance of the token's price. The yield already determines its drift, so no drift correction is needed.
     /// </summary>
     private ProcessRisk Risk => new(
-        Years * Years * (p.YieldVolatility * p.YieldVolatility + p.JumpIntensity * _jumps.Variance)
+        InitialYears * InitialYears * (p.YieldVolatility * p.YieldVolatility + p.JumpIntensity * _jumps.Variance)
         + p.SlashIntensity * (p.SlashShare * p.SlashShare));
 
     protected override void Start(in Tick tick, int i)
     {
         var logValue = -p.Yield * p.Maturity / Tick.SecondsPerYear;
         MarketPrice.Start(i, Risk, logValue);
-        Rate[i] = Yield[i] = p.Yield;
-        FaceValue[i] = AssetValue[i] = p.Market.Spot;
+        Rate[i] = p.Yield;
+        Yield[i] = p.Yield;
+        FaceValue[i] = p.Market.Spot;
+        AssetValue[i] = p.Market.Spot;
         TimeLeft[i] = p.Maturity;
         InitialUnderlyingPrice[i] = UnderlyingPrice[i];
         LogFairValue[i] = logValue;
@@ -142,20 +148,23 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, Risk);
-        var before = Math.Max(p.Maturity - tick.Start, 0);
-        _timeLeft = Math.Max(before - tick.Seconds, 0);
-        _deviationDecay = before > 0 ? _timeLeft / before : 0;
+        var previousTimeLeft = Math.Max(p.Maturity - tick.Start, 0);
+        _timeLeft = Math.Max(previousTimeLeft - tick.Seconds, 0);
+        _deviationDecay = previousTimeLeft > 0 ? _timeLeft / previousTimeLeft : 0;
         _yieldPersistence = LaneMath.Exp(-p.YieldReversion * tick.Years);
-        _yieldStdDev = p.YieldVolatility * Math.Sqrt(p.YieldReversion > 0
-            ? -LaneMath.Expm1(-2 * p.YieldReversion * tick.Years) / (2 * p.YieldReversion) : tick.Years);
+        var effectiveYears = p.YieldReversion > 0
+            ? -LaneMath.Expm1(-2 * p.YieldReversion * tick.Years) / (2 * p.YieldReversion)
+            : tick.Years;
+        _yieldStdDev = p.YieldVolatility * Math.Sqrt(effectiveYears);
         _slashProbability = -LaneMath.Expm1(-p.SlashIntensity * tick.Years);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        var rate = p.Yield + (Rate[i] - p.Yield) * _yieldPersistence + v * _yieldStdDev * z;
-        rate += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * tick.Years * v * v) : 0;
+        var (logPrice, volatilityMultiple, z) = MarketPrice.BeginStep(tick, i);
+        var rate = p.Yield + (Rate[i] - p.Yield) * _yieldPersistence + volatilityMultiple * _yieldStdDev * z;
+        var expectedJumps = p.JumpIntensity * tick.Years * volatilityMultiple * volatilityMultiple;
+        rate += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), expectedJumps) : 0;
         Rate[i] = Vec.Max(rate, 0);
         Yield[i] = Vec.Max(Rate[i] + RateShift[i], 0);
 
@@ -164,7 +173,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         IndexPeak[i] = Vec.Max(IndexPeak[i], Index[i]);
         var logValue = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i])
             + Vec.Min(-Yield[i] * (_timeLeft / Tick.SecondsPerYear), LaneMath.Log(Index[i] / IndexPeak[i]));
-        MarketPrice.Publish(tick, i, logValue + (x - LogFairValue[i]) * _deviationDecay, z);
+        MarketPrice.Publish(tick, i, logValue + (logPrice - LogFairValue[i]) * _deviationDecay, z);
         LogFairValue[i] = logValue;
         TimeLeft[i] = _timeLeft;
 

@@ -16,12 +16,15 @@ namespace ScenarioGrid.Models.Bonds;
 /// <c>constant-product-venue</c>:
 /// </para>
 /// <code>
-/// 1 - fee(t)   = (1 - fee)^T                          the fee is annual: it applies to the rate, not the price
-/// protocol fee = reserveShare fee                     the remainder of the fee stays in the pool
-/// quote       *= asset value(t) / asset value(t-1)    reflects the asset's yield, price and slashings
-/// depth        = size of a single sale with an average price of sqrt(1 - u) times the spot. A constant-product
-///                pool gives this average price for a sale that lowers its spot by u.
+/// fee on a trade      = 1 - (1 - fee)^T, because the parameter fee is annual
+/// protocol's part     = reserveShare * fee on a trade
+/// next quote reserve  = quote reserve * asset value / previous asset value
 /// </code>
+/// <para>
+/// The rest of the fee stays in the pool. The asset value reflects the asset's yield, price and slashings. The depth
+/// for a relative price fall u is the size of a single sale whose average price is sqrt(1 - u) times the spot price. A
+/// constant-product pool gives this average price for a sale that lowers its spot price by u.
+/// </para>
 /// <para>
 /// Initially, principal tokens make up half of the pool by face value. During the last day before maturity and
 /// afterwards, the curve uses a time to maturity of one day (assumed).
@@ -31,7 +34,7 @@ namespace ScenarioGrid.Models.Bonds;
 [Component("principal-token-venue", Family.Venues)]
 public sealed class PrincipalTokenVenue : Venue
 {
-    private const double DayYears = 86_400 / Tick.SecondsPerYear;
+    private const double YearsPerDay = 86_400 / Tick.SecondsPerYear;
 
     /// <summary>
     /// Remaining capacity, as a share of the pool's tokens, below which the pool counts as full and reports no depth.
@@ -88,7 +91,9 @@ public sealed class PrincipalTokenVenue : Venue
     /// <summary>Value of the asset in the previous tick.</summary>
     public Lane<UsdPerToken> PreviousAssetValue { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Pendle's scalar root. Higher values make the curve flatter.</summary>
+    /// <summary>
+    /// Parameter that sets the slope of the curve, called scalarRoot by Pendle. Higher values make the curve flatter.
+    /// </summary>
     public Lane<Number> ScalarRoot { get; } = Lane.State<Number>(1);
 
     /// <summary>Principal tokens that liquidity providers would hold if there had been no trades.</summary>
@@ -111,8 +116,10 @@ public sealed class PrincipalTokenVenue : Venue
         AssetRevaluation[i] = 0;
         ImpliedYield[i] = -LaneMath.Log(discountFactor) / years;
         ScalarRoot[i] = NotionalCurve.ComputeScalarRoot(1 / discountFactor, LaneMath.Exp(_p.MaxYield * years), years);
-        VenuePorts.ReserveQuote[i] = HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
-        VenuePorts.ReserveBase[i] = HeldBase[i] = VenuePorts.ReserveQuote[i] / FaceValue[i];
+        HeldQuote[i] = _p.Liquidity / (1 + discountFactor);
+        HeldBase[i] = HeldQuote[i] / FaceValue[i];
+        VenuePorts.ReserveQuote[i] = HeldQuote[i];
+        VenuePorts.ReserveBase[i] = HeldBase[i];
         LiquidityPool.Start(i, new Curve(this, i) { Gamma = 1 - _p.Fee });
     }
 
@@ -128,12 +135,12 @@ public sealed class PrincipalTokenVenue : Venue
         LiquidityPool.Step(tick, i, new Curve(this, i));
     }
 
-    private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.SecondsPerYear, DayYears);
+    private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.SecondsPerYear, YearsPerDay);
 
     private struct Curve(PrincipalTokenVenue venue, int i) : IPoolCurve
     {
         private readonly Vec _years = venue.Years(i);
-        private readonly Vec _face = venue.FaceValue[i];
+        private readonly Vec _faceValue = venue.FaceValue[i];
         private NotionalCurve _curve = new(
             venue.VenuePorts.ReserveBase[i],
             venue.VenuePorts.ReserveQuote[i] / venue.FaceValue[i],
@@ -157,9 +164,9 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly Vec Base => _curve.Tokens;
 
-        public readonly Vec Quote => _curve.Asset * _face;
+        public readonly Vec Quote => _curve.Asset * _faceValue;
 
-        public readonly Vec Spot => _face / _curve.ExchangeRate;
+        public readonly Vec Spot => _faceValue / _curve.ExchangeRate;
 
         /// <summary>Number of tokens that can be bought before the marginal price reaches face value.</summary>
         private readonly Vec Buyable => Vec.Max(-_curve.SoldAt(1 / _gamma), 0);
@@ -189,25 +196,26 @@ public sealed class PrincipalTokenVenue : Venue
         public readonly Vec BuyLimit(double share)
         {
             var maxTokens = Vec.Min(Buyable, share * Base);
-            return maxTokens / _curve.ExchangeRateFor(-maxTokens) * _face / _gamma;
+            return maxTokens / _curve.ExchangeRateFor(-maxTokens) * _faceValue / _gamma;
         }
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
-            var value = sold / _curve.ExchangeRateFor(sold) * _face;
+            var value = sold / _curve.ExchangeRateFor(sold) * _faceValue;
             return (_gamma * value, Trade(sold, _gamma * value, (1 - _gamma) * value));
         }
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
-            var bought = _curve.BoughtFor(_gamma * spent / _face, Buyable);
+            var bought = _curve.BoughtFor(_gamma * spent / _faceValue, Buyable);
             Trade(-bought, -spent, (1 - _gamma) * spent);
             return (bought, (1 - _gamma) * spent);
         }
 
-        public void AddFees(Vec baseFee, Vec quoteFee) => _curve.Add(baseFee, quoteFee / _face);
+        public void AddFees(Vec baseFee, Vec quoteFee) => _curve.Add(baseFee, quoteFee / _faceValue);
 
-        public readonly Mask IsOutsideFeeBand(Vec fair) => Arbitrage.IsProfitable(Spot, _gamma, Vec.Min(fair, _face));
+        public readonly Mask IsOutsideFeeBand(Vec fair) =>
+            Arbitrage.IsProfitable(Spot, _gamma, Vec.Min(fair, _faceValue));
 
         /// <summary>
         /// Returns the arbitrage that moves the pool to a fair price, executed in small trades over many blocks.
@@ -215,12 +223,13 @@ public sealed class PrincipalTokenVenue : Venue
         public readonly Arbitrage ArbitrageTo(Vec fair)
         {
             var isSale = fair < Spot;
-            var edge = Vec.Select(isSale, _gamma * _face / fair, Vec.Max(_face / fair, 1) / _gamma);
-            var (sold, price) = _curve.MoveTo(edge);
+            var targetExchangeRate =
+                Vec.Select(isSale, _gamma * _faceValue / fair, Vec.Max(_faceValue / fair, 1) / _gamma);
+            var (sold, price) = _curve.MoveTo(targetExchangeRate);
             var tokensIn = Vec.Where(isSale, Vec.Max(sold, 0));
             var tokensOut = Vec.Where(!isSale, Vec.Max(-sold, 0));
-            var quoteIn = tokensOut * price * _face / _gamma;
-            var quoteOut = tokensIn * price * _face * _gamma;
+            var quoteIn = tokensOut * price * _faceValue / _gamma;
+            var quoteOut = tokensIn * price * _faceValue * _gamma;
             return Arbitrage.Create(fair, quoteIn, tokensOut, tokensIn, quoteOut);
         }
 
@@ -246,20 +255,23 @@ public sealed class PrincipalTokenVenue : Venue
             {
                 var sold = Vec.Max(_curve.SoldAt(_curve.ExchangeRate * LiquidityLadder.SellRoots[move]), 0);
                 venue.VenuePorts.SellDepths[move, i] = Vec.Where(!isFull, sold);
-                var bought = Vec.Min(
-                    Vec.Max(-_curve.SoldAt(_curve.ExchangeRate / LiquidityLadder.BuyRoots[move]), 0), Buyable);
-                venue.VenuePorts.BuyDepths[move, i] = bought / _curve.ExchangeRateFor(-bought) * _face;
+                var soldAtHigherPrice = _curve.SoldAt(_curve.ExchangeRate / LiquidityLadder.BuyRoots[move]);
+                var bought = Vec.Min(Vec.Max(-soldAtHigherPrice, 0), Buyable);
+                venue.VenuePorts.BuyDepths[move, i] = bought / _curve.ExchangeRateFor(-bought) * _faceValue;
             }
 
             venue.PoolReport.Depth100[i] = venue.VenuePorts.SellDepths[LiquidityLadder.OnePercentIndex, i]
                 * Spot / LiquidityLadder.SellRoots[LiquidityLadder.OnePercentIndex];
         }
 
+        /// <summary>
+        /// Applies a trade to the curve, removes the protocol's part of the fee, and returns the whole fee.
+        /// </summary>
         private Vec Trade(Vec sold, Vec paid, Vec fee)
         {
             var protocolFee = venue._p.ReserveShare * fee;
             _protocolFees += protocolFee;
-            _curve.Trade(sold, (paid + protocolFee) / _face);
+            _curve.Trade(sold, (paid + protocolFee) / _faceValue);
             return fee;
         }
     }

@@ -7,23 +7,22 @@ namespace ScenarioGrid.Models.Defences;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The tick lasts h seconds. V is the fund's remaining capital, and P is the price of the token in which part of it is
-/// held:
+/// The tick lasts dt years, and V is the fund's remaining capital. A share of it is held in a token:
 /// </para>
 /// <code>
-/// premium   = (1 + loading) claimRate meanClaim (1 - exp(-min(limit, capital) / meanClaim)) h
-/// V'        = V (1 + tokenShare (P'/P - 1)) + premium - paid
-/// due       = min(shortfall, limit - paid so far)                           per protocol
-/// paid      = due min(1, V / total due)                                     received in the next tick
-/// unpaid    = total shortfall - paid                                        borne by users
-/// cost      = premium + V (tokenCost tokenShare + capitalCost (1 - tokenShare)) h
-/// ruin      = exp(-theta V / ((1 + theta) meanClaim)) / (1 + theta)         1 unless theta is above 0
+/// theta             = (1 + loading) * (1 - exp(-min(limit, capital) / meanClaim)) - 1
+/// premium           = (1 + theta) * claimRate * meanClaim * dt
+/// due per protocol  = min(shortfall, limit - paid so far)
+/// paid              = due * min(1, V / total due), received in the next tick
+/// next V            = V * (1 + tokenShare * token return) + premium - paid
+/// cost of cover     = premium + V * (tokenCost * tokenShare + capitalCost * (1 - tokenShare)) * dt
+/// ruin probability  = exp(-theta * V / ((1 + theta) * meanClaim)) / (1 + theta), or 1 if theta &lt;= 0
 /// </code>
 /// <para>
-/// Users do not run over a shortfall that the fund can pay. Protocols pay the premium from their fees, and the fund
-/// retains it. Capital providers require a return in addition. The closed-form probabilities assume that claims arrive
-/// at a constant rate, have exponential sizes and are independent of each other and of the price, and that the premium
-/// is 1 + theta times their expected cost. Simulated results that are worse than these values indicate correlated
+/// Users bear the shortfall that the fund does not pay, and do not withdraw in panic over one that it can pay.
+/// Protocols pay the premium from their fees, and the fund retains it. Capital providers require a return in addition.
+/// The closed-form probabilities assume that claims arrive at a constant rate, have exponential sizes and are
+/// independent of each other and of the price. Simulated results that are worse than these values indicate correlated
 /// losses.
 /// </para>
 /// <para>The fund rebalances to its token share in every tick, without price impact.</para>
@@ -40,7 +39,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     private readonly double _requiredReturn = p.TokenShare * p.TokenCost + (1 - p.TokenShare) * p.CapitalCost;
 
-    private readonly double _premium = PremiumRatio(p) * p.ClaimRate * p.MeanClaim;
+    private readonly double _annualPremium = PremiumRatio(p) * p.ClaimRate * p.MeanClaim;
 
     public sealed record Parameters
     {
@@ -173,26 +172,27 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     {
         Revalued[i] = Funds[i] * p.TokenShare * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
         PreviousPrice[i] = Price[i];
-        Premium[i] = _premium * tick.Years;
+        Premium[i] = _annualPremium * tick.Years;
         var available = Vec.Max(Funds[i] + Revalued[i] + Premium[i], 0);
 
         Vec shortfall = 0;
         Vec due = 0;
         Vec paid = 0;
-        Vec totalPaid = 0;
+        Vec paidSoFar = 0;
         for (var protocol = 0; protocol < Shortfalls.Count; protocol++)
         {
             shortfall += Shortfalls[protocol][i];
             due += Due(protocol, i);
         }
 
-        var share = Vec.Select(due > available, available / Vec.Max(due, 1e-300), 1);
+        var paidShare = Vec.Select(due > available, available / Vec.Max(due, 1e-300), 1);
         for (var protocol = 0; protocol < Shortfalls.Count; protocol++)
         {
-            var payment = Payments[protocol][i] = Due(protocol, i) * share;
+            var payment = Due(protocol, i) * paidShare;
+            Payments[protocol][i] = payment;
             PaidTo[protocol][i] += payment;
             paid += payment;
-            totalPaid += PaidTo[protocol][i];
+            paidSoFar += PaidTo[protocol][i];
         }
 
         Paid[i] = paid;
@@ -207,7 +207,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         CapitalCost[i] = Funds[i] * (_requiredReturn * tick.Years);
         CoverCost[i] = Premium[i] + CapitalCost[i];
         CumulativeCoverCost[i] += CoverCost[i];
-        ClaimRatio[i] = Vec.Where(CumulativeCoverCost[i] > 0, totalPaid / Vec.Max(CumulativeCoverCost[i], 1e-300));
+        ClaimRatio[i] = Vec.Where(CumulativeCoverCost[i] > 0, paidSoFar / Vec.Max(CumulativeCoverCost[i], 1e-300));
     }
 
     /// <summary>Returns the probability of ultimate ruin for an initial capital and a positive mean claim.</summary>

@@ -7,17 +7,25 @@ namespace ScenarioGrid.Models.Defences;
 /// high.
 /// </summary>
 /// <remarks>
-/// <para>The test is Page's cumulative sum (CUSUM). The tick lasts h seconds:</para>
+/// <para>
+/// The test is Page's cumulative sum (CUSUM), written S. The mean and the standard deviation of the outflow are moving
+/// averages that exclude outliers. L is the average number of ticks between false alarms:
+/// </para>
 /// <code>
-/// x       = (outgoing - backlog - mean) / stdDev     mean and stdDev are moving averages that exclude outliers
-/// backlog = mean + stdDev for each tick in which nothing could leave, less the excess outflow since then
-/// S'      = max(0, S + x - slack)                    an alarm is raised above threshold, and S restarts from 0
-/// false alarms per year = year / (h L),              L is the average run length when there is no theft
-/// L       = (exp(2 d b) - 2 d b - 1) / (2 d^2),   d = slack - mean of x, b = threshold + 1.1652; b^2 for d = 0
+/// z-score       = (outflow - catch-up on the backlog - mean) / standard deviation
+/// next S        = max(0, S + z-score - slack)
+/// b             = threshold + 1.1652
+/// L             = (exp(2 * slack * b) - 2 * slack * b - 1) / (2 * slack^2), or b^2 if slack is 0
+/// false alarms  = ticks per year / L
 /// </code>
 /// <para>
-/// The guard raises no alarm during a warm-up of one tenth of its memory. L assumes normally distributed outflows, so
-/// bursts of transfers cause more false alarms than it predicts. An attacker who steals no more than the normal
+/// An alarm is raised when S exceeds threshold, and S then restarts from 0. For each tick in which nothing could leave,
+/// the backlog grows by the mean plus one standard deviation. Later outflow above the mean first counts as catching up
+/// on this backlog.
+/// </para>
+/// <para>
+/// The guard raises no alarm during a warm-up of one tenth of averagingPeriod. L assumes normally distributed outflows,
+/// so bursts of transfers cause more false alarms than it predicts. An attacker who steals no more than the normal
 /// variation is not detected. A pause during a theft ends the theft, because the bridge rotates its keys.
 /// </para>
 /// <para>
@@ -106,17 +114,17 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var isLearning = _warmUpFlag > 0;
+        var isWarmingUp = _warmUpFlag > 0;
         var isMonitoring = !BridgeIsPaused[i] & (Outgoing[i] > 0);
         var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
         var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - MeanOutflow[i], 0));
         Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + MeanOutflow[i] + stdDev);
         var excess = Outgoing[i] - catchUp - MeanOutflow[i];
-        var x = excess / stdDev;
-        Sum[i] = Vec.Where(isMonitoring & !isLearning, Vec.Max(Sum[i] + x - p.Slack, 0));
+        var zScore = excess / stdDev;
+        Sum[i] = Vec.Where(isMonitoring & !isWarmingUp, Vec.Max(Sum[i] + zScore - p.Slack, 0));
         var alarm = Sum[i] > p.Threshold;
         Sum[i] = Vec.Where(!alarm, Sum[i]);
-        var weight = Vec.Where(isMonitoring & (isLearning | (x < OutlierCutoff)), _weight);
+        var weight = Vec.Where(isMonitoring & (isWarmingUp | (zScore < OutlierCutoff)), _weight);
         MeanOutflow[i] += weight * excess;
         Variance[i] += weight * ((1 - weight) * excess * excess - Variance[i]);
 
@@ -127,14 +135,17 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     }
 
     /// <summary>
-    /// Returns the average run length: the mean number of ticks from a sum of 0 to an alarm, for normal x with mean
-    /// <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of up to 1.
+    /// Returns the average run length: the mean number of ticks from a sum of 0 to an alarm, for normal z-scores with
+    /// mean <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of up to
+    /// 1.
     /// </summary>
     public static double AverageRunLength(double slack, double threshold, double shift)
     {
         var drift = slack - shift;
         var height = threshold + Overshoot;
-        var z = 2 * drift * height;
-        return Math.Abs(z) < 1e-4 ? height * height : (LaneMath.Expm1(z) - z) / (2 * drift * drift);
+        var exponent = 2 * drift * height;
+        return Math.Abs(exponent) < 1e-4
+            ? height * height
+            : (LaneMath.Expm1(exponent) - exponent) / (2 * drift * drift);
     }
 }

@@ -4,10 +4,13 @@ namespace ScenarioGrid.Models.Defences;
 
 /// <summary>Guardians that pause protocols when a price falls too fast or an oracle deviates from the market.</summary>
 /// <remarks>
-/// <para>The alarm is evaluated on each path in every tick:</para>
+/// <para>
+/// The average price is an exponential moving average with the half-life priceHalfLife. Either of these conditions
+/// raises the alarm:
+/// </para>
 /// <code>
-/// average = exponential moving average of the price, with the half-life priceHalfLife
-/// alarm   = price below average (1 - fall), or |ln(oracle / market)| above deviation while the oracle is valid
+/// price &lt; average price * (1 - fall)
+/// |ln(oracle price / market price)| &gt; deviation, while the oracle is valid
 /// </code>
 /// <para>
 /// A pause starts in the tick after the decision. It stops useful transactions as well as harmful ones, so a lender

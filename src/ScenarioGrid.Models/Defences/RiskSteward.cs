@@ -7,16 +7,19 @@ namespace ScenarioGrid.Models.Defences;
 /// recovers.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The depth is the value of the tokens whose sale lowers the spot price by 10 %. The share is the current caps divided
+/// by their initial values:
+/// </para>
 /// <code>
-/// depth   = value of the tokens whose sale lowers the spot by 10 %, divided by its initial value
-/// target  = clip(depth, minShare, 1)       share of the caps that the depth supports
-/// share'  = share (1 - maxStep)          if target is at or below this value
-///         = min(share (1 + maxStep), 1)  if target is at or above this value
-/// timing  : at most one step per minimumDelay. With governance, a step takes effect after the vote.
+/// target  = clamp(depth / initial depth, minShare, 1)
+/// cut     = share * (1 - maxStep), made if the target is at or below this value
+/// raise   = min(share * (1 + maxStep), 1), made if the target is at or above this value
 /// </code>
 /// <para>
-/// Existing loans are not affected by a cut. Stewards therefore limit the loss from a later attack, but not the loss
-/// from a fall that has already happened.
+/// There is at most one step per minimumDelay. If governance is connected, a step takes effect after its vote. Existing
+/// loans are not affected by a cut. Stewards therefore limit the loss from a later attack, but not the loss from a fall
+/// that has already happened.
 /// </para>
 /// <para>
 /// Source: Aave's automated risk stewards (steps of 30 %, 3 days apart; February 2025), which are driven by
@@ -27,8 +30,8 @@ namespace ScenarioGrid.Models.Defences;
 [RequiresAnySlot("lenders")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component
 {
-    /// <summary>Point on the liquidity ladder at which depth is measured: 10 % below the spot price.</summary>
-    private const int DepthPoint = 4;
+    /// <summary>Index of the depth that a venue reports for a price move of 10 %.</summary>
+    private const int TenPercentDepthIndex = 4;
 
     public sealed record Parameters
     {
@@ -45,7 +48,9 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
     /// <summary>Token reserve of the monitored venue.</summary>
     public Lane<Token> Reserve { get; } = Lane.Input<Token>("venue.reserveBase");
 
-    /// <summary>True if the venue reports its depth as a liquidity ladder instead of as reserves.</summary>
+    /// <summary>
+    /// True if the venue reports its depth at several price moves (a liquidity ladder) instead of its reserves.
+    /// </summary>
     public FlagLane HasLadder { get; } = FlagLane.Input("venue.hasLadder");
 
     /// <summary>Tokens that must be sold to lower the spot price to each point on the ladder.</summary>
@@ -102,12 +107,16 @@ public sealed class RiskSteward(RiskSteward.Parameters p) : Component
         Wait[i] = Vec.Select(cuts | raises, p.MinimumDelay, Wait[i]);
         for (var lender = 0; lender < SupplyCaps.Count; lender++)
         {
-            SupplyCaps[lender][i] = BorrowCaps[lender][i] = Share[i];
+            SupplyCaps[lender][i] = Share[i];
+            BorrowCaps[lender][i] = Share[i];
         }
     }
 
     private void ApplyDecision(int i) => Share[i] = Vec.Select(Pending[i] <= 0, Decided[i], Share[i]);
 
-    private Vec Depth(int i) => Spot[i] * Vec.Select(
-        HasLadder[i], Depths[DepthPoint, i], Reserve[i] * (LiquidityLadder.SellRoots[DepthPoint] - 1));
+    private Vec Depth(int i)
+    {
+        var constantProductDepth = Reserve[i] * (LiquidityLadder.SellRoots[TenPercentDepthIndex] - 1);
+        return Spot[i] * Vec.Select(HasLadder[i], Depths[TenPercentDepthIndex, i], constantProductDepth);
+    }
 }

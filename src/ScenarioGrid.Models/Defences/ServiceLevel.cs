@@ -5,17 +5,19 @@ namespace ScenarioGrid.Models.Defences;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The tick lasts h seconds. Each monitored part of the system has a service level, and the suffix 0 marks a value
-/// after the first tick:
+/// Each monitored instance, called a part of the system here, has a service level between 0 and 1. It is the lowest of
+/// the following values that the instance publishes. Initial values are those after the first tick:
 /// </para>
 /// <code>
-/// part    = min(1, is up, price is fresh and accurate, share answered, backing, 1 - haircut,
-///               depth / (depthNeeded depth0),  (wait0 + toleratedDelay) / wait)  using the outputs that the part has
-/// q       = minimum over all parts                                            the system's service level
-/// lost    = sum (1 - q) h                                                     the area above the curve of q
-/// an outage starts when q &lt; fullService, and ends once q &gt;= fullService has lasted for hold
-/// spread  = (parts that fell below failure - 1) / (parts - 1)                 once at least one has failed
+/// availability  = share of requests answered, or 0 while it is down or its price is stale or wrong
+/// solvency      = min(assets per dollar of claims, 1 - haircut)
+/// liquidity     = depth / (depthNeeded * initial depth)
+/// timeliness    = (initial delay + toleratedDelay) / delay
 /// </code>
+/// <para>
+/// The system's service level is that of its weakest part. An outage starts when it falls below fullService, and ends
+/// once it has been back at fullService for the time hold. A part has failed once its level is below failure.
+/// </para>
 /// <para>
 /// Overlapping shocks count as one outage, because a recovery shorter than hold is ignored. An outage that has not
 /// ended by the end of the scenario has an infinite recovery time, so a system that is still down cannot pass a limit
@@ -148,7 +150,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         Vec failures = 0;
         for (var part = 0; part < PartLevel.Count; part++)
         {
-            var level = PartLevel[part][i] = ComputePartLevel(tick, part, i);
+            var level = ComputePartLevel(tick, part, i);
+            PartLevel[part][i] = level;
             minLevel = Vec.Min(minLevel, level);
             HasFailed[part][i] |= level < p.Failure;
             failures += HasFailed[part][i].ToIndicator();
@@ -183,10 +186,10 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
         var needed = p.DepthNeeded * InitialDepth[part][i];
         var hasGoodPrice = IsFresh[part][i] & IsAccurate[part][i];
-        var isOpen = Vec.Min((IsUp[part][i] & hasGoodPrice).ToIndicator(), Availability[part][i]);
-        var isSolvent = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
-        var isDeep = Vec.Select(depth < needed, depth / needed, 1);
-        var isInTime = Vec.Min((InitialDelay[part][i] + p.ToleratedDelay) / Vec.Max(wait, 1), 1);
-        return Vec.Clamp(Vec.Min(Vec.Min(isOpen, isSolvent), Vec.Min(isDeep, isInTime)), 0, 1);
+        var availability = Vec.Min((IsUp[part][i] & hasGoodPrice).ToIndicator(), Availability[part][i]);
+        var solvency = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
+        var liquidity = Vec.Select(depth < needed, depth / needed, 1);
+        var timeliness = Vec.Min((InitialDelay[part][i] + p.ToleratedDelay) / Vec.Max(wait, 1), 1);
+        return Vec.Clamp(Vec.Min(Vec.Min(availability, solvency), Vec.Min(liquidity, timeliness)), 0, 1);
     }
 }

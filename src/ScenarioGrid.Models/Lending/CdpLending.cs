@@ -16,22 +16,27 @@ public enum ToxicRule
 }
 
 /// <summary>
-/// Aave-style lending of dollars against one collateral token, with fixed-spread liquidations and cohorts of borrowers.
+/// Aave-style lending of dollars against one collateral token. Each loan is a collateralised debt position (CDP), and
+/// liquidators earn a fixed bonus (a fixed-spread liquidation).
 /// </summary>
 /// <remarks>
 /// <para>
-/// A cohort has collateral C and debt D. P is the oracle price, LT the liquidation threshold, b 1 plus the bonus and h
-/// the keeper's share of seized collateral. g is 1 minus the venue's fee, and x and y are its reserves:
+/// A cohort has collateral C and debt D. P is the oracle price, b is 1 + liquidationBonus, and h is the keeper's share
+/// of the seized collateral. g is 1 minus the venue's fee, and x is its token reserve and y its dollar reserve:
 /// </para>
 /// <code>
-/// health      HF = C P LT / D,  ratio CR = C P / D,  liquidatable where HF &lt; 1
-/// repay       r = min(kappa D, C P / b);  kappa is closeFactor, or closeFactorFull where HF &lt;= fullCloseHealth
-/// seize       r b / P: protocolFee (r b - r) / P to the treasury, the rest h r b / P to the keeper
-/// bad debt    D - C P / b of positions whose collateral is exhausted (kappa D b &gt;= C P)
-/// keepers     lowest health first, within capital and block space, while the marginal token q is profitable:
-///             g x y b h / (P (x + g q)^2) &gt;= 1 + margin + flash fee + gas per position / r per position
-/// loop gain   G = c |dP/dS| = 2 Q / (w x): Q tokens become liquidatable when P falls by the share w
+/// health factor    HF = C * P * liquidationThreshold / D
+/// maximum repaid   r = min(closeFactor * D, C * P / b)
+/// tokens seized    r * b / P
+/// treasury's part  protocolFee * (b - 1) * r / P
+/// bad debt         D - C * P / b, if all the collateral is seized
+/// keepers sell q   while g * x * y * b * h / (P * (x + g * q)^2) &gt;= 1 + keeperMargin + flashFee + gas per dollar
 /// </code>
+/// <para>
+/// A position is liquidatable if HF is below 1. At or below fullCloseHealth, closeFactorFull replaces closeFactor.
+/// Keepers start with the lowest health factor, and are limited by their capital and by block space. The gain of the
+/// liquidation feedback loop is 2 * Q / (w * x), where Q tokens become liquidatable if P falls by the share w.
+/// </para>
 /// <para>
 /// A share of a cohort's positions is liquidated, and the cohort is then averaged again. Aave does not check the age of
 /// a price, so a stale feed has no effect unless maxPriceAge is set. Borrowing, defending positions and liquidating
@@ -94,7 +99,9 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         /// </summary>
         public ToxicRule ToxicStop { get; init; }
 
-        /// <summary>Slope of the dynamic bonus, min(b, 1 + slope (CR - 1)) (assumed).</summary>
+        /// <summary>
+        /// Slope of the dynamic bonus, which is min(liquidationBonus, bonusSlope * (collateral ratio - 1)) (assumed).
+        /// </summary>
         [Bounds(0, 1)] public Quantity<Number> BonusSlope { get; init; } = new(0.5);
 
         /// <summary>
@@ -133,11 +140,17 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         public IEnumerable<(string Parameter, string Message)> Check()
         {
             var threshold = LiquidationThreshold.Value;
-            var worst = LiquidationThreshold * (1 + LiquidationBonus);
-            return worst < 1 ? Loans.Check(threshold) : Loans.Check(threshold).Prepend(("liquidationBonus",
+            var thresholdWithBonus = LiquidationThreshold * (1 + LiquidationBonus);
+            if (thresholdWithBonus < 1)
+            {
+                return Loans.Check(threshold);
+            }
+
+            var message =
                 $"liquidationBonus is {LiquidationBonus.Value:0.####} at a liquidationThreshold of {threshold:0.####}; "
-                + $"(1 + bonus) * threshold is {worst:0.####} and must be below 1, or every liquidation worsens the "
-                + "position"));
+                + $"(1 + bonus) * threshold is {thresholdWithBonus:0.####} and must be below 1, or every liquidation "
+                + "worsens the position";
+            return Loans.Check(threshold).Prepend(("liquidationBonus", message));
         }
     }
 
@@ -159,66 +172,67 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Depositors.ProcessFlows(tick, Loans, 0, i);
+        Depositors.ProcessFlows(tick, Loans, inventoryLoss: 0, i);
         var isUp = Loans.Liquidators.Keepers.IsOpen(i);
         Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
         if (Loans.Begin(tick, i))
         {
             var context = Loans.BeginLiquidations(tick, i);
             var position = default(Position);
-            var depth = Loans.Liquidators.GetExpectedReserves(i);
+            var reserves = Loans.Liquidators.GetExpectedReserves(i);
             var capital = Loans.Liquidators.CapitalLeft(i);
             while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
             {
-                Liquidate(ref context, ref position, ref capital, depth, i);
+                Liquidate(ref context, ref position, ref capital, reserves, i);
             }
 
             Treasury[i] += context.Seized - context.Sold;
             Loans.EndLiquidations(context, i);
         }
 
-        Loans.End(tick, 0, i);
+        Loans.End(tick, inventoryLoss: 0, i);
     }
 
     /// <summary>
     /// Liquidates as much of a position as the protocol's rules, profitability, capital and block space allow.
     /// </summary>
     private void Liquidate(
-        ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) depth, int i)
+        ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) reserves, int i)
     {
         var value = position.Collateral * context.Price;
-        var isDeep = value * p.LiquidationThreshold <= p.FullCloseHealth * position.Debt;
-        var allowed = position.IsLiquidatable & context.CanAct & (isDeep | (Grace[i] <= 0));
-        Vec bonus = 1 + p.LiquidationBonus;
+        var allowsFullClose = value * p.LiquidationThreshold <= p.FullCloseHealth * position.Debt;
+        var mayLiquidate = position.IsLiquidatable & context.CanAct & (allowsFullClose | (Grace[i] <= 0));
+        Vec bonusFactor = 1 + p.LiquidationBonus;
         if (p.ToxicStop == ToxicRule.DynamicBonus)
         {
-            bonus = FixedSpread.DynamicBonus(value / position.Debt, 1 + p.LiquidationBonus, p.BonusSlope);
+            bonusFactor = FixedSpread.DynamicBonus(value / position.Debt, 1 + p.LiquidationBonus, p.BonusSlope);
         }
         else if (p.ToxicStop == ToxicRule.Stop)
         {
-            allowed &= value >= bonus * position.Debt;
+            mayLiquidate &= value >= bonusFactor * position.Debt;
         }
 
-        var closeFactor = Vec.Select(isDeep, p.CloseFactorFull, p.CloseFactor);
-        var (maxRepayment, maxSeizure, exhausts) =
-            FixedSpread.ComputeMaxLiquidation(position.Collateral, context.Price, position.Debt, closeFactor, bonus);
+        var closeFactor = Vec.Select(allowsFullClose, p.CloseFactorFull, p.CloseFactor);
+        var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
+            position.Collateral, context.Price, position.Debt, closeFactor, bonusFactor);
 
         // Keepers liquidate only what is profitable and fits their capital and the block space.
-        var keeperShare = 1 - p.ProtocolFee * (1 - 1 / bonus);
+        var keeperShare = 1 - p.ProtocolFee * (1 - 1 / bonusFactor);
         var costPerDollar = 1 + p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee
             + context.GasCost * position.Debt / (position.Size * maxRepayment);
-        var sellable = FixedSpread.SellableAtProfit(context.Price, bonus * keeperShare / costPerDollar, depth.Base,
-            depth.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
+        var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
+        var sellable = FixedSpread.SellableAtProfit(
+            context.Price, netBonusFactor, reserves.Base, reserves.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
         var byProfit = (sellable - context.Sold) / (maxSeizure * keeperShare);
         var byBlockSpace = context.RemainingBlockCapacity * position.Size / position.Debt;
         var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, byBlockSpace));
-        var liquidatedShare = Vec.Where(allowed, Vec.Clamp(maxShare, 0, 1));
+        var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
-        var isFullyClosed = exhausts & (liquidatedShare >= 1);
+        var isFullyClosed = exhaustsCollateral & (liquidatedShare >= 1);
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
-        var badDebt = Vec.Where(exhausts, liquidatedShare * (position.Debt - maxRepayment));
+        var badDebt = Vec.Where(exhaustsCollateral, liquidatedShare * (position.Debt - maxRepayment));
         context.Late += Vec.Where(position.IsLiquidatable, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;

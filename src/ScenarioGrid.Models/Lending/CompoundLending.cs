@@ -4,23 +4,28 @@ using ScenarioGrid.Models.Parts.Credit;
 namespace ScenarioGrid.Models.Lending;
 
 /// <summary>
-/// Compound v3 lending. The protocol absorbs under-collateralised accounts and sells their collateral at a discount
-/// through its store front.
+/// Compound v3 (Comet) lending. The protocol takes over (absorbs) the debt and collateral of under-collateralised
+/// accounts, and sells the collateral at a discount in its store front.
 /// </summary>
 /// <remarks>
 /// <para>
-/// C is the collateral, D the debt, P the oracle price and M the market price. LF is the liquidation factor and sf the
-/// store front factor. g is 1 minus the venue's fee, x and y are its reserves, and h is keepers' required margin plus
-/// the flash-loan fee:
+/// C is an account's collateral, D its debt, P the oracle price and M the market price. g is 1 minus the venue's fee,
+/// and x is its token reserve and y its dollar reserve:
 /// </para>
 /// <code>
-/// absorb      where C P liquidationThreshold &lt; D: D -> 0 and the account is credited max(C P LF - D, 0).
-///             Bad debt is max(D - C M, 0). The remainder is the cost basis of the collateral.
-/// sale        while reserves less the cost basis are below the target, the ask is P (1 - sf (1 - LF)). Keepers
-///             buy q tokens, with g x y / (x + g q)^2 = ask (1 + h), if the profit exceeds the gas cost.
-/// result      proceeds above the cost basis go to the reserve, and a loss goes to the loss waterfall
-/// supply      deposits earn a separate rate curve, and the reserve receives the spread to the borrow interest
+/// absorbed if      C * P * liquidationThreshold &lt; D
+/// owner's credit   max(C * P * liquidationFactor - D, 0)
+/// bad debt         max(D - C * M, 0)
+/// cost basis       D + owner's credit - bad debt
+/// ask price        P * (1 - storeFront * (1 - liquidationFactor))
+/// keepers buy q    such that g * x * y / (x + g * q)^2 = ask price * (1 + keeperMargin + flashFee)
 /// </code>
+/// <para>
+/// The store front is open while the reserves less the cost basis are below targetReserves. Keepers buy only if their
+/// profit exceeds the gas cost. Proceeds above the cost basis go to the reserve, and a loss goes to the loss waterfall.
+/// Deposits earn interest on their own rate curve, and the reserve keeps the difference to the interest that borrowers
+/// pay.
+/// </para>
 /// <para>
 /// The insurance fund represents the initial reserves. Absorbing an account costs gas but needs no capital. Keepers
 /// absorb a position if its market value exceeds its store front price by more than the gas cost. Comet does not check
@@ -95,9 +100,14 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         public IEnumerable<(string Parameter, string Message)> Check()
         {
             var problems = Loans.Check(LiquidationThreshold);
-            return BorrowFactor <= LiquidationThreshold ? problems : problems.Prepend(("borrowFactor",
-                $"borrowFactor is {BorrowFactor.Value:0.####}; it must be at most liquidationThreshold, which is "
-                + $"{LiquidationThreshold.Value:0.####}"));
+            if (BorrowFactor <= LiquidationThreshold)
+            {
+                return problems;
+            }
+
+            var message = $"borrowFactor is {BorrowFactor.Value:0.####}; it must be at most liquidationThreshold, "
+                + $"which is {LiquidationThreshold.Value:0.####}";
+            return problems.Prepend(("borrowFactor", message));
         }
     }
 
@@ -135,6 +145,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         Loans.End(tick, InventoryLoss(i), i);
     }
 
+    /// <summary>Returns the unrealised loss on the unsold collateral, in units of debt.</summary>
     private Vec InventoryLoss(int i) =>
         Vec.Max(InventoryCost[i] - Inventory[i] * Loans.SaleValue(i) / Loans.Liquidators.DebtCost(i), 0);
 
@@ -152,13 +163,13 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
             // The keeper's margin on buying one position from the store front must pay for the gas.
             var marginPerToken = context.MarketPrice - AskPrice(context.Price, p.LiquidationFactor, p.StoreFront);
-            var discount = position.Collateral / position.Debt * position.Size * marginPerToken;
-            var allowed = position.IsLiquidatable & context.CanAct & (discount >= context.GasCost);
+            var resaleProfit = position.Collateral / position.Debt * position.Size * marginPerToken;
+            var allowed = position.IsLiquidatable & context.CanAct & (resaleProfit >= context.GasCost);
             var share = Vec.Where(allowed, context.ShareWithinBlockCapacity(position));
             var (closedDebt, seized) = context.Seize(ref position, share);
-            var lost = Vec.Max(closedDebt - seized * context.MarketPrice, 0);
-            context.Absorbed += closedDebt - lost;
-            context.BadDebt += lost;
+            var badDebt = Vec.Max(closedDebt - seized * context.MarketPrice, 0);
+            context.Absorbed += closedDebt - badDebt;
+            context.BadDebt += badDebt;
             credits += Vec.Max(share * oracleValue * p.LiquidationFactor - closedDebt, 0);
         }
 
@@ -176,39 +187,41 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var keepers = Loans.Liquidators;
         var pool = Loans.LoanPool;
         var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
-        var open = (Inventory[i] > 0) & Loans.IsOpen(i) & keepers.Sales.IsUp[i]
+        var canSell = (Inventory[i] > 0) & Loans.IsOpen(i) & keepers.Sales.IsUp[i]
             & (reserves * Loans.DebtUnitPrice(i) < p.TargetReserves);
-        if (open.None)
+        if (canSell.None)
         {
             return;
         }
 
-        open &= tick.Uniform(Loans.FirstProtocolDraw, i) < keepers.ActionProbability(tick, i);
-        var (x, y) = keepers.GetExpectedReserves(i);
-        var gamma = 1 - keepers.Sales.Fee[i];
-        var sold = keepers.Sales.Order[i];
+        canSell &= tick.Uniform(Loans.FirstProtocolDraw, i) < keepers.ActionProbability(tick, i);
+        var (baseReserve, quoteReserve) = keepers.GetExpectedReserves(i);
+        var feeFactor = 1 - keepers.Sales.Fee[i];
+        var alreadySold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), p.LiquidationFactor, p.StoreFront);
-        var outlay = ask * (1 + p.Loans.Liquidators.FlashFee);
+        var costPerToken = ask * (1 + p.Loans.Liquidators.FlashFee);
         var breakEven = ask * (1 + p.Loans.Liquidators.FlashFee + p.Loans.Liquidators.KeeperMargin);
-        var sellable = FixedSpread.SellableAtProfit(breakEven, 1, x, y, gamma) - sold;
-        var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0) / ask;
-        var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital), Inventory[i]), 0);
-        var profit = ConstantProduct.AmountOut(sold + tokens, x, y, gamma) - ConstantProduct.AmountOut(
-            sold, x, y, gamma)
-            - tokens * outlay;
-        tokens = Vec.Where(open & (profit > keepers.GasCost(i)), tokens);
+        var sellable = FixedSpread.SellableAtProfit(breakEven, 1, baseReserve, quoteReserve, feeFactor) - alreadySold;
+        var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0);
+        var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital / ask), Inventory[i]), 0);
+        var proceeds = ConstantProduct.AmountOut(alreadySold + tokens, baseReserve, quoteReserve, feeFactor)
+            - ConstantProduct.AmountOut(alreadySold, baseReserve, quoteReserve, feeFactor);
+        var profit = proceeds - tokens * costPerToken;
+        tokens = Vec.Where(canSell & (profit > keepers.GasCost(i)), tokens);
         var isTraded = tokens > 0;
         var paid = tokens * ask;
-        var cost = Vec.Where(isTraded, InventoryCost[i] * (tokens / Inventory[i]));
+        var costBasis = Vec.Where(isTraded, InventoryCost[i] * (tokens / Inventory[i]));
         Inventory[i] -= tokens;
-        InventoryCost[i] -= cost;
+        InventoryCost[i] -= costBasis;
         Recovered[i] += paid * Loans.DebtUnitPrice(i);
-        Loans.RecordKeeperPurchase(tokens, tokens, paid, tokens * outlay + Vec.Where(isTraded, keepers.GasCost(i)), i);
-        pool.Reserve[i] += Vec.Max(paid - cost, 0);
-        Loans.RealiseLoss(Vec.Max(cost - paid, 0), i);
+        var keeperCost = tokens * costPerToken + Vec.Where(isTraded, keepers.GasCost(i));
+        Loans.RecordKeeperPurchase(taken: tokens, sold: tokens, paid, keeperCost, i);
+        pool.Reserve[i] += Vec.Max(paid - costBasis, 0);
+        Loans.RealiseLoss(Vec.Max(costBasis - paid, 0), i);
 
-        // Absorption counted the whole cost as repaid. A sale below the market price leaves a part of it unpaid.
-        var repayableAtMarket = Vec.Min(cost * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
+        // Absorb counted the whole cost basis as repaid debt. A sale below the market price repays less, which adds to
+        // the borrowers' loss.
+        var repayableAtMarket = Vec.Min(costBasis * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
         Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.DebtUnitPrice(i), 0);
     }
 

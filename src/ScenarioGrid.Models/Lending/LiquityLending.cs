@@ -5,25 +5,36 @@ namespace ScenarioGrid.Models.Lending;
 /// <summary>Liquity v1 lending: interest-free positions that mint a stablecoin, backed by a stability pool.</summary>
 /// <remarks>
 /// <para>
-/// C is the collateral, D the debt, P the oracle price, M the market price and S the coins in the pool. The coin supply
-/// equals the total debt, and the total collateral ratio is TCR = total C P / total D:
+/// C is a position's collateral, D its debt, P the oracle price, M the market price and S the stablecoins (coins) in
+/// the stability pool. c is the coin's price and W a Brownian motion. The coin supply equals the total debt:
 /// </para>
 /// <code>
-/// liquidate     where C P &lt; minimumRatio D. The liquidator receives gasShare of C and the gas compensation.
-/// pool          Q = min(D, S) is burned from the pool, which receives the matching collateral E. The running
-///               product becomes P' = P (1 - Q/S) and the running sum S' = S + P E/Q. Depositors lose
-///               max(Q - E M, 0) and sell a share of the collateral they receive.
-/// redistribute  the remaining debt and collateral go to all other positions in proportion to their collateral,
-///               so positions become fewer and larger. The last position is never liquidated.
-/// recovery      while TCR &lt; criticalRatio, positions with C P &lt; min(TCR, criticalRatio) D are also liquidated,
-///               by the pool alone. The pool receives collateral worth at most minimumRatio D, and the owner keeps
-///               the rest. Positions with C P &lt;= D bypass the pool and are redistributed in full.
-/// coin          d ln c = -reversion ln c dt + volatility dW + impact redeemed/supply
-/// redeem        while c &lt; (1 - feeFloor - base) min(M, spot) / P - margin - flash fee, each coin is redeemed for
-///               1 / P tokens, lowest ratio first, until the rising fee removes the profit:
-///               base' = base d^minutes + redeemed/(beta supply)
-/// borrow        a new loan L adds L (1 + min(feeFloor + base, maxBorrowingFee)) to the debt, or L in recovery mode
+/// total ratio         TCR = total collateral * P / total debt
+/// liquidated if       C * P &lt; minimumRatio * D
+/// or in recovery if   C * P &lt; min(TCR, criticalRatio) * D
+/// coins burned        min(D, S)
+/// depositors' loss    max(coins burned - collateral received * M, 0)
+/// coin price          d ln(c) = -coinReversion * ln(c) * dt + coinVolatility * dW
+///                               + redemptionImpact * redeemed / supply
+/// redeemed while      c &lt; (1 - feeFloor - baseRate) * min(M, venue price) / P - keeperMargin - flashFee
+/// next baseRate       baseRate * 0.5^(hours elapsed / 12) + redeemed / (beta * supply)
+/// fee on a new loan   min(feeFloor + baseRate, maxBorrowingFee), or 0 in recovery mode
 /// </code>
+/// <para>
+/// A liquidator receives gasShare of the collateral and the gas compensation. The stability pool burns coins to offset
+/// the debt and receives the matching collateral, of which its depositors sell a share. Any remaining debt and
+/// collateral are redistributed to all other positions in proportion to their collateral, so positions become fewer and
+/// larger. The last position is never liquidated.
+/// </para>
+/// <para>
+/// The system is in recovery mode while TCR is below criticalRatio. Positions above minimumRatio are then liquidated
+/// only against the pool, which receives collateral worth at most minimumRatio * D. The owner keeps the rest. Positions
+/// whose collateral is worth no more than their debt bypass the pool and are redistributed in full.
+/// </para>
+/// <para>
+/// A redemption exchanges each coin for 1 / P tokens. It starts with the lowest collateral ratio and stops when the
+/// rising fee removes the profit.
+/// </para>
 /// <para>
 /// Cash is the remaining capacity to mint coins. Borrowing fees are minted in addition and paid to stakers, who hold
 /// them. The stability pool acts as the insurance fund, so its losses count as insured bad debt. Redeemers sell the
@@ -123,16 +134,21 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         public IEnumerable<(string Parameter, string Message)> Check()
         {
             var problems = Loans.Check(1 / MinimumRatio);
-            return CriticalRatio >= MinimumRatio ? problems : problems.Prepend(("criticalRatio",
-                $"criticalRatio is {CriticalRatio.Value:0.####}; it must be at least minimumRatio, which is "
-                + $"{MinimumRatio.Value:0.####}"));
+            if (CriticalRatio >= MinimumRatio)
+            {
+                return problems;
+            }
+
+            var message = $"criticalRatio is {CriticalRatio.Value:0.####}; it must be at least minimumRatio, "
+                + $"which is {MinimumRatio.Value:0.####}";
+            return problems.Prepend(("criticalRatio", message));
         }
     }
 
     /// <summary>State of the stability pool.</summary>
     /// <param name="Coins">Coins in the pool.</param>
-    /// <param name="Product">Remaining share of an initial deposit.</param>
-    /// <param name="Sum">Collateral gained per coin of an initial deposit.</param>
+    /// <param name="Product">Remaining share of an initial deposit (Liquity's running product).</param>
+    /// <param name="Sum">Collateral gained per coin of an initial deposit (Liquity's running sum).</param>
     public readonly record struct PoolState(Vec Coins, Vec Product, Vec Sum);
 
     /// <summary>The stability pool's remaining capacity and running totals for the liquidations of one tick.</summary>
@@ -183,10 +199,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>Coins in the stability pool.</summary>
     [Reserve] [Balance("usd")] [Bounds(0)] public Lane<Usd> PoolCoins { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
-    /// <summary>Remaining share of an initial deposit in the stability pool.</summary>
+    /// <summary>
+    /// Remaining share of an initial deposit in the stability pool. Liquity calls it the running product.
+    /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> PoolProduct { get; } = Lane.Output<Fraction>(1, Aggregation.Final);
 
-    /// <summary>Collateral gained per coin initially deposited in the stability pool.</summary>
+    /// <summary>
+    /// Collateral gained per coin initially deposited in the stability pool. Liquity calls it the running sum.
+    /// </summary>
     [Bounds(0)] public Lane<Token> PoolSum { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Base rate of the redemption fee.</summary>
@@ -242,7 +262,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         RecoveryMode[i] = InRecovery(i);
         Redeem(tick, supply, i);
         Loans.LoanFee[i] = LoanFee(i);
-        Loans.End(tick, 0, i);
+        Loans.End(tick, inventoryLoss: 0, i);
     }
 
     private Vec LoanFee(int i) =>
@@ -266,13 +286,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var context = Loans.BeginLiquidations(tick, i);
         var position = default(Position);
         var (debt, value) = GetSystemTotals(i);
-        var last = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
-        var pool = new StabilityPoolTotals { Coins = PoolCoins[i], Debt = debt, PositionSize = last };
+        var positionSize = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
+        var pool = new StabilityPoolTotals { Coins = PoolCoins[i], Debt = debt, PositionSize = positionSize };
         context.RecoveryRatio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
         var marketRatio = Loans.TotalCollateral(i) * context.MarketPrice / debt;
         context.RecoveryRatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
         while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
         {
+            // Redistribution enlarges the positions of cohorts, but not the attacker's loan, which is number 1.
             position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
             Liquidate(ref context, ref pool, ref position);
         }
@@ -335,33 +356,33 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// </summary>
     private void Redistribute(ref LiquidationContext context, Vec debt, Vec tokens, int i)
     {
-        var others = Loans.Borrowers;
+        var borrowers = Loans.Borrowers;
         var collateral = Vec.Zero;
-        var owed = Vec.Zero;
-        var index = others.DebtIndex[i];
-        for (var row = 0; row < others.Rows; row++)
+        var scaledDebtBefore = Vec.Zero;
+        var debtIndex = borrowers.DebtIndex[i];
+        for (var row = 0; row < borrowers.Rows; row++)
         {
-            collateral += others.CohortCollateral[row, i];
-            owed += others.CohortDebt[row, i];
+            collateral += borrowers.CohortCollateral[row, i];
+            scaledDebtBefore += borrowers.CohortDebt[row, i];
         }
 
         var redistributes = debt > 0;
         var hasRecipients = redistributes & (collateral > 0);
-        var debtPerToken = Vec.Where(hasRecipients, debt / (collateral * index));
+        var debtPerToken = Vec.Where(hasRecipients, debt / (collateral * debtIndex));
         var growth = Vec.Where(hasRecipients, tokens / collateral);
-        Vec allTokens = 0;
-        Vec allDebt = 0;
-        for (var row = 0; row < others.Rows; row++)
+        Vec collateralAfter = 0;
+        Vec scaledDebtAfter = 0;
+        for (var row = 0; row < borrowers.Rows; row++)
         {
-            others.CohortDebt[row, i] += others.CohortCollateral[row, i] * debtPerToken;
-            others.CohortCollateral[row, i] += others.CohortCollateral[row, i] * growth;
-            allTokens += others.CohortCollateral[row, i];
-            allDebt += others.CohortDebt[row, i];
+            borrowers.CohortDebt[row, i] += borrowers.CohortCollateral[row, i] * debtPerToken;
+            borrowers.CohortCollateral[row, i] += borrowers.CohortCollateral[row, i] * growth;
+            collateralAfter += borrowers.CohortCollateral[row, i];
+            scaledDebtAfter += borrowers.CohortDebt[row, i];
         }
 
-        others.Collateral[i] = Vec.Select(redistributes, allTokens, others.Collateral[i]);
-        others.BorrowersDebt[i] = Vec.Select(redistributes, allDebt * index, others.BorrowersDebt[i]);
-        PositionGrowth[i] *= Vec.Select(hasRecipients & (owed > 0), allDebt / owed, 1);
+        borrowers.Collateral[i] = Vec.Select(redistributes, collateralAfter, borrowers.Collateral[i]);
+        borrowers.BorrowersDebt[i] = Vec.Select(redistributes, scaledDebtAfter * debtIndex, borrowers.BorrowersDebt[i]);
+        PositionGrowth[i] *= Vec.Select(hasRecipients & (scaledDebtBefore > 0), scaledDebtAfter / scaledDebtBefore, 1);
         Redistributed[i] += Vec.Where(hasRecipients, debt);
         var isLost = redistributes & !hasRecipients;
         Treasury[i] += Vec.Where(isLost, tokens);
@@ -379,32 +400,33 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var keepers = Loans.Liquidators;
         var marketPrice = Loans.MarketPrice(i);
         var proceedsPerCoin = Vec.Min(marketPrice, Loans.SaleValue(i)) / Loans.OraclePrice[i];
-        var gap = proceedsPerCoin * (1 - p.FeeFloor - BaseRate[i]) - CoinPrice[i] - p.Loans.Liquidators.KeeperMargin
-            - p.Loans.Liquidators.FlashFee;
-        var open = (gap > 0) & (supply > 0) & Loans.IsOpen(i);
-        if (open.None)
+        var profitPerCoin = proceedsPerCoin * (1 - p.FeeFloor - BaseRate[i]) - CoinPrice[i]
+            - p.Loans.Liquidators.KeeperMargin - p.Loans.Liquidators.FlashFee;
+        var canRedeem = (profitPerCoin > 0) & (supply > 0) & Loans.IsOpen(i);
+        if (canRedeem.None)
         {
             return;
         }
 
         // Per share of the supply redeemed, the fee rises by 1/beta and the coin's price by redemptionImpact.
-        open &= tick.Uniform(RedeemDraw, i) < keepers.ActionProbability(tick, i);
-        var rise = proceedsPerCoin / p.Beta + p.RedemptionImpact;
-        var wanted = Vec.Where(open, Vec.Min(Vec.Min(gap / rise, 1) * supply, keepers.CapitalLeft(i)));
-        var profit = wanted * (gap - 0.5 * rise * wanted / supply);
+        canRedeem &= tick.Uniform(RedeemDraw, i) < keepers.ActionProbability(tick, i);
+        var costSlope = proceedsPerCoin / p.Beta + p.RedemptionImpact;
+        var profitableCoins = Vec.Min(profitPerCoin / costSlope, 1) * supply;
+        var wanted = Vec.Where(canRedeem, Vec.Min(profitableCoins, keepers.CapitalLeft(i)));
+        var profit = wanted * (profitPerCoin - 0.5 * costSlope * wanted / supply);
         var (debt, tokens) = RedeemFromLowestRatios(Vec.Where(profit > keepers.GasCost(i), wanted), i);
         var redeemedShare = Vec.Where(debt > 0, debt / supply);
-        var raised = RaiseBaseRate(BaseRate[i], redeemedShare, p.Beta);
+        var newBaseRate = RaiseBaseRate(BaseRate[i], redeemedShare, p.Beta);
 
         // The total stands for many small redemptions, so it pays the mean of the fee before and after. The fee is paid
         // in collateral to stakers, who do not sell it.
-        var fee = FeeAt(0.5 * (BaseRate[i] + raised), p.FeeFloor, 1);
+        var fee = FeeAt(0.5 * (BaseRate[i] + newBaseRate), p.FeeFloor, cap: 1);
         var cost = debt * CoinPrice[i] * (1 + p.Loans.Liquidators.FlashFee)
             + Vec.Where(debt > 0, keepers.GasCost(i));
         Loans.RecordKeeperPurchase(tokens, tokens * (1 - fee), debt, cost, i);
         Loans.BonusPaid[i] += Vec.Max(tokens * marketPrice - debt, 0);
         Redeemed[i] = debt;
-        BaseRate[i] = raised;
+        BaseRate[i] = newBaseRate;
         CoinLog[i] += redeemedShare * p.RedemptionImpact;
     }
 
@@ -413,29 +435,29 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// </summary>
     private (Vec Debt, Vec Tokens) RedeemFromLowestRatios(Vec wanted, int i)
     {
-        var owners = Loans.Borrowers;
+        var borrowers = Loans.Borrowers;
         var price = Loans.OraclePrice[i];
-        var index = owners.DebtIndex[i];
-        var left = wanted;
+        var debtIndex = borrowers.DebtIndex[i];
+        var remaining = wanted;
         Vec tokens = 0;
-        for (var row = 0; row < owners.Rows && (left > 0).Any; row++)
+        for (var row = 0; row < borrowers.Rows && (remaining > 0).Any; row++)
         {
-            ref var collateral = ref owners.CohortCollateral[row, i];
-            ref var scaled = ref owners.CohortDebt[row, i];
-            var isEligible = (left > 0) & (collateral * price >= scaled * index * p.MinimumRatio);
-            var taken = Vec.Where(isEligible, Vec.Min(left, scaled * index));
-            var paid = Vec.Min(taken / price, collateral);
-            collateral -= paid;
-            scaled = Vec.Max(scaled - taken / index, 0);
-            left -= taken;
-            tokens += paid;
+            ref var collateral = ref borrowers.CohortCollateral[row, i];
+            ref var scaledDebt = ref borrowers.CohortDebt[row, i];
+            var isEligible = (remaining > 0) & (collateral * price >= scaledDebt * debtIndex * p.MinimumRatio);
+            var debtRedeemed = Vec.Where(isEligible, Vec.Min(remaining, scaledDebt * debtIndex));
+            var tokensPaid = Vec.Min(debtRedeemed / price, collateral);
+            collateral -= tokensPaid;
+            scaledDebt = Vec.Max(scaledDebt - debtRedeemed / debtIndex, 0);
+            remaining -= debtRedeemed;
+            tokens += tokensPaid;
         }
 
-        owners.Collateral[i] = Vec.Max(owners.Collateral[i] - tokens, 0);
-        owners.BorrowersDebt[i] = Vec.Max(owners.BorrowersDebt[i] - (wanted - left), 0);
-        owners.Sort(i);
-        owners.UpdateTriggerPrices(i);
-        return (wanted - left, tokens);
+        borrowers.Collateral[i] = Vec.Max(borrowers.Collateral[i] - tokens, 0);
+        borrowers.BorrowersDebt[i] = Vec.Max(borrowers.BorrowersDebt[i] - (wanted - remaining), 0);
+        borrowers.Sort(i);
+        borrowers.UpdateTriggerPrices(i);
+        return (wanted - remaining, tokens);
     }
 
     /// <summary>

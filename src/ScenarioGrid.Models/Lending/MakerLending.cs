@@ -3,15 +3,21 @@ using ScenarioGrid.Models.Parts.Credit;
 namespace ScenarioGrid.Models.Lending;
 
 /// <summary>
-/// Maker vaults that mint a stablecoin. Unsafe vaults are liquidated in English (flip) or Dutch (clip) auctions.
+/// Maker vaults that mint a stablecoin. Unsafe vaults are liquidated in English auctions, which Maker calls flip, or in
+/// Dutch auctions, which it calls clip.
 /// </summary>
 /// <remarks>
-/// <para>C is the collateral, D the debt, P the oracle price and c the liquidation penalty:</para>
+/// <para>C is a vault's collateral, D its debt and P the oracle price:</para>
 /// <code>
-/// liquidate   where C P &lt; liquidationRatio D: C is auctioned to raise D (1 + c), up to the limit hole
-/// bad debt    D less the proceeds, once the lot is sold. Proceeds above D go to the reserve.
-/// waterfall   reserve (fees and penalties), surplus buffer, minted tokens at a stressed price, holders
+/// liquidated if     C * P &lt; liquidationRatio * D
+/// amount to raise   D * (1 + penalty)
+/// bad debt          max(D - auction proceeds, 0)
 /// </code>
+/// <para>
+/// Liquidations pause while the open auctions have to raise the maximum amount, which Maker calls the hole. Proceeds
+/// above D go to the reserve. Bad debt is paid by the reserve, then by the insurance fund (Maker's surplus buffer),
+/// then by minting governance tokens at a stressed price. The stablecoin's holders bear the rest.
+/// </para>
 /// <para>
 /// Cash is the unused debt ceiling. If the oracle is delayed by an hour (the Oracle Security Module), vaults are
 /// liquidated at an outdated price. Keepers need capital to bid in flip auctions, but can borrow it for clip auctions.
@@ -19,14 +25,14 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>
 /// To model Maker in 2020, set auction to flip, hole to 1e12 and initialInsuranceFund to 500k USD. The defaults model
-/// LIQ-2.0.
+/// the Liquidations 2.0 system of 2021.
 /// </para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
 [Component("maker-lending", Family.Lending)]
 public sealed class MakerLending(MakerLending.Parameters p) : Component
 {
-    /// <summary>Defaults are ETH-A of LIQ-2.0.</summary>
+    /// <summary>Defaults are Maker's main ETH vault type, ETH-A, under Liquidations 2.0.</summary>
     public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
@@ -39,7 +45,8 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<PerYear> StabilityFee { get; init; } = new(0.04);
 
         /// <summary>
-        /// Maximum amount that open auctions may have to raise at one time (35M for ETH vault types).
+        /// Maximum amount that open auctions may have to raise at one time. Maker calls it the hole (35M for ETH vault
+        /// types).
         /// </summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Hole { get; init; } = new(35e6);
 
@@ -53,8 +60,10 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         {
             Borrowers = new() { RatioHigh = new(8) },
             Liquidators = new() { GasPolicy = KeeperGasPolicy.Static },
-            LoanPool = new() { InitialInsuranceFund = new(500_000), InitialUtilisation = new(0.8),
-                MintCapacity = new(300e6) },
+            LoanPool = new()
+            {
+                InitialInsuranceFund = new(500_000), InitialUtilisation = new(0.8), MintCapacity = new(300e6),
+            },
         };
 
         internal LoanRules Rules =>
@@ -113,23 +122,24 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     }
 
     /// <summary>
-    /// Seizes unsafe vaults and starts their auctions (Maker's bark), up to the limit on open auctions.
+    /// Seizes unsafe vaults and starts their auctions, up to the limit on open auctions.
     /// </summary>
     private void LiquidateVaults(in Tick tick, int i)
     {
         var context = Loans.BeginLiquidations(tick, i);
         var vault = default(Position);
-        var tabs = Auctions.InAuction[i];
+        var amountToRaise = Auctions.InAuction[i];
         while (Loans.MoveToNextLiquidatable(ref vault, ref context, i))
         {
-            var room = Vec.Max(p.Hole - tabs, 0) / (vault.Debt * (1 + p.Penalty));
-            var share = Vec.Where(
-                vault.IsLiquidatable & context.CanAct, Vec.Min(context.ShareWithinBlockCapacity(vault), room));
+            var shareWithinLimit = Vec.Max(p.Hole - amountToRaise, 0) / (vault.Debt * (1 + p.Penalty));
+            var maxShare = Vec.Min(context.ShareWithinBlockCapacity(vault), shareWithinLimit);
+            var share = Vec.Where(vault.IsLiquidatable & context.CanAct, maxShare);
             var (closedDebt, _) = context.Seize(ref vault, share);
             context.Absorbed += closedDebt;
-            tabs += closedDebt * (1 + p.Penalty);
+            amountToRaise += closedDebt * (1 + p.Penalty);
         }
 
+        // The owners' loss is known only when the auctions end, so cancel the amount that EndLiquidations adds.
         Loans.BonusPaid[i] -= context.Seized * context.MarketPrice - context.Absorbed;
         Auctions.StartAuctions(Loans, context, p.Penalty, i);
         Loans.EndLiquidations(context, i);

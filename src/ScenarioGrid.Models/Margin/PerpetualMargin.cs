@@ -12,23 +12,33 @@ namespace ScenarioGrid.Models.Margin;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A cohort has signed size s and quote balance Q. P is the mark price, F the cumulative funding paid per long token,
-/// and f the maintenance margin rate, which is a share of the initial margin rate:
+/// A cohort has signed size s and dollar balance Q. P is the mark (oracle) price, F the cumulative funding paid per
+/// long token, and f the maintenance margin rate, initialMargin * maintenanceFraction. Z takes equally spaced quantiles
+/// of the standard normal distribution, one per cohort:
 /// </para>
 /// <code>
-/// equity        E = Q + s (P - F). Margin is called if E &lt; marginCallRatio f |s| P, and liquidated if E &lt; f |s| P.
-/// leverage      clip(leverage exp(spread Z), 1, 1 / initialMargin), with Z at equally spaced normal quantiles
-/// isolated      only the position's margin is at risk. A trader meets a call with max(initialMargin |s| P - E, 0).
-/// cross         the trader's whole balance at the exchange is at risk from the start
-/// liquidation   closes 1 - E / (restoredMargin f |s| P) of the position, at most 1 - (1 - closePerBlock)^n in n
-///               blocks, and only up to the fillable price P (1 -+ fillSpread f clip(1 - E / (f |s| P), 0, 1))
-/// fill          above the bankruptcy price, a fee of at most liquidationFee goes to the fund. Below it, the loss
-///               falls on the fund, the backstop vault, profitable traders (pro rata) and takers, in that order.
-/// deleveraging  bankrupt positions that the fund cannot cover are closed at the bankruptcy price against
-///               profitable positions, in descending order of profit / entry value * leverage
-/// funding       dF = P clip(1095 (spot / P - 1) + interest, -cap, cap) dt          premium paid over eight hours
-/// loop gain     G = 2 q / (w x), where a price move of w makes q tokens liquidatable and x is the base reserve
+/// initial leverage    clamp(leverage * exp(leverageSpread * Z), 1, 1 / initialMargin)
+/// equity              E = Q + s * (P - F)
+/// maintenance margin  M = f * |s| * P
+/// margin call if      E &lt; marginCallRatio * M
+/// margin added        max(initialMargin * |s| * P - E, 0), with isolated margin only
+/// liquidated if       E &lt; M
+/// share closed        1 - E / (restoredMargin * M), at most 1 - (1 - closePerBlock)^blocks
+/// maximum slippage    fillSpread * f * clamp(1 - E / M, 0, 1), as a share of P
+/// funding per year    P * clamp(1095 * (venue price / P - 1) + fundingInterest, -fundingCap, fundingCap)
 /// </code>
+/// <para>
+/// The factor 1095 is the number of eight-hour funding periods in a year. The bankruptcy price is the price at which E
+/// is 0. A fill at a better price pays a fee of at most liquidationFee to the insurance fund. The loss from a worse
+/// fill falls on the fund, the backstop vault, profitable traders (pro rata) and the counterparties of the fills, in
+/// that order.
+/// </para>
+/// <para>
+/// Bankrupt positions that the fund cannot cover are auto-deleveraged (ADL). They are closed at the bankruptcy price
+/// against profitable positions, in descending order of leverage * profit / entry value. The gain of the liquidation
+/// feedback loop is 2 * q / (w * x), where a relative price move of w makes q tokens liquidatable and x is the venue's
+/// token reserve.
+/// </para>
 /// <para>
 /// The venue is the contract's order book. Closing a long sells the base token there, closing a short buys it, and the
 /// counterparty (the taker) takes over the position. At any price, all sizes therefore sum to 0, and all balances, the
@@ -47,16 +57,16 @@ namespace ScenarioGrid.Models.Margin;
 public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 {
     private const int KeeperDraw = 0;
-    private const double EightHoursPerYear = 1095;
+    private const double FundingPeriodsPerYear = 1095;
 
-    /// <summary>Point on the liquidity ladder at which the venue's depth is measured: 200 bps.</summary>
-    private const int DepthPoint = 3;
+    /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
+    private const int TwoPercentDepthIndex = 3;
 
-    /// <summary>Lower bound of the fillable price, as a share of the venue's spot price.</summary>
+    /// <summary>Lower bound of a liquidation order's limit price, as a share of the venue's spot price.</summary>
     private const double MinLimitRatio = 0.01;
 
     private readonly int _cohorts = (int)p.Cohorts;
-    private readonly double _maintenance = p.InitialMargin * p.MaintenanceFraction;
+    private readonly double _maintenanceRate = p.InitialMargin * p.MaintenanceFraction;
     private double _reactionProbability;
 
     /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
@@ -226,15 +236,15 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var isCross = p.MarginMode == MarginMode.Cross;
-        var margins = 0.0;
+        var longMargin = 0.0;
         for (var row = 0; row < 2 * _cohorts; row++)
         {
             var z = Gaussian.Inverse((_cohorts - row % _cohorts - 0.5) / _cohorts);
             var targetLeverage = p.Leverage * LaneMath.Exp(p.LeverageSpread * z);
             var value = p.OpenInterest / _cohorts;
-            var margin = value * Math.Clamp(
-                1 / targetLeverage, p.InitialMargin, 1) * (isCross ? 1 + p.FreeCollateralShare : 1);
-            margins += row < _cohorts ? margin : 0;
+            var marginRate = Math.Clamp(1 / targetLeverage, p.InitialMargin, 1);
+            var margin = value * marginRate * (isCross ? 1 + p.FreeCollateralShare : 1);
+            longMargin += row < _cohorts ? margin : 0;
             Accounts.Open(row, value, margin, i);
             MarginCalls.CohortCash[row, i] = Vec.Where(
                 tick.PathUniform(row, i) < (isCross ? 0 : p.ResponsiveShare), margin * p.FreeCollateralShare);
@@ -242,7 +252,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
         InsuranceFund[i] = p.InitialInsuranceFund;
         Accounts.Waterfall.Fund[i] = p.InitialBackstop;
-        MarginPerNotional[i] = margins / p.OpenInterest;
+        MarginPerNotional[i] = longMargin / p.OpenInterest;
     }
 
     protected override void BeginTick(in Tick tick) =>
@@ -250,8 +260,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Keepers.GasUsed[i] = Sales.Order[i] = Purchases.Order[i] = Liquidated[i] =
-            LateLiquidations[i] = Accounts.AdlNotional[i] = Outflow[i] = 0;
+        Keepers.GasUsed[i] = 0;
+        Sales.Order[i] = 0;
+        Purchases.Order[i] = 0;
+        Liquidated[i] = 0;
+        LateLiquidations[i] = 0;
+        Accounts.AdlNotional[i] = 0;
+        Outflow[i] = 0;
         PriceCheck.Update(tick, i);
         Accounts.ForcedClosures.Reset(i);
         Settle(i);
@@ -259,25 +274,26 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         // Accrue funding between longs and shorts, then apply external losses to the fund.
         var price = Accounts.OraclePrice[i];
         Vec cap = p.FundingCap;
-        var premium = (Sales.Spot[i] / price - 1) * EightHoursPerYear;
+        var premium = (Sales.Spot[i] / price - 1) * FundingPeriodsPerYear;
         FundingRate[i] = Vec.Where(PriceCheck.IsAccepted(i) & Sales.IsUp[i],
             Vec.Clamp(premium + p.FundingInterest, -cap, cap));
         Accounts.Funding[i] += price * FundingRate[i] * tick.Years;
 
-        var level = Vec.Clamp(ReserveLoss[i], ReserveLost[i], 1);
-        var taken = Vec.Where(level > ReserveLost[i],
-            InsuranceFund[i] * ((level - ReserveLost[i]) / (1 - ReserveLost[i])));
-        InsuranceFund[i] -= taken;
-        Outflow[i] += taken;
-        ReserveLost[i] = level;
+        var lostShare = Vec.Clamp(ReserveLoss[i], ReserveLost[i], 1);
+        var externalLoss = Vec.Where(lostShare > ReserveLost[i],
+            InsuranceFund[i] * ((lostShare - ReserveLost[i]) / (1 - ReserveLost[i])));
+        InsuranceFund[i] -= externalLoss;
+        Outflow[i] += externalLoss;
+        ReserveLost[i] = lostShare;
 
         MarginCalls.MeetCalls(tick, Accounts, Keepers.IsOpen(i), _reactionProbability, i);
-        if (Accounts.HasLiquidatable(_maintenance, i).Any)
+        if (Accounts.HasLiquidatable(_maintenanceRate, i).Any)
         {
             Liquidate(tick, i);
         }
 
-        Accounts.PublishMeasures(_maintenance, p.OpenInterest, i);
+        Accounts.PublishMeasures(_maintenanceRate, p.OpenInterest, i);
+        // Longs and shorts each hold the open interest, so the value of all positions is twice as large.
         MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (0.5 / p.OpenInterest);
         CapitalPerNotional[i] = MarginPerNotional[i]
             + (p.InitialInsuranceFund + p.InitialBackstop) * (0.5 / p.OpenInterest);
@@ -307,10 +323,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         {
             ref var ordered = ref Accounts.Ordered[row, i];
             ref var earlier = ref Accounts.OrderedEarlier[row, i];
-            var newer = Vec.Where(!fillsNextTick, ordered);
-            var due = earlier + (ordered - newer);
+            var notYetDue = Vec.Where(!fillsNextTick, ordered);
+            var due = earlier + (ordered - notYetDue);
             var tokens = due * (row < _cohorts ? Sales.Fill[i] : Purchases.Fill[i]);
-            earlier = newer + Vec.Where(!fillsNextTick, due - tokens);
+            earlier = notYetDue + Vec.Where(!fillsNextTick, due - tokens);
             ordered = 0;
             pending += earlier;
             if ((tokens > 0).Any)
@@ -330,17 +346,17 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var funding = Accounts.Funding[i];
         var share = Vec.Min(Accounts.ShareOf(row, tokens, i), 1);
         var closed = share * size;
-        var fill = closed * price;
-        var bankruptcy = -(share * (Accounts.CohortBalance[row, i] - size * funding));
-        var delta = PerpetualLiquidation.InsuranceDelta(fill, bankruptcy, p.LiquidationFee);
-        Accounts.TransferToTakers(row, closed, fill - closed * funding, delta, i);
-        Liquidated[i] += Vec.Abs(fill);
+        var fillValue = closed * price;
+        var bankruptcyValue = -(share * (Accounts.CohortBalance[row, i] - size * funding));
+        var fundChange = PerpetualLiquidation.InsuranceDelta(fillValue, bankruptcyValue, p.LiquidationFee);
+        Accounts.TransferToTakers(row, closed, fillValue - closed * funding, fundChange, i);
+        Liquidated[i] += Vec.Abs(fillValue);
 
-        var fee = Vec.Max(delta, 0);
-        var gas = Vec.Min(fee, Vec.Abs(fill) * (1 / p.PositionSize) * Keepers.Cost(i));
+        var fee = Vec.Max(fundChange, 0);
+        var gas = Vec.Min(fee, Vec.Abs(fillValue) * (1 / p.PositionSize) * Keepers.Cost(i));
         InsuranceFund[i] += fee - gas;
         Outflow[i] += gas;
-        return Vec.Max(-delta, 0);
+        return Vec.Max(-fundChange, 0);
     }
 
     /// <summary>
@@ -350,86 +366,87 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     private void Liquidate(in Tick tick, int i)
     {
         var blocks = Keepers.Blocks[i];
-        var acts = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & Sales.IsUp[i]
+        var inclusionProbability = Keepers.InclusionProbability(blocks, i);
+        var actionProbability = Keepers.ReactionProbability(tick.Seconds, i) * inclusionProbability;
+        var canAct = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & Sales.IsUp[i]
             & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
-            & (tick.Uniform(KeeperDraw, i) < Keepers.ReactionProbability(
-                tick.Seconds, i) * Keepers.InclusionProbability(blocks, i));
-        var share = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
+            & (tick.Uniform(KeeperDraw, i) < actionProbability);
+        var maxShare = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
 
         // Estimate the money in the fund and the vault that pending orders will not need.
-        var free = InsuranceFund[i] + Accounts.Waterfall.Fund[i];
+        var freeFunds = InsuranceFund[i] + Accounts.Waterfall.Fund[i];
         for (var row = 0; row < 2 * _cohorts && (InFlight[i] > 0).Any; row++)
         {
             var owed = Vec.Max(-Accounts.Equity(row, Accounts.NetPrice(i), i), 0);
-            free -= Accounts.ShareOf(row, Accounts.OrderedEarlier[row, i], i) * owed;
+            freeFunds -= Accounts.ShareOf(row, Accounts.OrderedEarlier[row, i], i) * owed;
         }
 
-        free = Vec.Max(free, 0);
-        Sales.Order[i] = CloseSide(0, acts, share, ref free, i);
-        var wanted = CloseSide(_cohorts, acts, share, ref free, i);
-        var quote = Purchases.EquivalentReserve(i, DepthPoint);
-        Purchases.Order[i] = Vec.Where(wanted > 0,
-            ConstantProduct.AmountIn(wanted, quote, quote / Sales.Spot[i], 1 - Sales.Fee[i]));
-        Keepers.GasUsed[i] = (Sales.Order[i] + wanted) * Accounts.MarketPrice(i)
+        freeFunds = Vec.Max(freeFunds, 0);
+        Sales.Order[i] = CloseSide(firstRow: 0, canAct, maxShare, ref freeFunds, i);
+        var tokensToBuy = CloseSide(firstRow: _cohorts, canAct, maxShare, ref freeFunds, i);
+        var quoteReserve = Purchases.EquivalentReserve(i, TwoPercentDepthIndex);
+        Purchases.Order[i] = Vec.Where(tokensToBuy > 0,
+            ConstantProduct.AmountIn(tokensToBuy, quoteReserve, quoteReserve / Sales.Spot[i], 1 - Sales.Fee[i]));
+        Keepers.GasUsed[i] = (Sales.Order[i] + tokensToBuy) * Accounts.MarketPrice(i)
             * (p.Keepers.LiquidationGas / p.PositionSize);
     }
 
     /// <summary>
     /// Places the liquidation orders for one side, and auto-deleverages the part whose loss the fund cannot pay.
     /// </summary>
-    private Vec CloseSide(int first, Mask acts, Vec share, ref Vec free, int i)
+    private Vec CloseSide(int firstRow, Mask canAct, Vec maxShare, ref Vec freeFunds, int i)
     {
         Span<Vec> adlSizes = stackalloc Vec[_cohorts];
         adlSizes.Clear();
         var price = Accounts.OraclePrice[i];
-        var net = Accounts.NetPrice(i);
+        var netPrice = Accounts.NetPrice(i);
         Vec orders = 0;
         for (var k = 0; k < _cohorts; k++)
         {
-            var size = Accounts.CohortSize[first + k, i];
+            var size = Accounts.CohortSize[firstRow + k, i];
             var held = Vec.Abs(size);
-            var maintenance = held * price * _maintenance;
-            var equity = Accounts.Equity(first + k, net, i);
+            var maintenance = held * price * _maintenanceRate;
+            var equity = Accounts.Equity(firstRow + k, netPrice, i);
             var isLiquidatable = equity < maintenance;
             if (isLiquidatable.None)
             {
                 continue;
             }
 
-            var waiting = Accounts.OrderedEarlier[first + k, i];
+            var waiting = Accounts.OrderedEarlier[firstRow + k, i];
             var needed = held * Vec.Min(1 - equity / (maintenance * p.RestoredMargin), 1) - waiting;
-            var wanted = Vec.Where(isLiquidatable & acts, Vec.Max(Vec.Min(needed, held * share), 0));
+            var wanted = Vec.Where(isLiquidatable & canAct, Vec.Max(Vec.Min(needed, held * maxShare), 0));
 
             var loss = Vec.Where(isLiquidatable, wanted / held * Vec.Max(-equity, 0));
             var uncovered = loss;
-            free -= Waterfall.Pay(ref uncovered, free);
+            freeFunds -= Waterfall.Pay(ref uncovered, freeFunds);
             adlSizes[k] = Vec.Where(uncovered > 0, wanted * (uncovered / loss));
 
-            var limit = PerpetualLiquidation.FillablePrice(
+            var limitPrice = PerpetualLiquidation.FillablePrice(
                 size, size * price, maintenance, equity, maintenance, spread: p.FillSpread);
-            var capacity = CapacityUntilPrice(limit, isSale: first == 0, i) - orders;
+            var capacity = CapacityUntilPrice(limitPrice, isSale: firstRow == 0, i) - orders;
             var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - adlSizes[k], capacity), 0));
-            Accounts.Ordered[first + k, i] = ordered;
-            Accounts.RecordOrder(first + k, ordered + adlSizes[k] > 0, _maintenance, i);
+            Accounts.Ordered[firstRow + k, i] = ordered;
+            Accounts.RecordOrder(firstRow + k, ordered + adlSizes[k] > 0, _maintenanceRate, i);
             orders += ordered;
             var lateTokens = Vec.Max(held - waiting - ordered - adlSizes[k], 0);
             LateLiquidations[i] += Vec.Where(isLiquidatable, lateTokens * Accounts.MarketPrice(i));
         }
 
         InFlight[i] += orders;
-        Accounts.Deleverage(first, adlSizes, i);
+        Accounts.Deleverage(firstRow, adlSizes, i);
         return orders;
     }
 
     /// <summary>
     /// Returns the tokens that can be sold or bought on the venue before its price reaches the limit.
     /// </summary>
-    private Vec CapacityUntilPrice(Vec limit, bool isSale, int i)
+    private Vec CapacityUntilPrice(Vec limitPrice, bool isSale, int i)
     {
         var spot = Sales.Spot[i];
-        var root = Vec.Sqrt(spot / Vec.Max(limit, MinLimitRatio * spot));
+        var sqrtPriceRatio = Vec.Sqrt(spot / Vec.Max(limitPrice, MinLimitRatio * spot));
         return isSale
-            ? Sales.EquivalentReserve(i, DepthPoint) * (root - 1) / (1 - Sales.Fee[i])
-            : Purchases.EquivalentReserve(i, DepthPoint) / spot * (1 - root);
+            ? Sales.EquivalentReserve(i, TwoPercentDepthIndex) * (sqrtPriceRatio - 1) / (1 - Sales.Fee[i])
+            : Purchases.EquivalentReserve(i, TwoPercentDepthIndex) / spot * (1 - sqrtPriceRatio);
     }
 }

@@ -9,19 +9,24 @@ namespace ScenarioGrid.Models.Margin;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Each side, long and short, holds q tokens that were opened for C dollars. P is the oracle price, M the market price,
-/// which P follows with a lag, and h the tick length:
+/// Each side, long and short, holds q tokens that were opened for C dollars. M is the market price and P the oracle
+/// price, which lags behind M. dt is the tick length and Z a standard normal draw:
 /// </para>
 /// <code>
-/// demand    = volume exp(-fee / feeTolerance) h exp(burst Z - burst^2 / 2) / 2 per side, more long after a rise
-/// opened    = min(demand, cap - C, reserveFactor pool - q P) while the price is accepted
-/// closed    = the share 1 - exp(-h / holdingTime) of each side at P, or all of it once the loss reaches its margin
-/// profit    = q P - C for longs and C - q P for shorts, with losses capped at the margin C / leverage
-/// arbitrage = min(informedVolume h, cap) (|M / P - 1| - 2 fee)+           profit from latency arbitrage
-/// pool'     = pool + fee (opened + closed) + borrowFee q P h - profits paid - arbitrage - manipulators' profit
+/// demand        = volume * exp(-tradeFee / feeTolerance) * dt * exp(burst * Z - burst^2 / 2)
+/// opened        = min(the side's share of demand, openInterestCap - C, reserveFactor * pool - q * P)
+/// share closed  = 1 - exp(-dt / holdingTime), or 1 once the side has lost its margin
+/// long profit   = max(q * P - C, -C / leverage)
+/// short profit  = max(C - q * P, -C / leverage)
+/// arbitrage     = min(informedVolume * dt, openInterestCap) * max(|M / P - 1| - 2 * tradeFee, 0)
+/// fees          = tradeFee * (opened + closed) + borrowFee * q * P * dt
+/// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
 /// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
-/// <para>Traders follow the trend of M, and the measures value open positions at M.</para>
+/// <para>
+/// Demand is split equally between the sides, and shifts towards longs after M rises. Trading stops while the oracle
+/// price is rejected. The measures value open positions at M.
+/// </para>
 /// <para>
 /// Traders trade only with the pool and have no price impact, so the pool pays an attacker that moves the price
 /// elsewhere. Sources: GMX v2 (open interest against a pool, borrowing fee of 0.2 per year at full utilisation, trading
@@ -196,21 +201,22 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
-        var wanted = _volume * tick.Seconds
+        var demand = _volume * tick.Seconds
             * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
-        var longs = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
+        var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
-        RequestedVolume[i] = Vec.Where(isOpen, wanted);
+        RequestedVolume[i] = Vec.Where(isOpen, demand);
         Fees[i] = 0;
-        Vec paid = 0;
+        Vec traderProfit = 0;
         Vec rejected = 0;
         for (var side = Long; side <= Short; side++)
         {
-            var isWiped = isOpen & (UncappedProfit(i, side, price) <= Entry[side, i] / -p.Leverage);
+            var hasLostMargin = isOpen & (UncappedProfit(i, side, price) <= Entry[side, i] / -p.Leverage);
             var marketEquity = UncappedProfit(i, side, marketPrice) + Entry[side, i] / p.Leverage;
-            ForcedClosures.Record(Vec.Where(isWiped, Size[side, i] * marketPrice), marketEquity, marketEquity > 0, i);
-            paid += Close(i, side, price, Vec.Select(isWiped, 1, Vec.Where(isOpen, _closedShare)));
-            var requested = RequestedVolume[i] * (side == Long ? longs : 1 - longs);
+            var liquidatedValue = Vec.Where(hasLostMargin, Size[side, i] * marketPrice);
+            ForcedClosures.Record(liquidatedValue, marketEquity, isHealthyAtMarket: marketEquity > 0, i);
+            traderProfit += Close(i, side, price, Vec.Select(hasLostMargin, 1, Vec.Where(isOpen, _closedShare)));
+            var requested = RequestedVolume[i] * (side == Long ? longShare : 1 - longShare);
             var opened = Vec.Min(requested, RemainingCapacity(i, side));
             rejected += requested - opened;
             Size[side, i] += opened / price;
@@ -222,7 +228,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, MaxOpenInterest(i));
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
-        Settle(i, paid, arbitrageProfit);
+        Settle(i, traderProfit, arbitrageProfit);
         Publish(i, marketPrice);
     }
 

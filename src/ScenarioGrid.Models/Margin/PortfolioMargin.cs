@@ -12,16 +12,20 @@ namespace ScenarioGrid.Models.Margin;
 /// <remarks>
 /// <para>
 /// E is the equity of an account at the oracle price and V its equity at the market price (see
-/// <see cref="OptionAccounts"/>). M is its maintenance margin, computed by <see cref="OptionMargin"/>:
+/// <see cref="OptionAccounts"/>). M is its maintenance margin, computed by <see cref="OptionMargin"/>. If E is below M,
+/// liquidators take over a share f of the account in an auction:
 /// </para>
 /// <code>
-/// isolated    a trader's options and perpetuals are held in two separate accounts
-/// E below M   liquidators take over a share f of the account and its positions. They pay
-///             f V - discount f M - the cost of hedging on the venues, capped at the auction's opening price
-///             f max(E - discount M, 0). If the bid is negative, the insurance fund pays it.
-/// at the end  accounts with V below 0 are taken over in full, even if liquidation is not possible
-/// makers      hedge their delta with perpetuals at fixed intervals, and arbitrageurs pass the flow to the venues
+/// opening price    = max(E - discount * M, 0)
+/// value to bidder  = V - discount * M - cost of hedging on the venues
+/// bid              = f * min(value to bidder, opening price)
 /// </code>
+/// <para>
+/// The insurance fund pays a negative bid. At the end of the run, accounts with V below 0 are taken over in full, even
+/// if liquidation is not possible. Market makers hedge their delta with perpetuals at fixed intervals, and arbitrageurs
+/// pass these trades on to the venues. With isolated margin, a trader's options and perpetuals are held in two separate
+/// accounts.
+/// </para>
 /// <para>
 /// Source: Derive (auctions, socialised losses), Hyperliquid (deleveraging). The mix of traders is assumed. Margin
 /// calls and interest are not modelled.
@@ -31,8 +35,8 @@ namespace ScenarioGrid.Models.Margin;
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 public sealed class PortfolioMargin : Component
 {
-    /// <summary>Point on the liquidity ladder at which a venue's depth is measured: 2 % from the price.</summary>
-    private const int DepthPoint = 3;
+    /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
+    private const int TwoPercentDepthIndex = 3;
 
     /// <summary>
     /// Number of fixed-point iterations for the initial collateral. Each divides the error by 4 at the default price
@@ -42,22 +46,24 @@ public sealed class PortfolioMargin : Component
 
     private readonly Parameters _p;
     private readonly OptionTraders _traders;
-    private readonly int _levels;
+    /// <summary>Number of accounts per kind of trader. They differ in their collateral buffer.</summary>
+    private readonly int _accountsPerKind;
 
     private bool _isMarginUpdateDue;
     private bool _isHedgeDue;
+    /// <summary>Market equity below which an account is taken over in full. It applies only in the last tick.</summary>
     private double _writeOffEquity;
 
     public PortfolioMargin(Parameters p)
     {
         _p = p;
-        _levels = (int)p.Traders.Levels;
+        _accountsPerKind = (int)p.Traders.Levels;
         _traders = new(p.Book, p.Traders, p.Margin.MarginModel == MarginModel.Isolated);
         Book = new(p.Book);
         Margin = new(p.Margin);
         PriceCheck = new(p.PriceCheck);
-        OptionAccounts = new(p.Accounts, _traders, _levels);
-        Maintenance = Lane.State<Usd>(0, _traders.Kinds * _levels);
+        OptionAccounts = new(p.Accounts, _traders, _accountsPerKind);
+        Maintenance = Lane.State<Usd>(0, _traders.Kinds * _accountsPerKind);
     }
 
     public sealed record Parameters
@@ -158,14 +164,14 @@ public sealed class PortfolioMargin : Component
         OpenAccounts(i, collateral);
 
         Vec capital = _p.Accounts.InitialInsuranceFund;
-        var makers = Vec.Zero;
+        var makerEquity = Vec.Zero;
         for (var a = 0; a < collateral.Length; a++)
         {
             capital += collateral[a];
-            makers += a < _levels ? collateral[a] : 0;
+            makerEquity += a < _accountsPerKind ? collateral[a] : 0;
         }
 
-        InitialMakerEquity[i] = Vec.Max(makers, 1);
+        InitialMakerEquity[i] = Vec.Max(makerEquity, 1);
         CapitalPerNotional[i] = capital / _p.Traders.OpenInterest;
     }
 
@@ -191,21 +197,21 @@ public sealed class PortfolioMargin : Component
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
-        var flow = _isHedgeDue ? HedgeMakers(i, isOpen) : Vec.Zero;
-        flow += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
-        Sales.Send(i, -flow);
-        Purchases.Send(i, flow * Purchases.Spot[i]);
-        HedgeFlow[i] = Vec.Abs(flow) * OptionAccounts.MarketPrice(i);
+        var tokensBought = _isHedgeDue ? HedgeMakers(i, isOpen) : Vec.Zero;
+        tokensBought += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
+        Sales.Send(i, -tokensBought);
+        Purchases.Send(i, tokensBought * Purchases.Spot[i]);
+        HedgeFlow[i] = Vec.Abs(tokensBought) * OptionAccounts.MarketPrice(i);
         OptionAccounts.PublishFund(i);
-        var lost = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
-        Haircut[i] = Vec.Clamp(lost / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
-        var makers = Vec.Zero;
-        for (var a = 0; a < _levels; a++)
+        var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
+        Haircut[i] = Vec.Clamp(uninsuredLoss / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
+        var makerEquity = Vec.Zero;
+        for (var a = 0; a < _accountsPerKind; a++)
         {
-            makers += OptionAccounts.MarketEquity(i, a);
+            makerEquity += OptionAccounts.MarketEquity(i, a);
         }
 
-        MakersLoss[i] = 1 - makers / InitialMakerEquity[i];
+        MakersLoss[i] = 1 - makerEquity / InitialMakerEquity[i];
     }
 
     /// <summary>
@@ -230,7 +236,7 @@ public sealed class PortfolioMargin : Component
         {
             for (var a = 0; a < collateral.Length; a++)
             {
-                var z = Gaussian.Inverse((a % _levels + 0.5) / _levels);
+                var z = Gaussian.Inverse((a % _accountsPerKind + 0.5) / _accountsPerKind);
                 var buffer = _p.Traders.Buffer * LaneMath.Exp(_p.Traders.BufferSpread * z);
                 collateral[a] = cashMargin[a] * (1 + buffer) + (initial[a] - cashMargin[a]);
                 OptionAccounts.Open(i, a, collateral[a]);
@@ -266,19 +272,19 @@ public sealed class PortfolioMargin : Component
             perpetuals[k] = OptionAccounts.Perpetuals[k, i];
         }
 
-        var unit = OptionAccounts.TokensPerInitialDollar[i];
+        var tokensPerDollar = OptionAccounts.TokensPerInitialDollar[i];
         Span<Vec> tokens = stackalloc Vec[initial.Length];
         for (var a = 0; a < tokens.Length; a++)
         {
-            tokens[a] = OptionAccounts.Tokens[a, i] / unit;
+            tokens[a] = OptionAccounts.Tokens[a, i] / tokensPerDollar;
         }
 
         Margin.ComputeMargins(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial,
             maintenance);
         for (var a = 0; a < initial.Length; a++)
         {
-            initial[a] *= unit;
-            maintenance[a] *= unit;
+            initial[a] *= tokensPerDollar;
+            maintenance[a] *= tokensPerDollar;
         }
     }
 
@@ -295,9 +301,9 @@ public sealed class PortfolioMargin : Component
     /// <returns>The number of tokens bought.</returns>
     private Vec HedgeMakers(int i, Mask isOpen)
     {
-        var first = _traders.Hedger * _levels;
+        var first = _traders.Hedger * _accountsPerKind;
         var remainingShare = Vec.Zero;
-        for (var a = first; a < first + _levels; a++)
+        for (var a = first; a < first + _accountsPerKind; a++)
         {
             remainingShare += OptionAccounts.Share[a, i];
         }
@@ -305,12 +311,12 @@ public sealed class PortfolioMargin : Component
         ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
         var bought = change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare;
-        var cost = TradingCostRate(i, bought);
+        var costRate = TradingCostRate(i, bought);
         hedge += change;
-        for (var a = first; a < first + _levels; a++)
+        for (var a = first; a < first + _accountsPerKind; a++)
         {
             var tokens = change * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.Share[a, i];
-            var paid = (tokens + Vec.Abs(tokens) * cost) * OptionAccounts.MarketPrice(i);
+            var paid = (tokens + Vec.Abs(tokens) * costRate) * OptionAccounts.MarketPrice(i);
             OptionAccounts.Balance[a, i] -= paid;
             OptionAccounts.CounterpartyBalance[i] += paid;
         }
@@ -324,76 +330,78 @@ public sealed class PortfolioMargin : Component
     private Vec TradingCostRate(int i, Vec tokens)
     {
         var size = Vec.Abs(tokens);
-        return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.EquivalentReserve(i, DepthPoint) + size));
+        return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.EquivalentReserve(i, TwoPercentDepthIndex) + size));
     }
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
     /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
-    private Vec Liquidate(int i, Mask isOpen, double pace)
+    private Vec Liquidate(int i, Mask isOpen, double auctionProgress)
     {
-        Span<Vec> slices = stackalloc Vec[OptionAccounts.Balance.Rows];
-        var flow = Vec.Zero;
+        Span<Vec> takenShares = stackalloc Vec[OptionAccounts.Balance.Rows];
+        var tokensBought = Vec.Zero;
         var isLiquidating = false;
-        for (var a = 0; a < slices.Length; a++)
+        for (var a = 0; a < takenShares.Length; a++)
         {
             var equity = OptionAccounts.Equity(i, a);
-            var kind = a / _levels;
+            var kind = a / _accountsPerKind;
             var share = OptionAccounts.Share[a, i];
-            var needed = share * Maintenance[a, i];
-            var taken = Margin.GetLiquidationShare(
-                i, equity, needed, _p.Discount * needed, share * _traders.Size(kind));
+            var requiredMargin = share * Maintenance[a, i];
+            var targetShare = Margin.GetLiquidationShare(
+                i, equity, requiredMargin, _p.Discount * requiredMargin, share * _traders.Size(kind));
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
-            slices[a] = Vec.Select(isWrittenOff, 1, Vec.Where(isOpen & (share > 1e-6), pace * taken));
-            isLiquidating |= (slices[a] > 0).Any;
-            flow -= slices[a] * OptionAccounts.Delta(i, a);
+            var auctionedShare = Vec.Where(isOpen & (share > 1e-6), auctionProgress * targetShare);
+            takenShares[a] = Vec.Select(isWrittenOff, 1, auctionedShare);
+            isLiquidating |= (takenShares[a] > 0).Any;
+            tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
         }
 
         Liquidated[i] = 0;
         if (!isLiquidating)
         {
-            return flow;
+            return tokensBought;
         }
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         ComputeMarketMaintenance(i, marketMaintenance);
-        var cost = TradingCostRate(i, flow) * OptionAccounts.MarketPrice(i);
+        var costPerToken = TradingCostRate(i, tokensBought) * OptionAccounts.MarketPrice(i);
         var loss = Vec.Zero;
-        for (var a = 0; a < slices.Length; a++)
+        for (var a = 0; a < takenShares.Length; a++)
         {
-            if ((slices[a] > 0).Any)
+            if ((takenShares[a] > 0).Any)
             {
-                loss += TakeOver(i, a, slices[a], cost, marketMaintenance[a]);
+                loss += TakeOver(i, a, takenShares[a], costPerToken, marketMaintenance[a]);
             }
         }
 
-        return (loss > 0).Any ? flow + OptionAccounts.AllocateLoss(i, loss, Liquidated[i]) : flow;
+        return (loss > 0).Any ? tokensBought + OptionAccounts.AllocateLoss(i, loss, Liquidated[i]) : tokensBought;
     }
 
     /// <summary>
     /// Transfers a share of an account's positions and balance to liquidators, and credits their bid to the account.
     /// </summary>
     /// <returns>The amount that liquidators must be paid to take the share, if their bid is negative.</returns>
-    private Vec TakeOver(int i, int account, Vec slice, Vec cost, Vec marketMaintenance)
+    private Vec TakeOver(int i, int account, Vec takenShare, Vec costPerToken, Vec marketMaintenance)
     {
-        var kind = account / _levels;
+        var kind = account / _accountsPerKind;
         var share = OptionAccounts.Share[account, i];
         var discount = _p.Discount * share * Maintenance[account, i];
         var marketEquity = OptionAccounts.MarketEquity(i, account);
         var openingPrice = Vec.Max(OptionAccounts.Equity(i, account) - discount, 0);
-        var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * cost;
-        var bid = slice * Vec.Min(valueToBidder, openingPrice);
+        var valueToBidder = marketEquity - discount - Vec.Abs(OptionAccounts.Delta(i, account)) * costPerToken;
+        var bid = takenShare * Vec.Min(valueToBidder, openingPrice);
 
-        var marketValue = slice * share * _traders.Size(
-            kind) * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.MarketPrice(i);
+        var notional = takenShare * share * _traders.Size(kind);
+        var marketValue = notional * OptionAccounts.TokensPerInitialDollar[i] * OptionAccounts.MarketPrice(i);
         var isHealthyAtMarket = marketEquity >= share * marketMaintenance;
-        ForcedClosures.Record(marketValue, slice * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
+        ForcedClosures.Record(marketValue, takenShare * marketEquity - Vec.Max(bid, 0), isHealthyAtMarket, i);
 
-        var transferred = slice * OptionAccounts.Balance[account, i];
+        var transferred = takenShare * OptionAccounts.Balance[account, i];
         OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - transferred;
         OptionAccounts.CounterpartyBalance[i] += transferred - bid;
-        Liquidated[i] += slice * share * _traders.Size(kind);
-        MakersClosed[i] = Vec.Min(MakersClosed[i] + (kind == 0 ? slice * share / _levels : 0), 1);
-        OptionAccounts.Share[account, i] -= slice * share;
+        Liquidated[i] += notional;
+        var isMarketMaker = kind == 0;
+        MakersClosed[i] = Vec.Min(MakersClosed[i] + (isMarketMaker ? takenShare * share / _accountsPerKind : 0), 1);
+        OptionAccounts.Share[account, i] -= takenShare * share;
         return Vec.Max(-bid, 0);
     }
 }

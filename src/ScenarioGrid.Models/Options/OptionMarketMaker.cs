@@ -4,12 +4,17 @@ namespace ScenarioGrid.Models.Options;
 
 /// <summary>Market makers that quote a list of options with a spread and a limited size.</summary>
 /// <remarks>
+/// <para>
+/// P is the price of the underlying and dt the tick length. The cost is per token bought or sold, in addition to the
+/// mark price:
+/// </para>
 /// <code>
-/// cost     = fee P + spread volatility vega          per token bought or sold, in addition to the mark price
-/// offered' = offered + (size / (P stress) - offered) (1 - exp(-h / refillTime)) - |orders|
+/// cost          = fee * P + spread * implied volatility * vega
+/// full size     = quoteSize / (P * max(volatility multiplier, 1))
+/// next offered  = offered + (full size - offered) * (1 - exp(-dt / refillTime)) - |orders|
 /// </code>
 /// <para>
-/// Volatility and stress come from the market, so in a crisis options cost more to trade and smaller sizes are offered.
+/// Shocks to the market raise the volatility, so in a crisis options cost more to trade and smaller sizes are offered.
 /// Expired options are settled and relisted around the current price. Outputs for the listed options have one row per
 /// contract. The market makers never default. Source: Derive for the fee. The other values are assumed, not calibrated.
 /// </para>
@@ -18,7 +23,7 @@ namespace ScenarioGrid.Models.Options;
 [SameInstance("surface/market", "market")]
 public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Component
 {
-    private double _refill;
+    private double _refillShare;
 
     public sealed record Parameters
     {
@@ -92,64 +97,65 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     protected override void Start(in Tick tick, int i)
     {
         Book.Open(tick, i, MarketPrice[i]);
-        for (var c = 0; c < Book.Contracts; c++)
+        for (var contract = 0; contract < Book.Contracts; contract++)
         {
-            Quote(i, c);
-            Offered[c, i] = FullQuoteSize(i);
+            Quote(i, contract);
+            Offered[contract, i] = FullQuoteSize(i);
         }
     }
 
     protected override void BeginTick(in Tick tick)
     {
         Book.Begin(tick);
-        _refill = -LaneMath.Expm1(-tick.Seconds / p.RefillTime);
+        _refillShare = -LaneMath.Expm1(-tick.Seconds / p.RefillTime);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         IsUp[i] = !Halted.IsOn(i);
         Traded[i] = 0;
-        for (var e = 0; e < Book.Expiries; e++)
+        for (var expiry = 0; expiry < Book.Expiries; expiry++)
         {
-            if (Book.Ends(e))
+            if (Book.Ends(expiry))
             {
-                Book.Settle(i, e, MarketPrice[i]);
-                RecordSettlement(i, e);
-                Book.List(i, e, MarketPrice[i]);
+                Book.Settle(i, expiry, MarketPrice[i]);
+                RecordSettlement(i, expiry);
+                Book.List(i, expiry, MarketPrice[i]);
             }
 
-            Book.Value(i, e, MarketPrice[i]);
+            Book.Value(i, expiry, MarketPrice[i]);
         }
 
-        for (var c = 0; c < Book.Contracts; c++)
+        for (var contract = 0; contract < Book.Contracts; contract++)
         {
-            HasExpired[c, i] = Book.Ends(Book.ExpiryOf(c));
-            var taken = Vec.Abs(Orders[c, i]);
-            Traded[i] += taken * MarketPrice[i];
-            Offered[c, i] = Vec.Max(Offered[c, i] + (FullQuoteSize(i) - Offered[c, i]) * _refill - taken, 0);
-            Quote(i, c);
+            HasExpired[contract, i] = Book.Ends(Book.ExpiryOf(contract));
+            var tradedSize = Vec.Abs(Orders[contract, i]);
+            Traded[i] += tradedSize * MarketPrice[i];
+            var refill = (FullQuoteSize(i) - Offered[contract, i]) * _refillShare;
+            Offered[contract, i] = Vec.Max(Offered[contract, i] + refill - tradedSize, 0);
+            Quote(i, contract);
         }
     }
 
     private void RecordSettlement(int i, int expiry)
     {
-        for (var c = expiry * Book.Strikes; c < (expiry + 1) * Book.Strikes; c++)
+        for (var contract = expiry * Book.Strikes; contract < (expiry + 1) * Book.Strikes; contract++)
         {
-            SettlementValue[c, i] = Book.Mark[c, i];
+            SettlementValue[contract, i] = Book.Mark[contract, i];
         }
     }
 
     private Vec FullQuoteSize(int i) => p.QuoteSize / (MarketPrice[i] * Vec.Max(MarketStress[i], 1));
 
-    private void Quote(int i, int c)
+    private void Quote(int i, int contract)
     {
-        var stdDev = Book.StdDev[c, i];
-        var density = Gaussian.Density(Book.LogMoneyness[c, i] / stdDev + 0.5 * stdDev);
+        var stdDev = Book.StdDev[contract, i];
+        var density = Gaussian.Density(Book.LogMoneyness[contract, i] / stdDev + 0.5 * stdDev);
         var price = MarketPrice[i];
-        Mark[c, i] = Vec.Max(Book.Mark[c, i], 0);
-        Delta[c, i] = Book.Delta[c, i];
-        RelativeGamma[c, i] = density / stdDev;
-        Vega[c, i] = price * density * Math.Sqrt(Book.YearsToExpiry(Book.ExpiryOf(c)));
-        Cost[c, i] = price * (p.Fee + p.Spread * stdDev * density);
+        Mark[contract, i] = Vec.Max(Book.Mark[contract, i], 0);
+        Delta[contract, i] = Book.Delta[contract, i];
+        RelativeGamma[contract, i] = density / stdDev;
+        Vega[contract, i] = price * density * Math.Sqrt(Book.YearsToExpiry(Book.ExpiryOf(contract)));
+        Cost[contract, i] = price * (p.Fee + p.Spread * stdDev * density);
     }
 }

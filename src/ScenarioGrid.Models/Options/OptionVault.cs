@@ -6,18 +6,23 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
 
-/// <summary>Vault that sells a put and a call at every roll to earn their time decay.</summary>
+/// <summary>
+/// Vault that sells puts and calls to earn their time decay, and replaces (rolls) them at fixed intervals.
+/// </summary>
 /// <remarks>
+/// <para>P is the market price of the underlying, and size the number of options sold of each type:</para>
 /// <code>
-/// equity   = cash + hedging profit - size (put + call)
-/// roll     : the options settle at expiry, or are bought back rollTime earlier at the market price plus spread.
-///            New options with size = leverage equity / P are auctioned at (1 - spread) of the market price.
-///            With probability failedAuctionShare the auction fails and the best bid is
-///            failedAuctionPriceRatio of the market price.
-///            Nothing is sold below reservePrice.
-/// gamma    = size (gamma of put + call) P^2 / equity. Any excess over gammaLimit is bought back.
-/// ruined   : equity is below the maintenance margin. All options are bought back and no more are sold.
+/// equity          = cash + hedging profit - size * (put value + call value)
+/// size at a roll  = leverage * equity / P
+/// auction bid     = 1 - spread, or failedAuctionPriceRatio if the auction fails, as a share of the options' value
+/// gamma           = size * (gamma of the put + gamma of the call) * P^2 / equity
 /// </code>
+/// <para>
+/// The options settle at expiry, or are bought back rollTime earlier at their value plus the spread. New options are
+/// sold in an auction, unless the bid is below reservePrice. The vault buys back options to keep gamma within
+/// gammaLimit. It is ruined once its equity is below the maintenance margin, and then buys back all options and sells
+/// no more.
+/// </para>
 /// <para>The exchange settles expired options and checks the margin at the oracle price. The vault trades, hedges and
 /// is valued at the market price P. At the end it also counts as ruined if it is below the margin at P.</para>
 /// <para>
@@ -31,8 +36,10 @@ namespace ScenarioGrid.Models.Options;
 public sealed class OptionVault(OptionVault.Parameters p) : Component
 {
     private const int AuctionFailureDraw = 0;
+    private const int OnlyExpiry = 0;
 
-    private readonly double[] _sold = [p.Sells == Side.Calls ? 0 : 1, p.Sells == Side.Puts ? 0 : 1];
+    /// <summary>Weights of the put and the call: 1 if the vault sells that type, and 0 otherwise.</summary>
+    private readonly double[] _legWeights = [p.Sells == Side.Calls ? 0 : 1, p.Sells == Side.Puts ? 0 : 1];
 
     /// <summary>Types of option that the vault sells.</summary>
     public enum Side
@@ -94,7 +101,10 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         /// <summary>Minimum price at which the vault sells, as a share of the market price.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReservePrice { get; init; } = new(0);
 
-        /// <summary>Limit on the vault's gamma measure. The vault buys back options to stay below it.</summary>
+        /// <summary>
+        /// Limit on the change in the vault's dollar delta per 100 % price move, divided by its equity. The vault buys
+        /// back options to stay below it.
+        /// </summary>
         [Bounds(0.01, 1000)] public Quantity<Number> GammaLimit { get; init; } = new(1000);
 
         /// <inheritdoc/>
@@ -174,11 +184,11 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         Cash[i] = p.Capital;
         Size[i] = 0;
         IsRuined[i] = false;
-        Premium[i] = AuctionDiscountLoss[i] = Unsold[i] = 0;
+        ResetAuctionMeasures(i);
         Performance.Start(i);
         Book.Open(tick, i, MarketPrice(i));
-        var all = Vec.Zero <= 0;
-        RunAuction(i, all, all);
+        var allPaths = Vec.Zero <= 0;
+        RunAuction(i, isOpen: allPaths, isCompetitive: allPaths);
         Publish(tick, i);
     }
 
@@ -189,26 +199,26 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         // The initial sale is reported in the first tick.
         if (tick.Index > 0)
         {
-            Premium[i] = AuctionDiscountLoss[i] = Unsold[i] = 0;
+            ResetAuctionMeasures(i);
         }
 
         PriceCheck.Update(tick, i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i];
         var marketPrice = MarketPrice(i);
         Cash[i] += HedgeProfit[i];
-        if (Book.Ends(0))
+        if (Book.Ends(OnlyExpiry))
         {
             var isBoughtBack = p.RollTime > 0;
-            Book.Settle(i, 0, isBoughtBack ? marketPrice : OraclePrice[i]);
+            Book.Settle(i, OnlyExpiry, isBoughtBack ? marketPrice : OraclePrice[i]);
             BuyBack(i, Size[i], isBoughtBack ? p.Spread : 0);
-            Book.List(i, 0, marketPrice);
-            Book.Value(i, 0, marketPrice);
-            RunAuction(i, isOpen, tick.Uniform(AuctionFailureDraw, i) >= p.FailedAuctionShare);
+            Book.List(i, OnlyExpiry, marketPrice);
+            Book.Value(i, OnlyExpiry, marketPrice);
+            RunAuction(i, isOpen, isCompetitive: tick.Uniform(AuctionFailureDraw, i) >= p.FailedAuctionShare);
         }
 
-        Book.Value(i, 0, OraclePrice[i]);
+        Book.Value(i, OnlyExpiry, OraclePrice[i]);
         var isMarginBreached = PriceCheck.IsAccepted(i) & IsBelowMargin(i, OraclePrice[i]);
-        Book.Value(i, 0, marketPrice);
+        Book.Value(i, OnlyExpiry, marketPrice);
         Publish(tick, i);
         var isRuined = tick.IsLast ? isMarginBreached | IsBelowMargin(i, marketPrice) : isMarginBreached;
         IsRuined[i] |= isRuined;
@@ -221,6 +231,13 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         }
     }
 
+    private void ResetAuctionMeasures(int i)
+    {
+        Premium[i] = 0;
+        AuctionDiscountLoss[i] = 0;
+        Unsold[i] = 0;
+    }
+
     private Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
     /// <summary>
@@ -229,12 +246,13 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     private Mask IsBelowMargin(int i, Vec price)
     {
         var equity = Cash[i] - Size[i] * SumOverLegs(i, Book.Mark);
-        var margin = p.MaintenanceMargin * (_sold[0] + _sold[1]) * Size[i] * price;
+        var margin = p.MaintenanceMargin * (_legWeights[0] + _legWeights[1]) * Size[i] * price;
         return (Size[i] > 0) & (equity < margin);
     }
 
     /// <summary>Sums a per-contract quantity over the option types that the vault sells.</summary>
-    private Vec SumOverLegs(int i, Lane perContract) => _sold[0] * perContract[0, i] + _sold[1] * perContract[1, i];
+    private Vec SumOverLegs(int i, Lane perContract) =>
+        _legWeights[0] * perContract[0, i] + _legWeights[1] * perContract[1, i];
 
     private void BuyBack(int i, Vec size, double spread)
     {
@@ -263,17 +281,19 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     {
         Delta[i] = Size[i] * SumOverLegs(i, Book.Delta);
         Performance.Update(i, Cash[i] - Size[i] * SumOverLegs(i, Book.Mark));
-        var years = Book.YearsToExpiry(0);
+        var years = Book.YearsToExpiry(OnlyExpiry);
         var theta = Vec.Zero;
         var price = MarketPrice(i);
-        RelativeGamma[i] = Vega[i] = 0;
-        for (var c = 0; c < _sold.Length; c++)
+        RelativeGamma[i] = 0;
+        Vega[i] = 0;
+        for (var c = 0; c < _legWeights.Length; c++)
         {
-            var greeks = OptionGreeks.Compute(price, Book.Strike[c, i], years,
-                Book.StdDev[c, i] / Math.Sqrt(years), 0, 0, Book.CallPutSign(c));
-            RelativeGamma[i] += _sold[c] * greeks.Gamma * price;
-            Vega[i] += Size[i] * _sold[c] * greeks.Vega;
-            theta += _sold[c] * greeks.Theta;
+            // The interest rate and the dividend yield are both 0.
+            var volatility = Book.StdDev[c, i] / Math.Sqrt(years);
+            var greeks = OptionGreeks.Compute(price, Book.Strike[c, i], years, volatility, 0, 0, Book.CallPutSign(c));
+            RelativeGamma[i] += _legWeights[c] * greeks.Gamma * price;
+            Vega[i] += Size[i] * _legWeights[c] * greeks.Vega;
+            theta += _legWeights[c] * greeks.Theta;
         }
 
         Decay[i] = Size[i] * Vec.Max(-theta, 0) * tick.Years;

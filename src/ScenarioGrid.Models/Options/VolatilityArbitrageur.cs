@@ -11,11 +11,12 @@ namespace ScenarioGrid.Models.Options;
 /// cost. It measures the cost of a wrong pricing model or a stale volatility surface.
 /// </summary>
 /// <remarks>
+/// <para>P is the market price of the underlying, and dt the time since the quotes were last checked:</para>
 /// <code>
-/// quote  = Black-76 at the oracle price, on the venue's volatility surface
-/// value  = expected payoff under the market's price process, computed by <see cref="HestonOption"/>
-/// trade  = depth h on each quote with (|quote - value| / P - fee) depth h &gt; gas     h: time since the last check
-/// profit = (|quote - value| / P - fee) depth h - gas.   The market makers lose the profit plus the gas.
+/// quote         = Black-76 price at the oracle price, on the venue's volatility surface
+/// fair value    = expected payoff under the market's price process, computed by <see cref="HestonOption"/>
+/// makers' loss  = (|quote - fair value| / P - fee) * depth * dt
+/// profit        = makers' loss - gas cost. A quote is traded only if this is positive.
 /// </code>
 /// <para>
 /// The venue quotes puts below the price and calls above it, out to two standard deviations of a calm market, for two
@@ -75,7 +76,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         /// <summary>Volatility of the variance process.</summary>
         [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
 
-        /// <summary>Correlation of variance and price.</summary>
+        /// <summary>Correlation of variance and price, known as the leverage effect.</summary>
         [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
 
         /// <summary>Expected number of jumps per year, or 0 for a market without jumps.</summary>
@@ -141,7 +142,11 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
 
     protected override void Step(in Tick tick, int i)
     {
-        Profit[i] = MakersLoss[i] = Mispricing[i] = VolatilityError[i] = Trades[i] = 0;
+        Profit[i] = 0;
+        MakersLoss[i] = 0;
+        Mispricing[i] = 0;
+        VolatilityError[i] = 0;
+        Trades[i] = 0;
         PriceCheck.Update(tick, i);
         if (!_isDue)
         {
@@ -157,33 +162,32 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
             var variance = Variance(i, _expiries[e]);
             for (var k = 0; k < Strikes; k++)
             {
-                var gap = ComputeMispricing(i, _expiries[e], k, slice, variance);
-                var edge = (gap - p.Fee) * size;
-                var takes = isOpen & (edge > gas);
-                Mispricing[i] = Vec.Max(Mispricing[i], gap);
-                MakersLoss[i] += Vec.Where(takes, edge);
-                Profit[i] += Vec.Where(takes, edge - gas);
-                Trades[i] += takes.ToIndicator();
+                var mispricing = ComputeMispricing(i, _expiries[e], k, slice, variance);
+                var grossProfit = (mispricing - p.Fee) * size;
+                var isTraded = isOpen & (grossProfit > gas);
+                Mispricing[i] = Vec.Max(Mispricing[i], mispricing);
+                MakersLoss[i] += Vec.Where(isTraded, grossProfit);
+                Profit[i] += Vec.Where(isTraded, grossProfit - gas);
+                Trades[i] += isTraded.ToIndicator();
             }
         }
     }
 
     /// <summary>Returns the difference between a quote and the option's fair value, as a share of the price.</summary>
-    private Vec ComputeMispricing(int i, Expiry expiry, int k, SmileSlice slice, Vec variance)
+    private Vec ComputeMispricing(int i, Expiry expiry, int strikeIndex, SmileSlice slice, Vec variance)
     {
         var price = MarketPrice[i];
-        var strike = price * expiry.Strike[k];
-        Vec sign = k * 2 < Strikes ? -1 : 1;
+        var strike = price * expiry.Strike[strikeIndex];
+        Vec callPutSign = strikeIndex * 2 < Strikes ? -1 : 1; // A put below the price, and a call above it.
         var logMoneyness = LaneMath.Log(OraclePrice[i] / strike);
         var stdDev = Vec.Sqrt(slice.Variance(-logMoneyness));
-        var quote = Black76.Price(OraclePrice[i], strike, logMoneyness, stdDev, sign, out _);
-        var fairValue = expiry.Option.Price(price, strike, variance, sign);
+        var quote = Black76.Price(OraclePrice[i], strike, logMoneyness, stdDev, callPutSign, out _);
+        var fairValue = expiry.Option.Price(price, strike, variance, callPutSign);
 
         // An option whose value is zero within rounding has no implied volatility, so it counts as no error.
-        var error = Vec.Abs(
-            ImpliedVolatility.ComputeStdDev(fairValue, price, strike, sign) - stdDev) / expiry.SqrtYears;
-        VolatilityError[i] = Vec.Max(
-            Vec.Where(fairValue > 1e-9 * price, Vec.Min(error, MaxVolatilityError)), VolatilityError[i]);
+        var fairStdDev = ImpliedVolatility.ComputeStdDev(fairValue, price, strike, callPutSign);
+        var error = Vec.Min(Vec.Abs(fairStdDev - stdDev) / expiry.SqrtYears, MaxVolatilityError);
+        VolatilityError[i] = Vec.Max(Vec.Where(fairValue > 1e-9 * price, error), VolatilityError[i]);
         return Vec.Abs(quote - fairValue) / price;
     }
 
@@ -195,7 +199,9 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     {
         var totalVariance = MarketVariance[i];
         var stress = MarketStress[i];
-        var added = Smile.AtTheMoney(0, 0, 1, totalVariance * (stress * stress - 1), Smile.Fading[i], expiry.Years);
+        var shockVariance = totalVariance * (stress * stress - 1);
+        var added = Smile.AtTheMoney(
+            currentVariance: 0, longRunVariance: 0, reversionSpeed: 1, shockVariance, Smile.Fading[i], expiry.Years);
         return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.EffectiveYears, MinVariance);
     }
 
@@ -219,7 +225,10 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         /// <summary>Square root of the time to expiry in years.</summary>
         public double SqrtYears { get; }
 
-        /// <summary>Effective duration in years of a mean-reverting change in variance: (1 - exp(-k T)) / k.</summary>
+        /// <summary>
+        /// Effective duration of a mean-reverting change in variance: (1 - exp(-meanReversion * Years)) /
+        /// meanReversion.
+        /// </summary>
         public double EffectiveYears { get; }
 
         /// <summary>Strikes as multiples of the price.</summary>

@@ -9,17 +9,23 @@ namespace ScenarioGrid.Models.Portfolios;
 /// floor (constant proportion portfolio insurance).
 /// </summary>
 /// <remarks>
+/// <para>
+/// P is the market price, r its log return in the tick, and dt the tick length in years. The target weight of the token
+/// is the parameter weight, unless targetVolatility or floor is set:
+/// </para>
 /// <code>
-/// target     w* = weight
-///            or min(targetVolatility / s, leverageLimit)                             unless targetVolatility is none
-///               s^2 = L s^2 + (1 - L) r^2 / h,   r = log return in the tick,   L = 2^(-h / lookback)
-///            or min(multiplier (value - floor initial value) / value, leverageLimit)    if floor is above 0
-/// gap        w* - w,   w = tokens P / value.   The optimal band uses the weight's price sensitivity w* (1 - w*).
-/// liquidated once value is below maintenanceMargin times the value of the tokens. Dollars are borrowed if w > 1.
-/// error      square root of the annual variance of (portfolio return - w* r)
+/// decay                       = 2^(-tick length / lookback)
+/// next variance               = decay * variance + (1 - decay) * r^2 / dt
+/// target for a volatility     = min(targetVolatility / sqrt(variance), leverageLimit)
+/// target for a floor          = min(multiplier * (value - floor * initial value) / value, leverageLimit)
+/// actual weight               = tokens * P / value
+/// tracking error              = annualised root mean square of (portfolio return - target * token return)
 /// </code>
-/// <para>The portfolio is valued and rebalanced at the market price P. Only its lenders use the oracle, to decide on a
-/// liquidation.</para>
+/// <para>
+/// The portfolio borrows dollars if the weight exceeds 1. Its lenders liquidate it once its value at the oracle price
+/// is below maintenanceMargin times the value of the tokens. Otherwise it is valued and rebalanced at P. The optimal
+/// no-trade band depends on the sensitivity of the weight to the price, which is target * (1 - target).
+/// </para>
 /// <para>Sources: Moreira and Muir, "Volatility-managed portfolios" (2017); floor: Black and Jones, "Simplifying
 /// portfolio insurance" (1987); band: M. Taksar, M. Klass and D. Assaf, "A diffusion model for optimal portfolio
 /// selection in the presence of brokerage fees" (1988), for small costs.</para>
@@ -125,7 +131,8 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         Variance[i] = MarketVariance[i];
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         Performance.Start(i);
-        var target = Target[i] = ComputeTargetWeight(i);
+        var target = ComputeTargetWeight(i);
+        Target[i] = target;
         Rebalancer.Tokens[i] = target * p.Value / PreviousPrice[i];
         Rebalancer.Cash[i] = (1 - target) * p.Value;
     }
@@ -141,19 +148,19 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         PriceCheck.Update(tick, i);
         Rebalancer.Settle(i);
         var tokens = Rebalancer.Tokens[i];
+        Rebalancer.Cash[i] -= Vec.Max(-Rebalancer.Cash[i], 0) * (p.BorrowRate * tick.Years);
         var cash = Rebalancer.Cash[i];
-        cash = Rebalancer.Cash[i] -= Vec.Max(-cash, 0) * (p.BorrowRate * tick.Years);
 
         var price = Valuation.MarketPrice(OraclePrice[i], i);
         var logReturn = LaneMath.Log(price / PreviousPrice[i]);
         PreviousPrice[i] = price;
         Variance[i] = _varianceDecay * Variance[i] + (1 - _varianceDecay) / tick.Years * logReturn * logReturn;
-        var before = Performance.NetAssetValue[i];
+        var previousValue = Performance.NetAssetValue[i];
         var value = cash + tokens * price;
         Performance.Update(i, value);
         IsActive[i] = (value > 0) & !IsLiquidated[i];
         TokenWeight[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
-        var activeReturn = value / before - 1 - Target[i] * LaneMath.Expm1(logReturn);
+        var activeReturn = value / previousValue - 1 - Target[i] * LaneMath.Expm1(logReturn);
         SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
         TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / ((tick.Index + 1) * tick.Years));
 
@@ -184,8 +191,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var mustLiquidate = IsLiquidated[i] | (PriceCheck.IsAccepted(i) & isBelowMargin);
         IsLiquidated[i] = mustLiquidate;
 
-        var size = Vec.Max(value, 1e-9) / price;
-        var due = Rebalancer.TradeSize(i, target * size - held, size, target * (1 - target));
-        Rebalancer.Trade(i, Vec.Select(mustLiquidate, -held, due), price);
+        var valueInTokens = Vec.Max(value, 1e-9) / price;
+        var missingTokens = target * valueInTokens - held;
+        var tradeSize = Rebalancer.TradeSize(i, missingTokens, valueInTokens, target * (1 - target));
+        Rebalancer.Trade(i, Vec.Select(mustLiquidate, -held, tradeSize), price);
     }
 }

@@ -7,9 +7,12 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </summary>
 /// <remarks>
 /// <code>
-/// gap      = delta of the book - tokens held - pending orders
-/// width    : a share of the book's size, or for the optimal rule a function of the book's gamma per token
+/// unhedged delta = delta of the book - tokens held - pending orders
 /// </code>
+/// <para>
+/// Rules with a no-trade band tolerate an unhedged delta up to a share of the book's size. For the optimal rule, this
+/// share depends on the book's gamma per option.
+/// </para>
 /// <para>
 /// The hedge can be short, through borrowing or a perpetual. Source: A. E. Whalley and P. Wilmott, "An asymptotic
 /// analysis of an optimal hedging model for option pricing with transaction costs", Mathematical Finance 7 (1997).
@@ -61,10 +64,10 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     {
         Rebalancer.Settle(i);
         var price = Rebalancer.Sales.Spot[i];
-        var gap = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
+        var unhedgedDelta = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
         HasPositions[i] = BookSize[i] > 0;
-        OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(gap) / BookSize[i], 10));
-        Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], BookRelativeGamma[i]), price);
+        OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(unhedgedDelta) / BookSize[i], 10));
+        Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], BookRelativeGamma[i]), price);
 
         var value = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
         Profit[i] = value - PreviousValue[i];

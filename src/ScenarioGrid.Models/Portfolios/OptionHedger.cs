@@ -7,11 +7,16 @@ namespace ScenarioGrid.Models.Portfolios;
 /// combined delta.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The hedger buys the amounts x and y of the two options a and b that minimise the total cost. A single option that
+/// matches only the gamma is also a candidate:
+/// </para>
 /// <code>
-/// g, v  = cover (gamma, vega of the book) - gamma, vega of the options held
-/// x, y  : amounts of options a and b with gamma_a x + gamma_b y = g and vega_a x + vega_b y = v,
-///         or a single option that matches g only
-/// choice: the pair or single option that minimises cost_a |x| + cost_b |y| + volatilityStress volatility |residual vega|
+/// gamma to buy   = hedgeRatio * gamma of the book - gamma of the options held
+/// vega to buy    = hedgeRatio * vega of the book - vega of the options held
+/// gamma to buy   = gamma(a) * x + gamma(b) * y
+/// vega to buy    = vega(a) * x + vega(b) * y
+/// total cost     = cost(a) * |x| + cost(b) * |y| + volatilityStress * implied volatility * |unhedged vega|
 /// </code>
 /// <para>
 /// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
@@ -146,29 +151,29 @@ public sealed class OptionHedger : Component
     protected override void Step(in Tick tick, int i)
     {
         Rebalancer.Settle(i);
-        var gamma = BookSize[i] * BookRelativeGamma[i];
-        Vec offset = 0;
-        Vec vega = 0;
+        var bookGamma = BookSize[i] * BookRelativeGamma[i];
+        Vec heldGamma = 0;
+        Vec heldVega = 0;
         for (var c = 0; c < Held.Rows; c++)
         {
             Rebalancer.Cash[i] += HasExpired[c, i].ToIndicator() * Held[c, i] * SettlementValue[c, i];
             Held[c, i] *= (!HasExpired[c, i]).ToIndicator();
             Order[c, i] = 0;
-            offset += Held[c, i] * ContractRelativeGamma[c, i];
-            vega += Held[c, i] * ContractVega[c, i];
+            heldGamma += Held[c, i] * ContractRelativeGamma[c, i];
+            heldVega += Held[c, i] * ContractVega[c, i];
         }
 
         OptionCost[i] = 0;
         var isOpen = DeskIsUp[i] & Rebalancer.ChainIsUp[i] & !Rebalancer.Halted.IsOn(i);
         if (_isDue && isOpen.Any)
         {
-            Trade(i, isOpen, _p.HedgeRatio * gamma - offset, _p.HedgeRatio * BookVega[i] - vega);
+            Trade(i, isOpen, _p.HedgeRatio * bookGamma - heldGamma, _p.HedgeRatio * BookVega[i] - heldVega);
         }
 
         var price = Rebalancer.Sales.Spot[i];
         Vec value = 0;
         var delta = BookDelta[i];
-        var netGamma = gamma;
+        var netGamma = bookGamma;
         for (var c = 0; c < Held.Rows; c++)
         {
             value += Held[c, i] * Mark[c, i];
@@ -176,11 +181,11 @@ public sealed class OptionHedger : Component
             netGamma -= Held[c, i] * ContractRelativeGamma[c, i];
         }
 
-        var gap = delta - Rebalancer.TokensAfterOpenOrders(i, price);
+        var unhedgedDelta = delta - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
-        Rebalancer.Trade(i, Rebalancer.TradeSize(i, gap, BookSize[i], gammaPerOption), price);
-        HasGamma[i] = gamma > 0;
-        OpenGamma[i] = Vec.Where(gamma > 0, Vec.Min(Vec.Abs(netGamma) / gamma, 10));
+        Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption), price);
+        HasGamma[i] = bookGamma > 0;
+        OpenGamma[i] = Vec.Where(bookGamma > 0, Vec.Min(Vec.Abs(netGamma) / bookGamma, 10));
         value += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
         Profit[i] = value - PreviousValue[i];
         PreviousValue[i] = value;
@@ -191,39 +196,42 @@ public sealed class OptionHedger : Component
     {
         var vegaPenalty = _p.VolatilityStress * Volatility[i];
         Vec minCost = double.MaxValue;
-        Vec first = 0;
-        Vec second = 0;
-        Vec x = 0;
-        Vec y = 0;
+        Vec bestA = 0;
+        Vec bestB = 0;
+        Vec bestAmountA = 0;
+        Vec bestAmountB = 0;
         for (var a = 0; a < Held.Rows; a++)
         {
             for (var b = a; b < Held.Rows; b++)
             {
-                var (one, other) = b == a ? (gamma / ContractRelativeGamma[a, i], 0) : Solve(i, a, b, gamma, vega);
-                var netVega = vega - one * ContractVega[a, i] - other * ContractVega[b, i];
-                var cost = Vec.Abs(one) * Cost[a, i] + Vec.Abs(other) * Cost[b, i] + vegaPenalty * Vec.Abs(netVega);
-                var isBest = IsAllowed(i, a, one) & IsAllowed(i, b, other) & (cost < minCost);
+                var (amountA, amountB) =
+                    b == a ? (gamma / ContractRelativeGamma[a, i], 0) : Solve(i, a, b, gamma, vega);
+                var netVega = vega - amountA * ContractVega[a, i] - amountB * ContractVega[b, i];
+                var tradingCost = Vec.Abs(amountA) * Cost[a, i] + Vec.Abs(amountB) * Cost[b, i];
+                var cost = tradingCost + vegaPenalty * Vec.Abs(netVega);
+                var isBest = IsAllowed(i, a, amountA) & IsAllowed(i, b, amountB) & (cost < minCost);
                 minCost = Vec.Select(isBest, cost, minCost);
-                first = Vec.Select(isBest, a, first);
-                second = Vec.Select(isBest, b, second);
-                x = Vec.Select(isBest, one, x);
-                y = Vec.Select(isBest, other, y);
+                bestA = Vec.Select(isBest, a, bestA);
+                bestB = Vec.Select(isBest, b, bestB);
+                bestAmountA = Vec.Select(isBest, amountA, bestAmountA);
+                bestAmountB = Vec.Select(isBest, amountB, bestAmountB);
             }
         }
 
-        Vec share = 1;
+        Vec fillShare = 1;
         for (var c = 0; c < Held.Rows; c++)
         {
-            var chosen = Vec.Where(Vec.Equal(first, c), x) + Vec.Where(Vec.Equal(second, c), y);
+            var chosen = Vec.Where(Vec.Equal(bestA, c), bestAmountA) + Vec.Where(Vec.Equal(bestB, c), bestAmountB);
             Order[c, i] = Vec.Where(isOpen, Vec.Select(BookSize[i] > 0, chosen, -Held[c, i]));
             var wanted = Vec.Abs(Order[c, i]);
-            share = Vec.Select(wanted > Offered[c, i], Vec.Min(share, Offered[c, i] / wanted), share);
+            fillShare = Vec.Select(wanted > Offered[c, i], Vec.Min(fillShare, Offered[c, i] / wanted), fillShare);
         }
 
         var gas = Rebalancer.GasCost.Compute(i, _p.OptionGas);
         for (var c = 0; c < Held.Rows; c++)
         {
-            var order = Order[c, i] *= share;
+            Order[c, i] *= fillShare;
+            var order = Order[c, i];
             var cost = Vec.Abs(order) * Cost[c, i] + Vec.Where(Vec.Abs(order) > 0, gas);
             Held[c, i] += order;
             Rebalancer.Cash[i] -= order * Mark[c, i] + cost;
@@ -241,12 +249,15 @@ public sealed class OptionHedger : Component
     /// Returns the amounts of two options that offset both gamma and vega. The amounts are not finite if the two
     /// options are linearly dependent.
     /// </summary>
-    private (Vec One, Vec Other) Solve(int i, int a, int b, Vec gamma, Vec vega)
+    private (Vec AmountA, Vec AmountB) Solve(int i, int a, int b, Vec gamma, Vec vega)
     {
-        var ab = ContractRelativeGamma[a, i] * ContractVega[b, i];
-        var ba = ContractRelativeGamma[b, i] * ContractVega[a, i];
-        var scale = 1 / Vec.Where(Vec.Abs(ab - ba) > SingularityTolerance * (ab + ba), ab - ba);
-        return ((gamma * ContractVega[b, i] - vega * ContractRelativeGamma[b, i]) * scale,
-            (vega * ContractRelativeGamma[a, i] - gamma * ContractVega[a, i]) * scale);
+        var gammaA = ContractRelativeGamma[a, i];
+        var gammaB = ContractRelativeGamma[b, i];
+        var vegaA = ContractVega[a, i];
+        var vegaB = ContractVega[b, i];
+        var determinant = gammaA * vegaB - gammaB * vegaA;
+        var isIndependent = Vec.Abs(determinant) > SingularityTolerance * (gammaA * vegaB + gammaB * vegaA);
+        var inverse = 1 / Vec.Where(isIndependent, determinant);
+        return ((gamma * vegaB - vega * gammaB) * inverse, (vega * gammaA - gamma * vegaA) * inverse);
     }
 }

@@ -9,13 +9,21 @@ namespace ScenarioGrid.Models.Portfolios;
 /// Portfolio of several tokens that rebalances to risk-based weights, trading each token on its own venue.
 /// </summary>
 /// <remarks>
-/// <para>The tick lasts h years, and r is the vector of log returns in the tick:</para>
+/// <para>
+/// The tick lasts dt years. r(i) is the log return of token i in the tick, w the vector of weights and S the annual
+/// covariance matrix:
+/// </para>
 /// <code>
-/// covariance S' = L S + (1 - L) r r' / h,   L = 2^(-h / lookback)
-/// weights    w  = 1/n,  or proportional to 1/sqrt(S_ii),  or such that all w_i (Sw)_i are equal (see RiskBudget)
-/// exposure   min(1, targetVolatility / sqrt(w'Sw)), or 1 if targetVolatility is none. The remainder is dollars.
-/// interval   sells holdings above exposure w, then in the next tick buys those below it with the available cash
+/// decay                 = 2^(-tick length / lookback)
+/// next S(i, j)          = decay * S(i, j) + (1 - decay) * r(i) * r(j) / dt
+/// risk contribution i   = w(i) * sum over j of S(i, j) * w(j)
+/// volatility            = sqrt(sum of the risk contributions)
+/// share held in tokens  = min(1, targetVolatility / volatility), or 1 if targetVolatility is none
 /// </code>
+/// <para>
+/// At each interval the portfolio sells the tokens that are above their target. In the next tick it spends the
+/// available dollars on those below their target.
+/// </para>
 /// <para>
 /// The portfolio does not borrow and earns no interest on dollars. It observes market prices directly. Initially, all
 /// pairs of tokens have the same correlation.
@@ -31,8 +39,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     private const double MinVariance = 1e-8;
 
     private double _updateWeight;
-    private bool _sells;
-    private bool _buys;
+    private bool _isSellTick;
+    private bool _isBuyTick;
 
     /// <summary>Weighting scheme.</summary>
     public enum Rule
@@ -124,9 +132,13 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         Span<Vec> covariance = stackalloc Vec[n * n];
         for (var k = 0; k < n * n; k++)
         {
-            covariance[k] = Covariances[k, i] = (k % (n + 1) == 0 ? 1 : p.InitialCorrelation)
-                * Vec.Max(Vec.Sqrt(MarketVariances[k / n][i] * MarketVariances[k % n][i]), MinVariance);
-            Targets[k / n, i] = 1;
+            var row = k / n;
+            var column = k % n;
+            double correlation = row == column ? 1 : p.InitialCorrelation;
+            var volatilityProduct = Vec.Sqrt(MarketVariances[row][i] * MarketVariances[column][i]);
+            covariance[k] = correlation * Vec.Max(volatilityProduct, MinVariance);
+            Covariances[k, i] = covariance[k];
+            Targets[row, i] = 1;
         }
 
         Performance.Start(i);
@@ -143,8 +155,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     protected override void BeginTick(in Tick tick)
     {
         _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
-        _sells = tick.CompletesInterval(p.Interval);
-        _buys = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
+        _isSellTick = tick.CompletesInterval(p.Interval);
+        _isBuyTick = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -153,7 +165,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         Settle(i);
         UpdateCovariances(tick, i, covariance);
         PublishMeasures(i, covariance);
-        if (_sells)
+        if (_isSellTick)
         {
             UpdateTargets(i, covariance);
         }
@@ -177,17 +189,20 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     private void UpdateCovariances(in Tick tick, int i, Span<Vec> covariance)
     {
         var n = Prices.Count;
-        Span<Vec> moves = stackalloc Vec[n];
+        Span<Vec> logReturns = stackalloc Vec[n];
         for (var a = 0; a < n; a++)
         {
-            moves[a] = LaneMath.Log(Prices[a][i] / PreviousPrices[a, i]);
+            logReturns[a] = LaneMath.Log(Prices[a][i] / PreviousPrices[a, i]);
             PreviousPrices[a, i] = Prices[a][i];
         }
 
         for (var k = 0; k < n * n; k++)
         {
-            var now = moves[k / n] * moves[k % n] / tick.Years + (k % (n + 1) == 0 ? MinVariance : 0);
-            covariance[k] = Covariances[k, i] += _updateWeight * (now - Covariances[k, i]);
+            var row = k / n;
+            var column = k % n;
+            var observed = logReturns[row] * logReturns[column] / tick.Years + (row == column ? MinVariance : 0);
+            Covariances[k, i] += _updateWeight * (observed - Covariances[k, i]);
+            covariance[k] = Covariances[k, i];
         }
     }
 
@@ -226,7 +241,8 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
         var sum = VecReduce.Sum(weights);
         var exposure = p.TargetVolatility.IsNone
-            ? 1 : Vec.Min(p.TargetVolatility * sum / RiskBudget.Volatility(covariance, weights), 1);
+            ? 1
+            : Vec.Min(p.TargetVolatility * sum / RiskBudget.Volatility(covariance, weights), 1);
         for (var a = 0; a < n; a++)
         {
             Targets[a, i] = exposure * weights[a] / sum;
@@ -238,16 +254,16 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         var totalPurchases = Vec.Zero;
         for (var a = 0; a < Prices.Count; a++)
         {
-            var gap = Targets[a, i] * Performance.NetAssetValue[i] - Tokens[a, i] * Prices[a][i];
-            Sales.Order[a][i] = _sells ? Vec.Max(-gap, 0) / Prices[a][i] : 0;
-            Purchases.Order[a][i] = _buys ? Vec.Max(gap, 0) : 0;
+            var missingValue = Targets[a, i] * Performance.NetAssetValue[i] - Tokens[a, i] * Prices[a][i];
+            Sales.Order[a][i] = _isSellTick ? Vec.Max(-missingValue, 0) / Prices[a][i] : 0;
+            Purchases.Order[a][i] = _isBuyTick ? Vec.Max(missingValue, 0) : 0;
             totalPurchases += Purchases.Order[a][i];
         }
 
-        var share = Vec.Where(totalPurchases > 0, Vec.Min(Vec.Max(Cash[i], 0) / totalPurchases, 1));
+        var affordableShare = Vec.Where(totalPurchases > 0, Vec.Min(Vec.Max(Cash[i], 0) / totalPurchases, 1));
         for (var a = 0; a < Prices.Count; a++)
         {
-            Purchases.Order[a][i] *= share;
+            Purchases.Order[a][i] *= affordableShare;
         }
     }
 }

@@ -8,11 +8,14 @@ namespace ScenarioGrid.Models.Portfolios;
 /// the price jumps.
 /// </summary>
 /// <remarks>
+/// <para>
+/// s is the standard deviation of the log return in one period, taken from the market's variance including jumps. z is
+/// the standard normal quantile at tailProbability, and phi is the standard normal density:
+/// </para>
 /// <code>
-/// reserve   = position (1 - exp(-(s N'(z) / q + s^2 / 2)))     s: standard deviation per period from the market's
-///                                                              variance, including jumps. N(z) = q.
-/// multiple  = expected shortfall of the log return with jumps / that of a normal one (<see cref="JumpTail"/>)
-/// uncovered = loss in a period in excess of the reserve
+/// reserve       = position * (1 - exp(-(s * phi(z) / tailProbability + s^2 / 2)))
+/// tailMultiple  = expected shortfall of the log return with jumps / that of a normal log return
+/// uncovered     = max(loss in a period - reserve, 0)
 /// </code>
 /// <para>The position has the same value at the start of every period. Source: the expected shortfall of a lognormal
 /// price, as in A. McNeil, R. Frey and P. Embrechts, "Quantitative Risk Management" (2005), section 2.2.4.</para>
@@ -20,13 +23,15 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("tail-reserve", Family.Portfolios)]
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
-    private readonly double _multiple = new JumpTail(p.Period / Tick.SecondsPerYear, p.Volatility, p.JumpIntensity,
-        new NormalJumps(p.JumpMean, p.JumpVolatility)).ShortfallRatio(p.TailProbability);
+    private readonly double _tailMultiple = new JumpTail(
+        p.Period / Tick.SecondsPerYear, p.Volatility, p.JumpIntensity, new NormalJumps(p.JumpMean, p.JumpVolatility))
+        .ShortfallRatio(p.TailProbability);
 
-    private readonly double _normalShortfall = Gaussian.Density(
-        Gaussian.Inverse(p.TailProbability))[0] / p.TailProbability;
+    /// <summary>Expected shortfall of a standard normal variable.</summary>
+    private readonly double _normalShortfall =
+        Gaussian.Density(Gaussian.Inverse(p.TailProbability))[0] / p.TailProbability;
 
-    private bool _ends;
+    private bool _isEndOfPeriod;
 
     public sealed record Parameters
     {
@@ -78,12 +83,13 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i) => StartPeriod(i);
 
-    protected override void BeginTick(in Tick tick) => _ends = tick.CompletesInterval(p.Period);
+    protected override void BeginTick(in Tick tick) => _isEndOfPeriod = tick.CompletesInterval(p.Period);
 
     protected override void Step(in Tick tick, int i)
     {
-        Breaches[i] = Uncovered[i] = 0;
-        if (_ends)
+        Breaches[i] = 0;
+        Uncovered[i] = 0;
+        if (_isEndOfPeriod)
         {
             var excessLoss = p.Position * (1 - MarketPrice[i] / OpeningPrice[i]) - Reserve[i];
             Breaches[i] = (excessLoss > 0).ToIndicator();
@@ -97,6 +103,6 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         var variance = MarketVariance[i] * (p.Period / Tick.SecondsPerYear);
         OpeningPrice[i] = MarketPrice[i];
         Reserve[i] = -p.Position * LaneMath.Expm1(-(Vec.Sqrt(variance) * _normalShortfall + 0.5 * variance));
-        TailMultiple[i] = _multiple;
+        TailMultiple[i] = _tailMultiple;
     }
 }

@@ -3,13 +3,14 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Portfolios;
 
 /// <summary>
-/// Treasury of a protocol that pays its expenses in dollars and holds native tokens, ether and dollars.
+/// Treasury of a protocol that pays its expenses in dollars. It holds dollars, ether and the protocol's own (native)
+/// tokens.
 /// </summary>
 /// <remarks>
 /// <code>
 /// expenses    are due at the end of every month
 /// native      the share saleShare of the native tokens is sold evenly over saleTime
-/// reserve     when dollars cover less than half of runway, ether is sold to cover the full runway.
+/// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
 ///             Sale proceeds arrive after the bridge delay.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
 /// </code>
@@ -23,8 +24,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.SecondsPerYear / 12;
 
-    private double _due;
-    private double _share;
+    private double _expensesDue;
+    private double _saleShareInTick;
 
     public sealed record Parameters
     {
@@ -104,24 +105,26 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] = p.Dollars;
         InTransit[i] = 0;
         EtherHeld[i] = p.Ether / Vec.Max(EtherSales.Spot[i], 1e-12);
-        InitialNativeTokens[i] = NativeHeld[i] = p.OwnTokens / Vec.Max(NativeSales.Spot[i], 1e-12);
+        NativeHeld[i] = p.OwnTokens / Vec.Max(NativeSales.Spot[i], 1e-12);
+        InitialNativeTokens[i] = NativeHeld[i];
     }
 
     protected override void BeginTick(in Tick tick)
     {
-        _due = tick.CompletesInterval(Month) ? p.Expenses * Math.Max(Month, tick.Seconds) : 0;
-        _share = p.SaleShare * Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1) * tick.Seconds / p.SaleTime;
+        _expensesDue = tick.CompletesInterval(Month) ? p.Expenses * Math.Max(Month, tick.Seconds) : 0;
+        var shareOfTickInSale = Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1);
+        _saleShareInTick = p.SaleShare * shareOfTickInSale * tick.Seconds / p.SaleTime;
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (ether, etherProceeds, _) = EtherSales.Settle(i);
-        var (native, nativeProceeds, _) = NativeSales.Settle(i);
-        EtherHeld[i] = Vec.Max(EtherHeld[i] - ether, 0);
-        NativeHeld[i] = Vec.Max(NativeHeld[i] - native, 0);
+        var (etherSold, etherProceeds, _) = EtherSales.Settle(i);
+        var (nativeSold, nativeProceeds, _) = NativeSales.Settle(i);
+        EtherHeld[i] = Vec.Max(EtherHeld[i] - etherSold, 0);
+        NativeHeld[i] = Vec.Max(NativeHeld[i] - nativeSold, 0);
         InTransit[i] += etherProceeds + nativeProceeds;
-        var arrived = InTransit[i]
-            * Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
+        var arrivedShare = Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
+        var arrived = InTransit[i] * arrivedShare;
         InTransit[i] -= arrived;
         Cash[i] += arrived;
 
@@ -135,10 +138,12 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Pays expenses from cash. Any unpaid amount is carried forward until sale proceeds arrive.</summary>
     private void Pay(int i)
     {
-        var owed = Unpaid[i] + _due;
+        var owed = Unpaid[i] + _expensesDue;
         var paid = Vec.Min(owed, Cash[i]);
         Cash[i] -= paid;
         Unpaid[i] = owed - paid;
+
+        // The tolerance of one dollar keeps rounding errors from counting as insolvency.
         var isShort = Unpaid[i] > InTransit[i] + EtherHeld[i] * EtherSales.Spot[i] + 1;
         IsInsolvent[i] |= isShort;
     }
@@ -153,9 +158,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
             Vec.Min(shortfall / Vec.Max(EtherSales.Spot[i], 1e-12), EtherHeld[i] - EtherSales.Open[i])));
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
-        var left = NativeHeld[i] - NativeSales.Open[i];
+        var available = NativeHeld[i] - NativeSales.Open[i];
         var forced = Vec.Where(IsInsolvent[i], Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
-        NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(_share * InitialNativeTokens[i] + Vec.Max(forced, 0), left)));
+        var wanted = _saleShareInTick * InitialNativeTokens[i] + Vec.Max(forced, 0);
+        NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(wanted, available)));
         SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
             + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);
     }

@@ -4,8 +4,9 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A run on a bridge, in which many users try to withdraw at once.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// multiple(t) = multiple^severity while t &lt; for, then 1
+/// factor(t) = multiple^severity while t &lt; for, then 1
 /// </code>
 /// <para>The shock multiplies the requested withdrawals. The bridge determines how much of them is paid.</para>
 /// <para>Source: assumed, not calibrated.</para>
@@ -13,7 +14,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("bridge-run", "bridge", "outflowMultiple")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log(p.Multiple);
+    private readonly double _logMultiple = LaneMath.Log(p.Multiple);
 
     public sealed record Parameters
     {
@@ -24,5 +25,6 @@ public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(86_400);
     }
 
-    public override double ValueAt(double seconds, double severity) => Decay.Surge(seconds, severity, _log, 0, p.For);
+    public override double ValueAt(double seconds, double severity) =>
+        Decay.Surge(seconds, severity, _logMultiple, 0, p.For);
 }

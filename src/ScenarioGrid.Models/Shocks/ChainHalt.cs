@@ -2,6 +2,7 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A temporary halt of block production on a chain.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
 /// halted(t) = 1 while t &lt; severity * for, then 0
 /// </code>

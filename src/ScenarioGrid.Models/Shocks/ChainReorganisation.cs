@@ -3,10 +3,10 @@ namespace ScenarioGrid.Models.Shocks;
 /// <summary>A chain reorganisation, which replaces the most recent blocks.</summary>
 /// <remarks>
 /// <code>
-/// reorg(t) = severity blocks
+/// depth of the reorganisation = severity * blocks
 /// </code>
 /// <para>
-/// The chain reorganises by each increase of this value, so the shock causes one reorganisation at its onset.
+/// The shock causes a single reorganisation, at its onset.
 /// </para>
 /// <para>
 /// Source: Bitcoin reorganised 24 blocks in March 2013 (BIP 50, the default), the Beacon Chain 7 blocks in May 2022,

@@ -5,10 +5,11 @@ namespace ScenarioGrid.Models.Shocks;
 /// <summary>A period in which the correlation between markets moves towards 1.</summary>
 /// <remarks>
 /// <code>
-/// correlation = (1 - w) rho + w,   w = min(1, severity weight) while t &lt; for, then 0
+/// w           = min(1, severity * weight) for the duration of the shock, then 0
+/// correlation = (1 - w) * normal correlation + w
 /// </code>
 /// <para>
-/// A pair of markets is affected only by the weight that both have in common, so apply the shock to both markets.
+/// The formula holds only if both markets have the weight w, so apply the shock to both of them.
 /// </para>
 /// <para>
 /// Source of the default: in 2020-2023, the correlation of hourly ETH and BTC returns was 0.837 over all days and 0.865

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// A cryptanalytic advance or bug that makes proofs cheaper to forge until the proof system is replaced.
 /// </summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
 /// bits lost(t) = severity * bits while t &lt; for, then 0
 /// </code>

@@ -4,24 +4,26 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A surge in demand for block space.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
+/// factor(t) = multiple^(severity * min(1, t / ramp)) while t &lt; for, then 1
 /// </code>
 /// <para>
-/// The shock multiplies demand, not the gas price. The base fee rises by the factor multiple^(1/elasticity). At an
-/// elasticity of 1/2, a multiple of 2.45 raises the gas price sixfold, and a multiple of 10 raises it a hundredfold.
+/// The shock multiplies demand, not the gas price. The base fee rises by the factor multiple^(1/elasticity), where
+/// elasticity is the chain's price elasticity of demand. At an elasticity of 1/2, a multiple of 2.45 raises the gas
+/// price sixfold, and a multiple of 10 raises it a hundredfold.
 /// </para>
 /// <para>
 /// Source of the default: the average gas price rose sixfold, from 12.9 gwei to 77.9 on 12 March and 84.8 on 13 March
 /// 2020 (Etherscan). Glassnode reports the same factor. At an elasticity of 1/2, the rise from 88 to 299 gwei on 19 May
-/// 2021 is a multiple of 1.84. The Otherside sale of 30 April 2022, with a daily average above 800 gwei, is a multiple
-/// of about 4 to 7 for three hours.
+/// 2021 is a multiple of 1.84. The sale of Otherside NFTs on 30 April 2022, with a daily average above 800 gwei, is a
+/// multiple of about 4 to 7 for three hours.
 /// </para>
 /// </remarks>
 [Shock("gas-demand", "chain", "demandMultiple")]
 public sealed class GasDemand(GasDemand.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log(p.Multiple);
+    private readonly double _logMultiple = LaneMath.Log(p.Multiple);
 
     public sealed record Parameters
     {
@@ -36,5 +38,5 @@ public sealed class GasDemand(GasDemand.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) =>
-        Decay.Surge(seconds, severity, _log, p.Ramp, p.For);
+        Decay.Surge(seconds, severity, _logMultiple, p.Ramp, p.For);
 }

@@ -2,6 +2,7 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A compromise of a shared host, which then reports false data to all systems that depend on it.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
 /// compromised(t) = 1 while t &lt; severity * for, then 0
 /// </code>

@@ -4,23 +4,24 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A surge in demand for one application on a sharded chain.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
+/// factor(t) = multiple^(severity * min(1, t / ramp)) while t &lt; for, then 1
 /// </code>
 /// <para>
 /// The shock multiplies only the demand for the hot application. If that application normally has a seventh of the
 /// traffic, a multiple of 30 raises the demand of the whole chain about fivefold.
 /// </para>
 /// <para>
-/// Source of the default: in the Otherside sale of 30 April 2022, one contract drew about 4 to 7 times the normal
-/// demand of all of Ethereum for three hours. This is inferred from an average gas price above 800 gwei at an
-/// elasticity of 1/2.
+/// Source of the default: in the sale of Otherside NFTs on 30 April 2022, one contract drew about 4 to 7 times the
+/// normal demand of all of Ethereum for three hours. This is inferred from an average gas price above 800 gwei,
+/// assuming a price elasticity of demand of 1/2.
 /// </para>
 /// </remarks>
 [Shock("hot-app", "chain", "hotAppMultiple")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log(p.Multiple);
+    private readonly double _logMultiple = LaneMath.Log(p.Multiple);
 
     public sealed record Parameters
     {
@@ -35,5 +36,5 @@ public sealed class HotApp(HotApp.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) =>
-        Decay.Surge(seconds, severity, _log, p.Ramp, p.For);
+        Decay.Surge(seconds, severity, _logMultiple, p.Ramp, p.For);
 }

@@ -4,9 +4,11 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A withdrawal of liquidity from a venue, followed by a slow recovery.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
-/// multiple(t)  = (1 - fraction)^(severity (1 - 2^(-t/halfLife)) remaining(t))
-/// remaining(t) = 1 while t &lt; for, then 2^(-(t - for)/recovery)      always 1 if recovery is 0
+/// progress(t)  = 1 - 2^(-t / halfLife)
+/// remaining(t) = 1 while t &lt; for, then 2^(-(t - for) / recovery)      always 1 if recovery is 0
+/// liquidity    = normal liquidity * (1 - fraction)^(severity * progress(t) * remaining(t))
 /// </code>
 /// <para>
 /// Source: when FTX collapsed in November 2022, depth within 2 % of the price fell by 57 % on Kraken, 25 % on Binance
@@ -18,7 +20,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("liquidity-flight", "venue", "liquidityMultiple")]
 public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log1p(-p.Fraction);
+    private readonly double _logShareLeft = LaneMath.Log1p(-p.Fraction);
 
     public sealed record Parameters
     {
@@ -37,8 +39,8 @@ public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity)
     {
-        var withdrawn = 1 - Decay.Remaining(seconds, p.HalfLife);
+        var progress = 1 - Decay.Remaining(seconds, p.HalfLife);
         var remaining = Decay.RemainingOrPermanent(seconds - p.For, p.Recovery);
-        return LaneMath.Exp(severity * _log * withdrawn * remaining);
+        return LaneMath.Exp(severity * _logShareLeft * progress * remaining);
     }
 }

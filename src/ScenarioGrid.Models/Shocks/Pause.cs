@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Shocks;
 /// A temporary halt of any component that can be paused, such as a lending market, a venue, an oracle or a bridge.
 /// </summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
 /// halted(t) = 1 while t &lt; severity * for, then 0
 /// </code>

@@ -4,9 +4,10 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A sharp fall or rise of the price, followed by an exponential recovery.</summary>
 /// <remarks>
+/// <para>t is the time since the onset:</para>
 /// <code>
-/// logShift(t) = severity ln(1 + size) * t/fall                     while t &lt; fall
-/// logShift(t) = severity ln(1 + size) * 2^(-(t - fall)/recovery)   afterwards (permanent if recovery is 0)
+/// logShift(t) = severity * ln(1 + size) * t/fall   while t &lt; fall
+/// logShift(t) = severity * ln(1 + size) * 2^(-(t - fall)/recovery)   afterwards (permanent if recovery is 0)
 /// </code>
 /// <para>
 /// Source of the default: on 10 October 2025, from 20:50 to 21:30 UTC, ETH fell by 12 to 16 %, BTC by 12 to 14 %, SOL
@@ -16,7 +17,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("price-jump", "market", "logShift")]
 public sealed class PriceJump(PriceJump.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log1p(p.Size);
+    private readonly double _logMove = LaneMath.Log1p(p.Size);
 
     public sealed record Parameters
     {
@@ -36,7 +37,8 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
     {
         var fall = p.Fall.Value;
         var progress = seconds < fall
-            ? Decay.Ramp(seconds, fall) : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
-        return severity * _log * progress;
+            ? Decay.Ramp(seconds, fall)
+            : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
+        return severity * _logMove * progress;
     }
 }

@@ -5,6 +5,7 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>The historical price path of a named crisis, superimposed on the simulated price of a market.</summary>
 /// <remarks>
+/// <para>t is the time since the onset:</para>
 /// <code>
 /// logShift(t) = severity * linear interpolation of ln(historical close / price at the start)
 /// </code>

@@ -4,13 +4,14 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A jump in the yield at which principal tokens are priced.</summary>
 /// <remarks>
+/// <para>t is the time since the onset:</para>
 /// <code>
-/// rateShift(t) = severity rise t/climb                      while t &lt; climb
-/// rateShift(t) = severity rise 2^(-(t - climb)/halfLife)    afterwards (permanent if halfLife is 0)
+/// rateShift(t) = severity * rise * t / riseTime   while t &lt; riseTime
+/// rateShift(t) = severity * rise * 2^(-(t - riseTime) / halfLife)   afterwards (permanent if halfLife is 0)
 /// </code>
 /// <para>
-/// Source of the defaults: assumed, not calibrated. They resemble the implied yields of stablecoins that earn funding,
-/// which rose from about 10 to above 30 %/yr within days in 2024 (unverified).
+/// Source of the defaults: assumed, not calibrated. They resemble the implied yields of stablecoins that earn the
+/// funding rate of perpetual futures, which rose from about 10 % to above 30 % within days in 2024 (unverified).
 /// </para>
 /// </remarks>
 [Shock("rate-jump", "market", "rateShift")]
@@ -28,7 +29,11 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
         [Bounds(0, 315_360_000)] public Quantity<Second> HalfLife { get; init; } = new(1_209_600);
     }
 
-    public override double ValueAt(double seconds, double severity) => severity * p.Rise
-        * (seconds < p.RiseTime
-            ? Decay.Ramp(seconds, p.RiseTime) : Decay.RemainingOrPermanent(seconds - p.RiseTime, p.HalfLife));
+    public override double ValueAt(double seconds, double severity)
+    {
+        var progress = seconds < p.RiseTime
+            ? Decay.Ramp(seconds, p.RiseTime)
+            : Decay.RemainingOrPermanent(seconds - p.RiseTime, p.HalfLife);
+        return severity * p.Rise * progress;
+    }
 }

@@ -4,8 +4,9 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A loss of access to part of a stablecoin's reserve, which lasts until the reserve is restored.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// available reserve = reserve (1 - min(1, severity fraction)) while t &lt; for, then the full reserve
+/// available reserve = reserve * (1 - min(1, severity * fraction)) while t &lt; for, then the full reserve
 /// </code>
 /// <para>
 /// Source of the defaults: from 10 to 13 March 2023, 3.3 billion of USDC's reserve of about 40 billion dollars was held

@@ -6,8 +6,9 @@ namespace ScenarioGrid.Models.Shocks;
 /// A simultaneous outage of some servers of a service, caused for example by a region, a provider or a faulty release.
 /// </summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// down(t) = min(1, severity fraction) while t &lt; for, then 0
+/// down(t) = min(1, severity * fraction) while t &lt; for, then 0
 /// </code>
 /// <para>
 /// The shock takes down the first servers of the pool. In a pool with several regions, it therefore takes down one

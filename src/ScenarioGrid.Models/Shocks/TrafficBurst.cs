@@ -4,8 +4,9 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A surge of requests to a service.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// multiple(t) = multiple^(severity min(1, t/ramp)) while t &lt; for, then 1
+/// factor(t) = multiple^(severity * min(1, t / ramp)) while t &lt; for, then 1
 /// </code>
 /// <para>The shock multiplies new requests. Retries add further load.</para>
 /// <para>Source: market crashes multiply the traffic of gateways by 5 to 50 (unverified).</para>
@@ -13,7 +14,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("traffic-burst", "service", "loadMultiple")]
 public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log(p.Multiple);
+    private readonly double _logMultiple = LaneMath.Log(p.Multiple);
 
     public sealed record Parameters
     {
@@ -28,5 +29,5 @@ public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) =>
-        Decay.Surge(seconds, severity, _log, p.Ramp, p.For);
+        Decay.Surge(seconds, severity, _logMultiple, p.Ramp, p.For);
 }

@@ -6,8 +6,9 @@ namespace ScenarioGrid.Models.Shocks;
 /// A temporary outage of validators, caused by a bug in their client software or a failure of their hosting provider.
 /// </summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the duration:</para>
 /// <code>
-/// offline(t) = min(1, severity share) while t &lt; for, then 0
+/// offline(t) = min(1, severity * share) while t &lt; for, then 0
 /// </code>
 /// <para>
 /// Source: on 11 and 12 May 2023, about 60 % of Ethereum's attestations were missing, first for 25 minutes and then for

@@ -4,9 +4,10 @@ namespace ScenarioGrid.Models.Shocks;
 
 /// <summary>A period of high volatility, followed by a decay to the normal level.</summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
-/// multiple(t) = multiple^severity                                  while t &lt; for
-/// multiple(t) = multiple^(severity 2^(-(t - for)/halfLife))        afterwards (1 if halfLife is 0)
+/// factor(t) = multiple^severity   while t &lt; for
+/// factor(t) = multiple^(severity * 2^(-(t - for)/halfLife))   afterwards (1 if halfLife is 0)
 /// </code>
 /// <para>
 /// Source of the defaults: the annualised volatility of ETH was 497 % on the three days of 11-13 March 2020, which is
@@ -18,7 +19,7 @@ namespace ScenarioGrid.Models.Shocks;
 [Shock("volatility", "market", "volatilityMultiple")]
 public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 {
-    private readonly double _log = LaneMath.Log(p.Multiple);
+    private readonly double _logMultiple = LaneMath.Log(p.Multiple);
 
     public sealed record Parameters
     {
@@ -35,5 +36,5 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) =>
-        LaneMath.Exp(severity * _log * Decay.Remaining(seconds - p.For, p.HalfLife));
+        LaneMath.Exp(severity * _logMultiple * Decay.Remaining(seconds - p.For, p.HalfLife));
 }

@@ -7,9 +7,10 @@ namespace ScenarioGrid.Models.Shocks;
 /// set by another shock.
 /// </summary>
 /// <remarks>
+/// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
-/// whipsaw(t) = severity volatility                             while t &lt; for
-/// whipsaw(t) = severity volatility 2^(-(t - for)/halfLife)     afterwards (0 if halfLife is 0)
+/// whipsaw(t) = severity * volatility   while t &lt; for
+/// whipsaw(t) = severity * volatility * 2^(-(t - for)/halfLife)   afterwards (0 if halfLife is 0)
 /// </code>
 /// <para>
 /// The shock adds to the volatility of the market, to which chains and market makers react. Half of each swing reverts

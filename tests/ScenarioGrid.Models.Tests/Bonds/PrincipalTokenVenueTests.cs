@@ -21,27 +21,27 @@ public class PrincipalTokenVenueTests
     [InlineData(true, -2500, 1912.967860137044227342, 0, 0.088877356019001291)]
     [InlineData(false, 50_000, -48353.881200587389333686, 0, 0.04816614035819091)]
     public void Trades_match_the_Pendle_contract(
-        bool isFirst, double bought, double shares, double reserve, double yieldAfter)
+        bool isFirst, double bought, double shares, double protocolFee, double yieldAfter)
     {
-        var (tokens, held, index, root, days, fee, yield) = isFirst
+        var (tokens, poolShares, index, scalarRoot, days, fee, yield) = isFirst
             ? (10_000.0, 8000.0, 1.25, 40.0, 180, 0.001, 0.0769610411361283)
             : (1e6, 2e6, 1.03, 120.0, 30, 0.0005, 0.048790164169432);
-        var (venue, harness) = Create(
-            Quiet with { Arbitrage = false, Fee = new(1 - 1 / (1 + fee)), Liquidity = new(1e6) }, 1, days * Day);
-        harness.Set(venue.VenuePorts.ReserveBase, tokens).Set(venue.VenuePorts.ReserveQuote, held * index);
-        harness.Set(venue.ScalarRoot, root).Set(venue.ImpliedYield, yield);
+        var parameters = Quiet with { Arbitrage = false, Fee = new(1 - 1 / (1 + fee)), Liquidity = new(1e6) };
+        var (venue, harness) = Create(parameters, seconds: 1, timeLeft: days * Day);
+        harness.Set(venue.VenuePorts.ReserveBase, tokens).Set(venue.VenuePorts.ReserveQuote, poolShares * index);
+        harness.Set(venue.ScalarRoot, scalarRoot).Set(venue.ImpliedYield, yield);
         harness.Set(venue.VenuePorts.Buy, bought > 0 ? -shares * index : 0);
         harness.Set(venue.VenuePorts.Sell, bought > 0 ? 0 : -bought).Step();
 
-        var (got, expected) = bought > 0
+        var (actual, expected) = bought > 0
             ? (Value(venue.VenuePorts.BoughtBase), bought)
             : (Value(venue.VenuePorts.Proceeds) / index, shares);
-        Assert.Equal(expected, got, 1e-12 * Math.Abs(expected));
+        Assert.Equal(expected, actual, 1e-12 * Math.Abs(expected));
         Assert.Equal(yieldAfter, Value(venue.ImpliedYield), 1e-14);
-        if (reserve > 0)
+        if (protocolFee > 0)
         {
-            var change = Value(venue.VenuePorts.ReserveQuote) / index - held;
-            Assert.Equal(-shares - reserve, change, 1e-10);
+            var change = Value(venue.VenuePorts.ReserveQuote) / index - poolShares;
+            Assert.Equal(-shares - protocolFee, change, 1e-10);
         }
     }
 
@@ -49,7 +49,7 @@ public class PrincipalTokenVenueTests
     [Fact]
     public void A_pool_opens_at_the_yield_of_the_market()
     {
-        var (venue, _) = Create(Quiet, 1, 180 * Day, 1 / 1.04);
+        var (venue, _) = Create(Quiet, seconds: 1, timeLeft: 180 * Day, price: 1 / 1.04);
 
         Assert.Equal(0.079530890560820405, Value(venue.ImpliedYield), 1e-15);
         Assert.Equal(Value(venue.VenuePorts.ReserveQuote), Value(venue.VenuePorts.ReserveBase), 1e-6);
@@ -58,18 +58,18 @@ public class PrincipalTokenVenueTests
     [Fact]
     public void The_price_converges_to_face_value_without_trading()
     {
-        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
-        foreach (var left in new[] { 120, 60, 1 })
+        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, timeLeft: 180 * Day);
+        foreach (var daysLeft in new[] { 120, 60, 1 })
         {
-            harness.Set(venue.TimeLeft, left * Day).Step();
-            Assert.Equal(Math.Exp(-InitialYield * left / 365), Value(venue.VenuePorts.Spot), 1e-12);
+            harness.Set(venue.TimeLeft, daysLeft * Day).Step();
+            Assert.Equal(Math.Exp(-InitialYield * daysLeft / 365), Value(venue.VenuePorts.Spot), 1e-12);
         }
     }
 
     [Fact]
     public void Arbitrageurs_bring_the_yield_to_the_market_less_the_fee()
     {
-        var (venue, harness) = Create(Quiet, Day, 180 * Day);
+        var (venue, harness) = Create(Quiet, Day, timeLeft: 180 * Day);
         harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-0.2 * 180 / 365)).Step();
 
         Assert.Equal(0.2 - 0.001, Value(venue.ImpliedYield), 1e-5);
@@ -81,7 +81,8 @@ public class PrincipalTokenVenueTests
     {
         double Proceeds(double yield)
         {
-            var (venue, harness) = Create(Quiet with { MaxYield = new(0.3), Liquidity = new(10e6) }, Day, 180 * Day);
+            var parameters = Quiet with { MaxYield = new(0.3), Liquidity = new(10e6) };
+            var (venue, harness) = Create(parameters, Day, timeLeft: 180 * Day);
             harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
             harness.Set(venue.VenuePorts.Sell, 1e9).Step();
             return Value(venue.VenuePorts.Proceeds);
@@ -94,7 +95,7 @@ public class PrincipalTokenVenueTests
     [Fact]
     public void A_slashing_reduces_the_asset_holdings_of_the_pool_proportionally()
     {
-        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, 180 * Day);
+        var (venue, harness) = Create(Quiet with { Arbitrage = false }, Day, timeLeft: 180 * Day);
         var before = Value(venue.VenuePorts.ReserveQuote);
         harness.Set(venue.AssetValue, 0.9).Set(venue.FaceValue, 0.9).Step();
 
@@ -107,7 +108,7 @@ public class PrincipalTokenVenueTests
         Parameters parameters, double seconds, double timeLeft, double? price = null)
     {
         var venue = new PrincipalTokenVenue(parameters);
-        var harness = new Harness(venue, 8, seconds);
+        var harness = new Harness(venue, paths: 8, seconds: seconds);
         harness.Set(venue.VenuePorts.MarketPrice, price ?? Math.Exp(-InitialYield * timeLeft / 365 / Day))
             .Set(venue.VenuePorts.MarketVolatility, 0.1).Set(venue.VenuePorts.ChainIsUp, 1)
             .Set(venue.TimeLeft, timeLeft).Set(venue.FaceValue, 1).Set(venue.AssetValue, 1);

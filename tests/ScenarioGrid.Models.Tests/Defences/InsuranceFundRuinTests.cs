@@ -6,18 +6,27 @@ namespace ScenarioGrid.Models.Tests.Defences;
 /// <summary>Tests against values computed independently to 40 digits.</summary>
 public class InsuranceFundRuinTests
 {
-    private const double Near = 1e-11;
+    private const double Tolerance = 1e-11;
 
     [Fact]
-    public void The_ruin_probability_matches_the_reference_value() =>
-        Reference.AssertClose(0.157396335698, InsuranceFund.ComputeRuinProbability(10, 1, 0.2), Near);
+    public void The_ruin_probability_matches_the_reference_value()
+    {
+        var probability = InsuranceFund.ComputeRuinProbability(capital: 10, claim: 1, loading: 0.2);
+        Reference.AssertClose(0.157396335698, probability, Tolerance);
+    }
 
     [Fact]
-    public void A_ruin_probability_of_one_percent_requires_twenty_two_mean_claims_of_capital() =>
-        Reference.AssertClose(109.550665867, InsuranceFund.ComputeRequiredCapital(0.01, 5, 0.25), Near);
+    public void A_ruin_probability_of_one_percent_requires_twenty_two_mean_claims_of_capital()
+    {
+        var capital = InsuranceFund.ComputeRequiredCapital(probability: 0.01, claim: 5, loading: 0.25);
+        Reference.AssertClose(109.550665867, capital, Tolerance);
+    }
 
     [Fact]
-    public void Ruin_is_certain_without_a_premium_loading() =>
-        Assert.Equal((1, double.PositiveInfinity),
-            (InsuranceFund.ComputeRuinProbability(1e9, 1, 0), InsuranceFund.ComputeRequiredCapital(0.01, 1, -0.1)));
+    public void Ruin_is_certain_without_a_premium_loading()
+    {
+        Assert.Equal(1, InsuranceFund.ComputeRuinProbability(capital: 1e9, claim: 1, loading: 0));
+        Assert.Equal(
+            double.PositiveInfinity, InsuranceFund.ComputeRequiredCapital(probability: 0.01, claim: 1, loading: -0.1));
+    }
 }

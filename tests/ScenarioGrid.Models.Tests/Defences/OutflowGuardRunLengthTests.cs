@@ -5,9 +5,10 @@ namespace ScenarioGrid.Models.Tests.Defences;
 
 public class OutflowGuardRunLengthTests
 {
-    private const double Near = 0.02;
+    private const double Tolerance = 0.02;
 
-    // CL-2, CL-4, CL-11: CRAN package spc at 06b743d (Brook and Evans 1972; Waldmann 1986; Lucas and Crosier 1982).
+    // The values are from the R package spc at commit 06b743d (Brook and Evans 1972; Waldmann 1986; Lucas and Crosier
+    // 1982).
     [Theory]
     [InlineData(0.5, 3, 0, 117.595704228)]
     [InlineData(0.5, 3, 0.5, 17.350516570)]
@@ -18,9 +19,9 @@ public class OutflowGuardRunLengthTests
     [InlineData(0, 10, 1, 10.747255)]
     public void The_run_length_matches_published_tables(
         double slack, double threshold, double shift, double expected) =>
-        Reference.AssertClose(expected, OutflowGuard.AverageRunLength(slack, threshold, shift), Near);
+        Reference.AssertClose(expected, OutflowGuard.AverageRunLength(slack, threshold, shift), Tolerance);
 
-    // CL-1, CL-4: two-sided, 1/L = 1/L+ + 1/L-.
+    // The alarm rate is the inverse of the run length.
     [Theory]
     [InlineData(4, 0, 167.683789)]
     [InlineData(4, 0.25, 74.224028)]
@@ -30,8 +31,8 @@ public class OutflowGuardRunLengthTests
     public void The_two_sided_alarm_rate_is_the_sum_of_the_one_sided_rates(
         double threshold, double shift, double expected)
     {
-        var rate = 1 / OutflowGuard.AverageRunLength(0.5, threshold, shift)
-            + 1 / OutflowGuard.AverageRunLength(0.5, threshold, -shift);
-        Reference.AssertClose(expected, 1 / rate, Near);
+        var rate = 1 / OutflowGuard.AverageRunLength(slack: 0.5, threshold, shift)
+            + 1 / OutflowGuard.AverageRunLength(slack: 0.5, threshold, -shift);
+        Reference.AssertClose(expected, 1 / rate, Tolerance);
     }
 }

@@ -6,7 +6,7 @@ public class OutflowGuardTests
 {
     private const double Hour = 3600;
 
-    private static readonly OutflowGuard.Parameters Prompt = new()
+    private static readonly OutflowGuard.Parameters InstantResponse = new()
     {
         AveragingPeriod = new(200 * Hour), Responders = new() { Reaction = new(0), Hold = new(3 * Hour) },
     };
@@ -14,7 +14,7 @@ public class OutflowGuardTests
     [Fact]
     public void A_theft_of_ten_standard_deviations_pauses_at_once_and_is_not_a_false_alarm()
     {
-        var (guard, harness) = WarmUp(Prompt);
+        var (guard, harness) = WarmUp(InstantResponse);
         harness.Set(guard.Outgoing, 2000).Set(guard.BridgeStolen, 1000).Step();
         Assert.Equal((1, 0), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
         harness.Set(guard.Outgoing, 1000).Set(guard.BridgeIsPaused, 1).Step(3);
@@ -24,7 +24,7 @@ public class OutflowGuardTests
     [Fact]
     public void A_burst_of_legitimate_transfers_causes_a_false_alarm()
     {
-        var (guard, harness) = WarmUp(Prompt);
+        var (guard, harness) = WarmUp(InstantResponse);
         harness.Set(guard.Outgoing, 2000).Step();
         Assert.Equal((1, 1), (guard.Responders.Pauses.Span[0], guard.FalsePauses.Span[0]));
     }
@@ -32,7 +32,7 @@ public class OutflowGuardTests
     [Fact]
     public void The_backlog_after_a_pause_raises_no_alarm_but_a_later_theft_does()
     {
-        var (guard, harness) = WarmUp(Prompt);
+        var (guard, harness) = WarmUp(InstantResponse);
         harness.Set(guard.Outgoing, 0).Set(guard.BridgeIsPaused, 1).Step(4);
         harness.Set(guard.Outgoing, 5000).Set(guard.BridgeIsPaused, 0).Step();
         Assert.Equal(0, guard.Responders.Pauses.Span[0]);
@@ -43,8 +43,9 @@ public class OutflowGuardTests
     [Fact]
     public void A_theft_of_one_standard_deviation_per_tick_is_detected_after_about_ten_ticks()
     {
-        // CL-4: the average run length is 10.4 at a threshold of 5. Here the noise alternates in sign and cancels out.
-        var (guard, harness) = WarmUp(Prompt);
+        // The published average run length is 10.4 at a threshold of 5. Here the noise alternates in sign and cancels
+        // out.
+        var (guard, harness) = WarmUp(InstantResponse);
         var ticks = 0;
         for (; guard.Responders.Pauses.Span[0] == 0 && ticks < 100; ticks++)
         {
@@ -59,8 +60,9 @@ public class OutflowGuardTests
     [InlineData(5, 8760 / 930.89)]
     public void The_false_alarm_rate_matches_published_tables(double threshold, double expected)
     {
-        // CL-1 and CL-4: the two-sided run lengths are 167.68 and 465.44, and the one-sided ones are twice as long.
-        var (guard, _) = WarmUp(Prompt with { Threshold = new(threshold) });
+        // The published two-sided run lengths are 167.68 and 465.44 ticks, and the one-sided ones are twice as long. A
+        // year has 8760 ticks.
+        var (guard, _) = WarmUp(InstantResponse with { Threshold = new(threshold) });
         Assert.Equal(expected, guard.FalseAlarms.Span[0], tolerance: 0.01 * expected);
     }
 

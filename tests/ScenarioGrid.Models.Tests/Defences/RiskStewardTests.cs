@@ -6,6 +6,9 @@ public class RiskStewardTests
 {
     private const double Day = 86_400;
 
+    /// <summary>Index of the depth that a venue reports for a price move of 10 %.</summary>
+    private const int TenPercentIndex = 4;
+
     [Fact]
     public void Caps_follow_the_depth_by_one_step_every_three_days()
     {
@@ -45,6 +48,8 @@ public class RiskStewardTests
     {
         var (steward, harness) = StartSteward();
         harness.Set(steward.Reserve, 1).Step(20);
+
+        // Three cuts of 30 % leave 0.343, and each later step adds 30 %.
         Assert.Equal(0.343, Share(steward), 1e-12);
         harness.Set(steward.Reserve, 500);
         double[] expected = [0.4459, 0.57967, 0.753571, 0.9796423, 1, 1];
@@ -66,22 +71,22 @@ public class RiskStewardTests
     [Fact]
     public void Depth_is_read_from_the_ten_percent_point_of_a_ladder()
     {
-        var (steward, harness) = StartSteward(curve: 1);
+        var (steward, harness) = StartSteward(hasLadder: true);
         harness.Set(steward.Reserve, 1).Step(5);
         Assert.Equal(1, Share(steward));
-        harness.Set(steward.Depths, 4, 60).Step(5);
+        harness.Set(steward.Depths, TenPercentIndex, 60).Step(5);
         Assert.Equal(0.7, Share(steward), 1e-12);
     }
 
     private static double Share(RiskSteward steward) => steward.Share.Span[0];
 
     /// <summary>Starts a steward that checks a venue with 100 tokens once per day.</summary>
-    private static (RiskSteward Steward, Harness Harness) StartSteward(double curve = 0)
+    private static (RiskSteward Steward, Harness Harness) StartSteward(bool hasLadder = false)
     {
         var steward = new RiskSteward(new());
         var harness = new Harness(steward, seconds: Day);
-        harness.Set(steward.Spot, 2000).Set(steward.Reserve, 100).Set(steward.HasLadder, curve)
-            .Set(steward.Depths, 4, 100).Start();
+        harness.Set(steward.Spot, 2000).Set(steward.Reserve, 100).Set(steward.HasLadder, hasLadder ? 1 : 0)
+            .Set(steward.Depths, TenPercentIndex, 100).Start();
         return (steward, harness);
     }
 }

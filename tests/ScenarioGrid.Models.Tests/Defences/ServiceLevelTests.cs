@@ -6,12 +6,12 @@ public class ServiceLevelTests
 {
     private const double Hour = 3600;
 
-    private static readonly ServiceLevel.Parameters Patient = new() { Hold = new(3 * Hour) };
+    private static readonly ServiceLevel.Parameters ThreeHourHold = new() { Hold = new(3 * Hour) };
 
     [Fact]
     public void No_service_is_lost_without_a_shock()
     {
-        var result = Simulate(Patient, 100, _ => 1);
+        var result = Simulate(ThreeHourHold, hours: 100, _ => 1);
         Assert.Equal((1, 0, 0), (result.Lowest, result.Lost, result.DegradedTime));
         Assert.Equal((0, 0, 0), (result.Recovery, result.IsDegraded, result.Failures));
     }
@@ -20,7 +20,7 @@ public class ServiceLevelTests
     [Fact]
     public void Lost_service_is_the_area_above_the_service_curve()
     {
-        var jump = Simulate(Patient, 20, t => t switch
+        var jump = Simulate(ThreeHourHold, hours: 20, t => t switch
         {
             < 2 => 1,
             < 5 => 0.4,
@@ -28,7 +28,7 @@ public class ServiceLevelTests
         });
         Assert.Equal(3.6, jump.Lost, 1e-9);
         Assert.Equal(0.82, 1 - jump.Lost / 20, 1e-9);
-        var ramps = Simulate(Patient, 20, t => t switch
+        var ramps = Simulate(ThreeHourHold, hours: 20, t => t switch
         {
             < 3 => 1 - 0.2 * t,
             < 7 => 0.4,
@@ -38,13 +38,13 @@ public class ServiceLevelTests
     }
 
     /// <summary>
-    /// For the curve 1 - L exp(-t / tau), the area is L tau (1 - exp(-T / tau)) and level x is reached after tau ln(L /
-    /// (1 - x)).
+    /// The service level is 1 - 0.7 * exp(-t / 12) after t hours. The lost service over 48 hours is 0.7 * 12 * (1 -
+    /// exp(-4)), and the level of 0.95 is reached after 12 * ln(0.7 / 0.05) hours.
     /// </summary>
     [Fact]
     public void An_exponential_recovery_matches_the_closed_form_area_and_time()
     {
-        var result = Simulate(Patient, 48, t => 1 - 0.7 * Math.Exp(-t / 12));
+        var result = Simulate(ThreeHourHold, hours: 48, t => 1 - 0.7 * Math.Exp(-t / 12));
         Assert.Equal(8.24614863333, result.Lost, 1e-5);
         Assert.Equal(31.6686879554, result.Recovery, 0.011);
         Assert.Equal(0.3, result.Lowest, 1e-3);
@@ -53,8 +53,11 @@ public class ServiceLevelTests
     [Fact]
     public void Shocks_separated_by_less_than_the_hold_time_count_as_one_outage()
     {
-        double RecoveryWithGap(double gap) =>
-            Simulate(Patient, 60, t => t is >= 10 and < 14 || (t >= 14 + gap && t < 20 + gap) ? 0.5 : 1).Recovery;
+        double RecoveryWithGap(double gap)
+        {
+            double Level(double t) => t is >= 10 and < 14 || (t >= 14 + gap && t < 20 + gap) ? 0.5 : 1;
+            return Simulate(ThreeHourHold, hours: 60, Level).Recovery;
+        }
 
         Assert.Equal((12, 6), (Math.Round(RecoveryWithGap(2), 6), Math.Round(RecoveryWithGap(4), 6)));
     }
@@ -62,9 +65,9 @@ public class ServiceLevelTests
     [Fact]
     public void A_recovery_that_has_not_lasted_for_the_hold_time_at_the_end_does_not_count()
     {
-        foreach (var (back, recovery, isDegraded) in new[] { (50.0, 10, 1), (38, 10, 1), (36, 6, 0) })
+        foreach (var (outageEnd, recovery, isDegraded) in new[] { (50.0, 10, 1), (38, 10, 1), (36, 6, 0) })
         {
-            var result = Simulate(Patient, 40, t => t >= 30 && t < back ? 0 : 1);
+            var result = Simulate(ThreeHourHold, hours: 40, t => t >= 30 && t < outageEnd ? 0 : 1);
             Assert.Equal((recovery, isDegraded), (Math.Round(result.Recovery, 6), result.IsDegraded));
         }
     }
@@ -73,7 +76,7 @@ public class ServiceLevelTests
     public void The_level_of_a_part_is_the_minimum_of_its_indicators()
     {
         var monitor = new ServiceLevel(new());
-        var harness = Calm(monitor, 60).Step();
+        var harness = AtFullService(monitor, seconds: 60).Step();
         void AssertLevel(double level, Lane input, double value, double normal)
         {
             harness.Set(input, value).Step();
@@ -98,7 +101,7 @@ public class ServiceLevelTests
     public void The_spread_counts_the_parts_that_fail_after_the_first()
     {
         var monitor = new ServiceLevel(new());
-        var harness = Calm(monitor, 60, parts: 5).Step();
+        var harness = AtFullService(monitor, seconds: 60, parts: 5).Step();
         Assert.Equal(0, monitor.Failures.Span[0]);
         harness.Set(monitor.IsUp[2], 0).Step();
         Assert.Equal((1, 0), (monitor.Failures.Span[0], monitor.Spread.Span[0]));
@@ -109,30 +112,28 @@ public class ServiceLevelTests
     /// <summary>
     /// Simulates a service level that follows a curve, sampled at the middle of 36 s ticks. Times are in hours.
     /// </summary>
-    private static (double Lowest, double Lost, double DegradedTime, double Recovery, double IsDegraded,
-        double Failures)
-        Simulate(ServiceLevel.Parameters p, double hours, Func<double, double> curve)
+    private static Outcome Simulate(ServiceLevel.Parameters p, double hours, Func<double, double> curve)
     {
-        const double Tick = 0.01;
+        const double TickHours = 0.01;
         var monitor = new ServiceLevel(p);
-        var ticks = (int)Math.Round(hours / Tick);
+        var ticks = (int)Math.Round(hours / TickHours);
         var lowest = 1.0;
         var lost = 0.0;
-        var low = 0.0;
-        var harness = Calm(monitor, Tick * Hour, ticks);
+        var degradedTime = 0.0;
+        var harness = AtFullService(monitor, TickHours * Hour, ticks);
         for (var tick = 0; tick < ticks; tick++)
         {
-            harness.Set(monitor.Backing[0], curve((tick + 0.5) * Tick)).Step();
+            harness.Set(monitor.Backing[0], curve((tick + 0.5) * TickHours)).Step();
             lowest = Math.Min(lowest, monitor.Level.Span[0]);
-            lost = lost + monitor.Lost.Span[0] / Hour;
-            low = low + monitor.DegradedTime.Span[0] / Hour;
+            lost += monitor.Lost.Span[0] / Hour;
+            degradedTime += monitor.DegradedTime.Span[0] / Hour;
         }
 
         var recovery = monitor.RecoveryTime.Span[0] / Hour;
-        return (lowest, lost, low, recovery, monitor.IsDegraded.Span[0], monitor.Failures.Span[0]);
+        return new Outcome(lowest, lost, degradedTime, recovery, monitor.IsDegraded.Span[0], monitor.Failures.Span[0]);
     }
 
-    private static Harness Calm(ServiceLevel monitor, double seconds, int ticks = 1000, int parts = 2)
+    private static Harness AtFullService(ServiceLevel monitor, double seconds, int ticks = 1000, int parts = 2)
     {
         var harness = new Harness(monitor, seconds: seconds, count: ticks, lists: parts);
         for (var part = 0; part < parts; part++)
@@ -143,4 +144,7 @@ public class ServiceLevelTests
 
         return harness;
     }
+
+    private sealed record Outcome(
+        double Lowest, double Lost, double DegradedTime, double Recovery, double IsDegraded, double Failures);
 }

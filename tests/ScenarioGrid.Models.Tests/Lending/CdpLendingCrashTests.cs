@@ -9,10 +9,10 @@ namespace ScenarioGrid.Models.Tests.Lending;
 public class CdpLendingCrashTests
 {
     private const int Paths = 16;
-    private const int Ticks = 588;
+    private const int Ticks = 49 * 12; // 49 hours of five-minute ticks.
     private const double InitialPrice = 200;
 
-    private static readonly double[][] Markets = CreatePricePaths();
+    private static readonly double[][] PricePaths = CreatePricePaths();
 
     [Fact]
     public void Bad_debt_rises_with_the_threshold() => AssertBadDebtRises(
@@ -72,7 +72,7 @@ public class CdpLendingCrashTests
         for (var tick = 0; tick < Ticks; tick++)
         {
             var now = tick;
-            rig.Step(path => Markets[path][now]);
+            rig.Step(path => PricePaths[path][now]);
         }
 
         return rig;
@@ -99,17 +99,22 @@ public class CdpLendingCrashTests
         {
             var random = new Random(path);
             var noise = 0.0;
-            var log = 0.0;
+            var logTrend = 0.0;
             markets[path] = new double[Ticks];
             for (var tick = 0; tick < Ticks; tick++)
             {
                 var hour = tick / 12;
-                log += hour switch { 24 or 25 => -0.405 / 24, 40 or 41 => -0.288 / 24, _ => -0.151 / 540 };
-                var u = 1 - random.NextDouble();
-                var v = random.NextDouble();
-                noise += 1.5 * Math.Sqrt(300 / 31_536_000.0) * Math.Sqrt(-2 * Math.Log(u)) * Math.Cos(2 * Math.PI * v);
+
+                // The log falls are ln(2/3) = -0.405 and ln(3/4) = -0.288, each over 24 ticks, and -0.151 over the
+                // other 540.
+                logTrend += hour switch { 24 or 25 => -0.405 / 24, 40 or 41 => -0.288 / 24, _ => -0.151 / 540 };
+                var radius = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble()));
+                var angle = 2 * Math.PI * random.NextDouble();
+
+                // The Box-Muller transform gives a normal draw, which is scaled to 300 s at a volatility of 150 %.
+                noise += 1.5 * Math.Sqrt(300 / 31_536_000.0) * radius * Math.Cos(angle);
                 noise *= 0.995;
-                markets[path][tick] = InitialPrice * Math.Exp(log + noise);
+                markets[path][tick] = InitialPrice * Math.Exp(logTrend + noise);
             }
         }
 

@@ -5,25 +5,27 @@ namespace ScenarioGrid.Models.Tests.Lending;
 
 public class CdpLendingKeeperTests
 {
-    private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
+    private static readonly CdpLending.Parameters InterestFree = Unconstrained.With(new
     {
         RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, MinInitialHealthFactor = 1.001,
     });
 
     [Fact]
     public void Unconstrained_keepers_liquidate_every_cohort_as_the_closed_form_predicts() =>
-        Gen.Double[0.5, 0.999].Sample(fall => AssertMatchesReference(Fixed, fall, pool: 1e13, gas: 0), iter: 50);
+        Gen.Double[0.5, 0.999].Sample(
+            priceRatio => AssertMatchesReference(InterestFree, priceRatio, poolQuote: 1e13, gasPrice: 0), iter: 50);
 
     [Fact]
     public void Constrained_keepers_liquidate_the_lowest_health_first()
     {
+        var capitals = Gen.Double[4.0, 8].Select(exponent => Math.Pow(10, exponent));
+        var poolQuotes = Gen.Double[5.0, 9].Select(exponent => Math.Pow(10, exponent));
         var cases = Gen.Select(
-            Gen.Double[0.5, 0.999], Gen.Double[4.0, 8], Gen.Double[1.0, 2000], Gen.Double[5.0, 9],
-            Gen.Double[0.0, 400]);
-        cases.Sample((fall, capital, slots, pool, gas) =>
+            Gen.Double[0.5, 0.999], capitals, Gen.Double[1.0, 2000], poolQuotes, Gen.Double[0.0, 400]);
+        cases.Sample((priceRatio, capital, blockCapacity, poolQuote, gasPrice) =>
         {
-            var parameters = Fixed.With(new { KeeperCapital = Math.Pow(10, capital), LiquidationsPerBlock = slots });
-            AssertMatchesReference(parameters, fall, Math.Pow(10, pool), gas);
+            var parameters = InterestFree.With(new { KeeperCapital = capital, LiquidationsPerBlock = blockCapacity });
+            AssertMatchesReference(parameters, priceRatio, poolQuote, gasPrice);
         }, iter: 200);
     }
 
@@ -31,33 +33,37 @@ public class CdpLendingKeeperTests
     public void Keepers_do_not_liquidate_at_a_loss()
     {
         // Liquidating 25,000 dollars earns at most 1250, but 350k gas at 20,000 gwei and 200 dollars costs 1400.
-        var rig = RunOneFall(Fixed, 0.99, 1e13, 20_000);
+        var rig = RunOneFall(InterestFree, priceRatio: 0.99, poolQuote: 1e13, gasPrice: 20_000);
         Assert.Equal(0, rig.TotalLiquidated[0]);
         Assert.True(rig.Lending.LateLiquidations.Span[0] > 0);
     }
 
-    private static LendingRig RunOneFall(CdpLending.Parameters parameters, double fall, double pool, double gas)
+    private static LendingRig RunOneFall(
+        CdpLending.Parameters parameters, double priceRatio, double poolQuote, double gasPrice)
     {
-        var rig = new LendingRig(parameters, poolQuote: pool);
+        var rig = new LendingRig(parameters, poolQuote: poolQuote);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 1);
-        rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, gas);
-        rig.Set(rig.Lending.Liquidators.Sales.Spot, 200 * fall);
-        rig.Step(_ => 200 * fall);
+        rig.Set(rig.Lending.Liquidators.Keepers.GasCost.GasPrice, gasPrice);
+        rig.Set(rig.Lending.Liquidators.Sales.Spot, 200 * priceRatio);
+        rig.Step(_ => 200 * priceRatio);
         return rig;
     }
 
-    private static void AssertMatchesReference(CdpLending.Parameters parameters, double fall, double pool, double gas)
+    private static void AssertMatchesReference(
+        CdpLending.Parameters parameters, double priceRatio, double poolQuote, double gasPrice)
     {
         var positions = Positions(new LendingRig(parameters).Lending);
-        var expected = Liquidate(parameters, positions, 200 * fall, pool / 200, pool, gas * 1e-9 * 200 * 350_000);
-        var rig = RunOneFall(parameters, fall, pool, gas);
+
+        // A liquidation uses 350,000 gas, which is priced in gwei (1e-9) of a token worth 200 dollars.
+        var gasCost = gasPrice * 1e-9 * 200 * 350_000;
+        var expected = Liquidate(parameters, positions, 200 * priceRatio, poolQuote / 200, poolQuote, gasCost);
+        var rig = RunOneFall(parameters, priceRatio, poolQuote, gasPrice);
         var debtRepaid = rig.Lending.Liquidated.Span[1] - rig.Lending.LoanPool.BadDebtRealised.Span[1];
         Assert.Equal(expected.Repaid, debtRepaid, 1e-6 + 1e-9 * expected.Repaid);
         Assert.Equal(expected.BadDebt, rig.Lending.LoanPool.BadDebtRealised.Span[1], 1e-6 + 1e-9 * expected.BadDebt);
-        Assert.Equal(expected.Seized, ((CdpLending)rig.Lender).Treasury.Span[1]
-            + rig.Lending.Liquidators.Sales.Order.Span[1],
-            1e-9 * (1 + expected.Seized));
+        var seized = ((CdpLending)rig.Lender).Treasury.Span[1] + rig.Lending.Liquidators.Sales.Order.Span[1];
+        Assert.Equal(expected.Seized, seized, 1e-9 * (1 + expected.Seized));
         Assert.Equal(expected.Late, rig.Lending.LateLiquidations.Span[1],
             1e-6 + 1e-9 * (expected.Late + expected.Repaid));
     }
@@ -67,16 +73,21 @@ public class CdpLendingKeeperTests
     /// implementation.
     /// </summary>
     private static (double Repaid, double Seized, double BadDebt, double Late) Liquidate(
-        CdpLending.Parameters p, IEnumerable<(double Collateral, double Debt)> positions, double price, double x,
-        double y, double gasCost)
-    {
+    CdpLending.Parameters p, IEnumerable<(double Collateral, double Debt)> positions, double price,
+    double baseReserve, double quoteReserve, double gasCost)
+{
+    const double BonusFactor = 1.05;
+    const double ProtocolFee = 0.1;
+    const double KeeperMargin = 0.001;
+    const double FlashFee = 0.0005;
+    const double FeeFactor = 0.997;
         double repaid = 0;
         double seized = 0;
-        double bad = 0;
-        double late = 0;
+        double badDebt = 0;
+        double unliquidated = 0;
         double sold = 0;
         double capital = p.Loans.Liquidators.KeeperCapital;
-        double slots = p.Loans.Liquidators.LiquidationsPerBlock;
+        double blockCapacity = p.Loans.Liquidators.LiquidationsPerBlock;
         double size = p.Loans.Borrowers.PositionSize;
         foreach (var (collateral, debt) in positions.OrderBy(q => q.Collateral / q.Debt))
         {
@@ -87,21 +98,23 @@ public class CdpLendingKeeperTests
             }
 
             var closeFactor = FixedSpreadFormulas.CloseFactor(health, p.CloseFactor, 1, 0.95);
-            var largest = FixedSpreadFormulas.Largest(collateral, price, debt, closeFactor, 1.05, 0.1);
+            var largest = FixedSpreadFormulas.Largest(collateral, price, debt, closeFactor, BonusFactor, ProtocolFee);
             var keeperShare = (largest.Seized - largest.Fee) / largest.Seized;
-            var unitCost = 1 + 0.001 + 0.0005 + gasCost / (size * largest.Repaid / debt);
-            var room = (Math.Sqrt(0.997 * x * y * 1.05 * keeperShare / (price * unitCost)) - x) / 0.997 - sold;
-            var share = Math.Min(1, Math.Max(0, Math.Min(room / (largest.Seized - largest.Fee),
-                Math.Min(capital / largest.Repaid, slots * size / debt))));
+            var unitCost = 1 + KeeperMargin + FlashFee + gasCost / (size * largest.Repaid / debt);
+            var breakEvenReserve =
+                Math.Sqrt(FeeFactor * baseReserve * quoteReserve * BonusFactor * keeperShare / (price * unitCost));
+            var byProfit = ((breakEvenReserve - baseReserve) / FeeFactor - sold) / (largest.Seized - largest.Fee);
+            var byResources = Math.Min(capital / largest.Repaid, blockCapacity * size / debt);
+            var share = Math.Min(1, Math.Max(0, Math.Min(byProfit, byResources)));
             repaid += share * largest.Repaid;
             seized += share * largest.Seized;
-            bad += share * largest.BadDebt;
-            late += (1 - share) * largest.Repaid;
+            badDebt += share * largest.BadDebt;
+            unliquidated += (1 - share) * largest.Repaid;
             sold += share * (largest.Seized - largest.Fee);
             capital -= share * largest.Repaid;
-            slots -= share * debt / size;
+            blockCapacity -= share * debt / size;
         }
 
-        return (repaid, seized, bad, late);
+        return (repaid, seized, badDebt, unliquidated);
     }
 }

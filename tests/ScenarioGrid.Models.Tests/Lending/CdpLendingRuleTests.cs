@@ -8,15 +8,15 @@ public class CdpLendingRuleTests
     [Fact]
     public void Lending_stops_while_the_oracle_reverts_or_the_chain_is_down()
     {
-        foreach (var halts in new[] { false, true })
+        foreach (var isChainDown in new[] { false, true })
         {
             var rig = new LendingRig(new CdpLending.Parameters());
-            rig.Set(halts ? rig.Lending.Liquidators.Keepers.ChainIsUp : rig.Lending.PriceCheck.OracleIsValid, 0);
+            rig.Set(isChainDown ? rig.Lending.Liquidators.Keepers.ChainIsUp : rig.Lending.PriceCheck.OracleIsValid, 0);
             rig.Step(_ => 100);
             rig.Step(_ => 100);
             Assert.Equal(0, rig.TotalLiquidated[0]);
             Assert.Equal(0, rig.Defended);
-            Assert.True(!halts || rig.Lending.LoanPool.UsdIn.Span[0] <= 0);
+            Assert.True(!isChainDown || rig.Lending.LoanPool.UsdIn.Span[0] <= 0);
             Assert.Equal(0, rig.Lending.BorrowLimit.Span[0]);
             Assert.True(rig.Lending.LateLiquidations.Span[0] > 0);
         }
@@ -46,6 +46,8 @@ public class CdpLendingRuleTests
         rig.Set(rig.Lending.AttackCollateral, 100_000);
         rig.Set(rig.Lending.AttackDebt, 30e6);
         rig.Step(_ => 200);
+
+        // The maximum loan-to-value ratio is 80.5 %, which gives a loan of 16.1M.
         Assert.Equal(100_000 * 200 * 0.805, rig.Lending.AttackBorrowed.Span[0], 1e-6);
         rig.Set(rig.Lending.AttackCollateral, 0);
         rig.Set(rig.Lending.AttackDebt, 0);
@@ -53,6 +55,8 @@ public class CdpLendingRuleTests
         rig.Step(_ => 130);
         rig.Step(_ => 130);
         var lost = rig.Lending.LoanPool.Waterfall.BadDebt.Span[0];
+
+        // At 130, the collateral repays only its value divided by the bonus factor of 1.05.
         Assert.True(lost > 16.1e6 - 100_000 * 130 / 1.05, $"{lost}");
     }
 
@@ -63,6 +67,8 @@ public class CdpLendingRuleTests
         LendingRig high = new(Unconstrained);
         low.Step(_ => 200);
         high.Step(_ => 200);
+
+        // The maximum loan-to-value ratio is 2.5 points below the thresholds of 75 % and 83 %.
         Assert.Equal(0.725, low.Lending.CapitalEfficiency.Span[0], 1e-12);
         Assert.Equal(0.805, high.Lending.CapitalEfficiency.Span[0], 1e-12);
         Assert.True(high.Lending.CollateralMeasures.CollateralValue.Span[0]
@@ -72,11 +78,11 @@ public class CdpLendingRuleTests
     [Fact]
     public void Errors_between_parameters_are_reported_with_their_values()
     {
-        var bad = new CdpLending.Parameters().With(new
+        var inconsistent = new CdpLending.Parameters().With(new
         {
             LiquidationThreshold = 0.95, LiquidationBonus = 0.1, TopUpHealthFactor = 1.3,
         });
-        var problems = ((IConstrainedParameters)bad).Check().ToArray();
+        var problems = ((IConstrainedParameters)inconsistent).Check().ToArray();
         Assert.Equal(["liquidationBonus", "targetHealth"], problems.Select(x => x.Parameter));
         Assert.Contains("1.045", problems[0].Message, StringComparison.Ordinal);
         Assert.Empty(((IConstrainedParameters)new CdpLending.Parameters()).Check());
@@ -90,7 +96,7 @@ public class CdpLendingRuleTests
     {
         var rig = new LendingRig(Unconstrained.With(new { ToxicStop = rule, Cohorts = 2 }), poolQuote: 1e12);
 
-        // The lowest ratio falls to 1.03, which is above 1 but below 1.05.
+        // The lowest ratio falls from 1.02 / 0.83 to 1.03, which is above 1 but below the bonus factor of 1.05.
         var price = 200 * 1.03 / (1.02 / 0.83);
         rig.Step(_ => price);
         rig.Step(_ => price);

@@ -17,8 +17,8 @@ public class CdpLendingTests
                 var usd = Usd(lending);
                 var tokens = Tokens(rig);
                 StepWithDisturbances(rig, c, tick);
-                Assert.Equal(Usd(lending) - usd, lending.LoanPool.UsdIn.Span[1] - lending.LoanPool.UsdOut.Span[1], 1e-9
-                    * usd);
+                var netInflow = lending.LoanPool.UsdIn.Span[1] - lending.LoanPool.UsdOut.Span[1];
+                Assert.Equal(Usd(lending) - usd, netInflow, 1e-9 * usd);
                 Assert.Equal(Tokens(rig) - tokens, lending.BaseIn.Span[1] - lending.BaseOut.Span[1], 1e-9 * tokens);
             }
         }, iter: 40);
@@ -34,16 +34,16 @@ public class CdpLendingTests
                 StepWithDisturbances(rig, c, tick);
                 double debt = 0;
                 double collateral = 0;
-                double last = 0;
+                double previousRatio = 0;
                 for (var row = 0; row < lending.Borrowers.CohortDebt.Rows; row++)
                 {
                     var tokens = lending.Borrowers.CohortCollateral.AllRows[row * lending.Debt.Paths + 1];
                     var owed = lending.Borrowers.CohortDebt.AllRows[row * lending.Debt.Paths + 1];
                     Assert.True(tokens >= 0 && owed >= 0);
-                    Assert.True(owed == 0 || tokens / owed >= last * (1 - 1e-12));
-                    debt = debt + owed;
-                    collateral = collateral + tokens;
-                    last = owed == 0 ? double.MaxValue : tokens / owed;
+                    Assert.True(owed == 0 || tokens / owed >= previousRatio * (1 - 1e-12));
+                    debt += owed;
+                    collateral += tokens;
+                    previousRatio = owed == 0 ? double.MaxValue : tokens / owed;
                 }
 
                 Assert.Equal(debt * lending.Borrowers.DebtIndex.Span[1], lending.Borrowers.BorrowersDebt.Span[1],
@@ -52,8 +52,8 @@ public class CdpLendingTests
 
                 // Cash, loans and uncovered losses must equal deposits plus the reserve.
                 var assets = lending.LoanPool.Cash.Span[1] + lending.Debt.Span[1] + lending.LoanPool.Uncovered.Span[1];
-                Assert.Equal(assets, lending.LoanPool.Deposits.Span[1] + lending.LoanPool.Reserve.Span[1], 1e-9
-                    * assets);
+                var claims = lending.LoanPool.Deposits.Span[1] + lending.LoanPool.Reserve.Span[1];
+                Assert.Equal(assets, claims, 1e-9 * assets);
             }
         }, iter: 40);
 
@@ -68,9 +68,9 @@ public class CdpLendingTests
                 var before = Positions(lending);
                 StepWithDisturbances(rig, c, tick);
                 var threshold = c.Parameters.LiquidationThreshold.Value;
-                var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * threshold;
+                var maxDebtPerToken = lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * threshold;
                 var after = Positions(lending).ToHashSet();
-                var healthy = before.Where(x => x.Collateral * scaled > x.Debt * (1 + 1e-12));
+                var healthy = before.Where(x => x.Collateral * maxDebtPerToken > x.Debt * (1 + 1e-12));
                 Assert.All(healthy, x => Assert.Contains(x, after));
             }
         }, iter: 40);
@@ -95,23 +95,26 @@ public class CdpLendingTests
             var after = 200 * (1 - gap) / 1.001;
             rig.Step(_ => after);
             rig.Step(_ => after);
-            var bad = rig.Lending.LoanPool.Waterfall.BadDebt.Span[0];
-            var late = rig.Lending.LateLiquidations.Span[0];
-            Assert.True(gap < buffer ? bad <= 0 : bad > 0, $"bad {bad}, gap {gap}, buffer {buffer}, late {late}");
+            var badDebt = rig.Lending.LoanPool.Waterfall.BadDebt.Span[0];
+            var unliquidated = rig.Lending.LateLiquidations.Span[0];
+            Assert.True(
+                gap < buffer ? badDebt <= 0 : badDebt > 0,
+                $"bad debt {badDebt}, gap {gap}, buffer {buffer}, unliquidated {unliquidated}");
         }, iter: 200);
 
     [Fact]
     public void Skipping_calm_paths_does_not_change_the_results() =>
         Cases.Sample(c =>
         {
-            LendingRig skips = new(c.Parameters, count: 30);
-            LendingRig visits = new(c.Parameters, count: 30);
+            LendingRig withSkipping = new(c.Parameters, count: 30);
+            LendingRig withoutSkipping = new(c.Parameters, count: 30);
             for (var tick = 0; tick < 30; tick++)
             {
-                visits.Set(visits.Lending.Borrowers.Trigger, 1e300);
-                StepWithDisturbances(skips, c, tick);
-                StepWithDisturbances(visits, c, tick);
-                Assert.Equal(Outputs(skips), Outputs(visits));
+                // An unreachable trigger price forces the lender to check every cohort in every tick.
+                withoutSkipping.Set(withoutSkipping.Lending.Borrowers.Trigger, 1e300);
+                StepWithDisturbances(withSkipping, c, tick);
+                StepWithDisturbances(withoutSkipping, c, tick);
+                Assert.Equal(Outputs(withSkipping), Outputs(withoutSkipping));
             }
         }, iter: 30);
 
@@ -135,16 +138,16 @@ public class CdpLendingTests
     [Fact]
     public void Doubling_the_unit_of_money_doubles_every_amount_exactly()
     {
-        var one = new CdpLending.Parameters();
-        var two = one.With(new
+        var original = new CdpLending.Parameters();
+        var doubled = original.With(new
         {
-            Debt = 2 * one.Loans.Borrowers.Debt,
-            PositionSize = 2 * one.Loans.Borrowers.PositionSize,
-            KeeperCapital = 2 * one.Loans.Liquidators.KeeperCapital,
-            InitialInsuranceFund = 2 * one.Loans.LoanPool.InitialInsuranceFund,
+            Debt = 2 * original.Loans.Borrowers.Debt,
+            PositionSize = 2 * original.Loans.Borrowers.PositionSize,
+            KeeperCapital = 2 * original.Loans.Liquidators.KeeperCapital,
+            InitialInsuranceFund = 2 * original.Loans.LoanPool.InitialInsuranceFund,
         });
-        LendingRig single = new(one, 200, 20e6, count: 60);
-        LendingRig twice = new(two, 400, 40e6, count: 60);
+        LendingRig single = new(original, price: 200, poolQuote: 20e6, count: 60);
+        LendingRig twice = new(doubled, price: 400, poolQuote: 40e6, count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;

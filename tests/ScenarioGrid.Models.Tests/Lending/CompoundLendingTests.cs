@@ -4,9 +4,12 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
+/// <summary>
+/// Tests of Compound v3 lending. Reference cases are in src/ScenarioGrid.Models/References/lending.txt.
+/// </summary>
 public class CompoundLendingTests
 {
-    private static readonly CompoundLending.Parameters Plain = new CompoundLending.Parameters().With(new
+    private static readonly CompoundLending.Parameters InstantKeepers = new CompoundLending.Parameters().With(new
     {
         Policy = BorrowerPolicy.Passive, KeeperLatency = 0, RateElasticity = 0, KeeperCapital = 1e12,
         LiquidationsPerBlock = 10_000, MinInitialHealthFactor = 1.001,
@@ -15,21 +18,23 @@ public class CompoundLendingTests
     [Fact]
     public void An_absorbed_account_is_credited_as_in_Comet()
     {
-        var lending = new CompoundLending(Plain.With(new { TargetReserves = 0, InitialInsuranceFund = 1e9 }));
+        var lending = new CompoundLending(InstantKeepers.With(new { TargetReserves = 0, InitialInsuranceFund = 1e9 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         var before = Positions(lending.Loans);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         var index = lending.Loans.Borrowers.DebtIndex.Span[1];
-        var failing = before.Where(q => q.Collateral * 190 * 0.895 < q.Debt * index).ToArray();
-        Assert.NotEmpty(failing);
-        var credit = failing.Sum(q => Math.Max(q.Collateral * 190 * 0.95 - q.Debt * index, 0));
-        Assert.Equal(failing.Sum(q => q.Debt) * index, rig.TotalLiquidated[1], 10.0);
+
+        // The liquidation threshold is 89.5 %, and an absorbed account is credited 95 % of its collateral value.
+        var absorbed = before.Where(q => q.Collateral * 190 * 0.895 < q.Debt * index).ToArray();
+        Assert.NotEmpty(absorbed);
+        var credit = absorbed.Sum(q => Math.Max(q.Collateral * 190 * 0.95 - q.Debt * index, 0));
+        Assert.Equal(absorbed.Sum(q => q.Debt) * index, rig.TotalLiquidated[1], 10.0);
         Assert.Equal(credit, lending.Credited.Span[1], 10.0);
 
         // Reserves are above the target of zero, so the collateral is not sold.
-        Assert.Equal(failing.Sum(q => q.Collateral), lending.Inventory.Span[1], 1e-6);
+        Assert.Equal(absorbed.Sum(q => q.Collateral), lending.Inventory.Span[1], 1e-6);
         Assert.Equal(rig.TotalLiquidated[1] + credit, lending.InventoryCost.Span[1], 10.0);
     }
 
@@ -44,7 +49,7 @@ public class CompoundLendingTests
         double value, double debt, double credit)
     {
         var lending = new CompoundLending(
-            Plain.With(new { BorrowBase = 0, BorrowLow = 0, BorrowHigh = 0, TargetReserves = 0 }));
+            InstantKeepers.With(new { BorrowBase = 0, BorrowLow = 0, BorrowHigh = 0, TargetReserves = 0 }));
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         lending.Loans.Borrowers.CohortCollateral.Row(0).Fill(value / 200);
@@ -59,13 +64,13 @@ public class CompoundLendingTests
     [Fact]
     public void The_store_front_asks_the_discounted_price()
     {
-        var lending = new CompoundLending(Plain);
+        var lending = new CompoundLending(InstantKeepers);
         var rig = new LendingRig(lending, poolQuote: 1e12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
-        Assert.Equal(lending.Loans.Liquidators.Sales.Order.Span[0] * 190 * 0.975, lending.Recovered.Span[0], 1e-6
-            * lending.Recovered.Span[0]);
+        var recovered = lending.Recovered.Span[0];
+        Assert.Equal(lending.Loans.Liquidators.Sales.Order.Span[0] * 190 * 0.975, recovered, 1e-6 * recovered);
         Assert.Equal(0, lending.Inventory.Span[0]);
 
         // The protocol sells at 97.5 % of the oracle price after paying 95 %.
@@ -76,16 +81,16 @@ public class CompoundLendingTests
     [Fact]
     public void A_shallow_pool_leaves_seized_collateral_unsold()
     {
-        var deep = After(1e9);
-        var shallow = After(1e6);
+        var deep = RunCrash(poolQuote: 1e9);
+        var shallow = RunCrash(poolQuote: 1e6);
         Assert.Equal(0, deep.Inventory.Span[0]);
         Assert.True(shallow.Inventory.Span[0] > 0);
         Assert.True(shallow.Loans.LoanPool.Waterfall.BadDebt.Span[0] > deep.Loans.LoanPool.Waterfall.BadDebt.Span[0]);
 
-        static CompoundLending After(double pool)
+        static CompoundLending RunCrash(double poolQuote)
         {
-            var lending = new CompoundLending(Plain);
-            var rig = new LendingRig(lending, poolQuote: pool, count: 30);
+            var lending = new CompoundLending(InstantKeepers);
+            var rig = new LendingRig(lending, poolQuote: poolQuote, count: 30);
             for (var tick = 0; tick < 30; tick++)
             {
                 var price = 195 - 3.0 * tick;
@@ -98,13 +103,13 @@ public class CompoundLendingTests
 
     [Fact]
     public void The_balance_sheet_always_balances() =>
-        Gen.Select(Gen.Double[0.2, 1.2], Gen.Double[0.05, 0.5], Gen.Double[6.0, 9]).Sample((depth, frequency, pool) =>
+        Gen.Select(Gen.Double[0.2, 1.2], Gen.Double[0.05, 0.5], Gen.Double[6.0, 9]).Sample((depth, frequency, digits) =>
         {
-            var lending = new CompoundLending(Plain);
-            var rig = new LendingRig(lending, poolQuote: Math.Pow(10, pool));
+            var lending = new CompoundLending(InstantKeepers);
+            var rig = new LendingRig(lending, poolQuote: Math.Pow(10, digits));
             for (var tick = 0; tick < 60; tick++)
             {
-                StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, 40), tick);
+                StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, GasPrice: 40), tick);
                 var assets = lending.Loans.LoanPool.Cash.Span[1] + lending.Loans.Debt.Span[1]
                     + lending.InventoryCost.Span[1]
                     + lending.Loans.LoanPool.Uncovered.Span[1];
@@ -116,7 +121,7 @@ public class CompoundLendingTests
     [Fact]
     public void Suppliers_earn_the_supply_curve_and_the_reserve_earns_the_spread()
     {
-        var lending = new CompoundLending(Plain.With(new { InitialUtilisation = 0.5 }));
+        var lending = new CompoundLending(InstantKeepers.With(new { InitialUtilisation = 0.5 }));
         var rig = new LendingRig(lending, seconds: 86_400);
         for (var day = 0; day < 30; day++)
         {
@@ -144,10 +149,10 @@ public class CompoundLendingTests
         Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
-    // C6.
     [Fact]
     public void The_ask_price_matches_the_quotes_of_Comet() => ReferenceCases.Check("C6",
-        200 / CompoundLending.AskPrice(200, 0.6, 0.5)[0], 810 / CompoundLending.AskPrice(9, 0.8, 0.5)[0]);
+        200 / CompoundLending.AskPrice(price: 200, liquidationFactor: 0.6, storeFront: 0.5)[0],
+        810 / CompoundLending.AskPrice(price: 9, liquidationFactor: 0.8, storeFront: 0.5)[0]);
 
     [Fact]
     public void The_ask_lies_between_the_absorption_price_and_the_oracle_price() =>

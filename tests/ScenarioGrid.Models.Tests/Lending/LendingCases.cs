@@ -35,11 +35,11 @@ internal static class LendingCases
         from cohorts in Gen.Int[2, 20]
         from policy in Gen.Int[0, 3]
         from rule in Gen.Int[0, 2]
-        from attentive in Gen.Double[0.0, 1]
+        from responsiveShare in Gen.Double[0.0, 1]
         from latency in Gen.Double[0.0, 900]
-        from scarcity in Gen.Double[4.0, 8]
+        from logCapital in Gen.Double[4.0, 8]
         from utilisation in Gen.Double[0.3, 1]
-        from boost in Gen.Double[1.5, 6]
+        from releverageHealth in Gen.Double[1.5, 6]
         from depth in Gen.Double[0.1, 1.2]
         from frequency in Gen.Double[0.1, 0.6]
         from gas in Gen.Double[0.0, 300]
@@ -47,9 +47,9 @@ internal static class LendingCases
             new CdpLending.Parameters().With(new
             {
                 LiquidationThreshold = threshold, LiquidationBonus = bonus, Cohorts = cohorts,
-                Policy = (BorrowerPolicy)policy, ToxicStop = (ToxicRule)rule, ResponsiveShare = attentive,
-                KeeperLatency = latency, KeeperCapital = Math.Pow(10, scarcity),
-                InitialUtilisation = utilisation, ReleverageHealthFactor = boost, SentinelGrace = 600,
+                Policy = (BorrowerPolicy)policy, ToxicStop = (ToxicRule)rule, ResponsiveShare = responsiveShare,
+                KeeperLatency = latency, KeeperCapital = Math.Pow(10, logCapital),
+                InitialUtilisation = utilisation, ReleverageHealthFactor = releverageHealth, SentinelGrace = 600,
                 RateElasticity = 20,
             }),
             depth, frequency, gas);
@@ -66,8 +66,10 @@ internal static class LendingCases
         rig.Step(path => 200 * Math.Exp(c.Depth * (Math.Cos(c.Frequency * tick + 0.3 * path) - 1) * 0.6));
     }
 
+    /// <summary>Returns the dollars in the pool and the insurance fund on path 1.</summary>
     public static double Usd(Loans lending) => lending.LoanPool.Cash.Span[1] + lending.LoanPool.Waterfall.Fund.Span[1];
 
+    /// <summary>Returns all collateral that the lender holds on path 1.</summary>
     public static double Tokens(LendingRig rig) => rig.Lending.Borrowers.Collateral.Span[1]
         + rig.Lending.AttackerCollateral.Span[1] + ((CdpLending)rig.Lender).Treasury.Span[1];
 
@@ -94,13 +96,18 @@ internal static class LendingCases
         var random = new Random(7);
         for (var attempt = 0; attempt < 2000; attempt++)
         {
-            var values = kind.Parameters.Select(x => random.NextDouble() < 0.2 ? Draw(x) : x.Default).ToArray();
+            var values = kind.Parameters
+                .Select(info => random.NextDouble() < 0.2 ? Draw(info) : info.Default)
+                .ToArray();
             double[] other = [.. values];
             values[kind.IndexOf(parameter.Name)] = Draw(parameter);
             other[kind.IndexOf(parameter.Name)] = Draw(parameter);
-            var wave = new LendingCase(new(), 0.2 + random.NextDouble(), 0.1 + 0.4 * random.NextDouble(),
-                300 * random.NextDouble());
-            if (!kind.Check(values).Concat(kind.Check(other)).Any() && Run(values, wave) != Run(other, wave))
+            var market = new LendingCase(
+                new(),
+                Depth: 0.2 + random.NextDouble(),
+                Frequency: 0.1 + 0.4 * random.NextDouble(),
+                GasPrice: 300 * random.NextDouble());
+            if (!kind.Check(values).Concat(kind.Check(other)).Any() && Run(values, market) != Run(other, market))
             {
                 return true;
             }
@@ -108,20 +115,21 @@ internal static class LendingCases
 
         return false;
 
-        double Draw(ParameterInfo x)
+        double Draw(ParameterInfo info)
         {
-            var power = x.High > 1000 * Math.Max(x.Low, 1) ? 8 : 1;
-            var value = x.Low + (x.High - x.Low) * Math.Pow(random.NextDouble(), power);
-            return x.IsInteger ? Math.Round(value) : value;
+            // A high power skews the draws towards the lower bound of parameters that span orders of magnitude.
+            var power = info.High > 1000 * Math.Max(info.Low, 1) ? 8 : 1;
+            var value = info.Low + (info.High - info.Low) * Math.Pow(random.NextDouble(), power);
+            return info.IsInteger ? Math.Round(value) : value;
         }
 
-        string Run(double[] values, LendingCase wave)
+        string Run(double[] values, LendingCase market)
         {
             var rig = new LendingRig(kind.Create(values), count: 25);
             var trace = new System.Text.StringBuilder();
             for (var tick = 0; tick < 25; tick++)
             {
-                StepWithDisturbances(rig, wave, tick);
+                StepWithDisturbances(rig, market, tick);
                 trace.AppendJoin(' ', Outputs(rig));
             }
 

@@ -5,14 +5,21 @@ using ScenarioGrid.Models.Parts.Credit;
 namespace ScenarioGrid.Models.Tests.Lending;
 
 /// <summary>Test rig that connects a lending market to a simple constant-product pool and an oracle.</summary>
+/// <remarks>
+/// In the constructors, <c>seconds</c> is the tick length and <c>count</c> the number of ticks in the run.
+/// <c>poolQuote</c> is the pool's dollar reserve, and <c>latency</c> the ticks until a sale is reported.
+/// </remarks>
 internal sealed class LendingRig
 {
+    /// <summary>One minus the pool's fee of 0.3 %.</summary>
+    private const double FeeFactor = 0.997;
+
     private readonly Harness _harness;
     private readonly double[] _oracle;
-    private readonly double[] _x;
-    private readonly double[] _y;
+    private readonly double[] _tokens;
+    private readonly double[] _dollars;
     private readonly int _lagTicks;
-    private readonly Queue<double[]> _delayed = new();
+    private readonly Queue<double[]> _delayedPrices = new();
     private readonly Queue<double[]> _fills = new();
     private readonly double[] _backlog;
 
@@ -34,12 +41,12 @@ internal sealed class LendingRig
         _harness = new Harness(lender, paths, seconds, count, firstPath: firstPath);
         _lagTicks = lagTicks;
         _oracle = new double[paths];
-        _x = new double[paths];
-        _y = new double[paths];
+        _tokens = new double[paths];
+        _dollars = new double[paths];
         _backlog = new double[paths];
         Array.Fill(_oracle, price);
-        Array.Fill(_x, poolQuote / price);
-        Array.Fill(_y, poolQuote);
+        Array.Fill(_tokens, poolQuote / price);
+        Array.Fill(_dollars, poolQuote);
         var sales = Lending.Liquidators.Sales;
         var keepers = Lending.Liquidators.Keepers;
         _harness.Set(Lending.OraclePrice, price);
@@ -84,16 +91,16 @@ internal sealed class LendingRig
     /// </summary>
     public void Step(Func<int, double> market)
     {
-        _delayed.Enqueue([.. Lending.Liquidators.Sales.Spot.Span]);
-        if (_delayed.Count > _lagTicks)
+        _delayedPrices.Enqueue([.. Lending.Liquidators.Sales.Spot.Span]);
+        if (_delayedPrices.Count > _lagTicks)
         {
-            _delayed.Dequeue().CopyTo(_oracle, 0);
+            _delayedPrices.Dequeue().CopyTo(_oracle, 0);
         }
 
         _oracle.CopyTo(Lending.OraclePrice.Span);
         _harness.Step();
-        var fills = new double[_x.Length];
-        for (var path = 0; path < _x.Length; path++)
+        var fills = new double[_tokens.Length];
+        for (var path = 0; path < _tokens.Length; path++)
         {
             var offered = _backlog[path] + Lending.Liquidators.Sales.Order.Span[path];
             var sold = Math.Min(offered, Capacity);
@@ -121,25 +128,26 @@ internal sealed class LendingRig
     /// <summary>Executes the sale, then moves the pool to the market price by fee-free arbitrage.</summary>
     private void Trade(int path, double market, double sale)
     {
-        var paid = ConstantProduct.AmountOut(sale, _x[path], _y[path], 0.997)[0];
-        Lending.Liquidators.Sales.AveragePrice.Span[path] = sale > 0 ? paid / sale : 0.997 * _y[path] / _x[path];
-        _x[path] += sale;
-        _y[path] -= paid;
-        var k = _x[path] * _y[path];
-        _x[path] = Math.Sqrt(k / market);
-        _y[path] = Math.Sqrt(k * market);
+        var paid = ConstantProduct.AmountOut(sale, _tokens[path], _dollars[path], FeeFactor)[0];
+        Lending.Liquidators.Sales.AveragePrice.Span[path] =
+            sale > 0 ? paid / sale : FeeFactor * _dollars[path] / _tokens[path];
+        _tokens[path] += sale;
+        _dollars[path] -= paid;
+        var invariant = _tokens[path] * _dollars[path];
+        _tokens[path] = Math.Sqrt(invariant / market);
+        _dollars[path] = Math.Sqrt(invariant * market);
     }
 
     private void PublishPool()
     {
-        for (var path = 0; path < _x.Length; path++)
+        for (var path = 0; path < _tokens.Length; path++)
         {
-            Lending.Liquidators.Sales.Reserve.Span[path] = _x[path];
-            Lending.Liquidators.ReserveQuote.Span[path] = _y[path];
-            Lending.Liquidators.Sales.Spot.Span[path] = _y[path] / _x[path];
+            Lending.Liquidators.Sales.Reserve.Span[path] = _tokens[path];
+            Lending.Liquidators.ReserveQuote.Span[path] = _dollars[path];
+            Lending.Liquidators.Sales.Spot.Span[path] = _dollars[path] / _tokens[path];
             if (Lending.Liquidators.Sales.AveragePrice.Span[path] == 0)
             {
-                Lending.Liquidators.Sales.AveragePrice.Span[path] = 0.997 * _y[path] / _x[path];
+                Lending.Liquidators.Sales.AveragePrice.Span[path] = FeeFactor * _dollars[path] / _tokens[path];
             }
         }
     }

@@ -6,42 +6,45 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
+/// <summary>
+/// Tests of Maker lending. Flip auctions are English auctions and clip auctions are Dutch auctions. Reference cases are
+/// in src/ScenarioGrid.Models/References/lending.txt.
+/// </summary>
 public class MakerLendingTests
 {
-    // C24: 1.78 bidders per lot, an oracle delay of one hour and the price path of 12 March 2020. Published figures: 36
-    // % of lots sold for zero bids, with a deficit of 5.67M on 8.32M of collateral.
+    // There are 1.78 bidders per lot, an oracle delay of one hour and the price path of 12 March 2020. According to
+    // published figures, 36 % of the lots sold for zero bids, with a deficit of 5.67M on 8.32M of collateral.
     [Fact]
     public void Flip_auctions_on_Black_Thursday_sell_a_third_of_the_lots_for_zero_bids()
     {
         var (flip, lending) = BlackThursday(Flip.With(new { Bidders = 1.78, KeeperCapital = 1e12 }));
-        Assert.InRange(flip.Free, 0.33, 0.39);
+        Assert.InRange(flip.ZeroBidShare, 0.33, 0.39);
         Assert.InRange(flip.DeficitShare, 0.5, 0.9);
         Assert.True(lending.Loans.LoanPool.Waterfall.BadDebt.Span[0] > 1e6);
-        ReferenceCases.Check("C24", flip.Free);
+        ReferenceCases.Check("C24", flip.ZeroBidShare);
     }
 
-    // C24, second half.
     [Fact]
     public void Clip_auctions_on_Black_Thursday_have_no_zero_bids()
     {
         var (flip, _) = BlackThursday(Flip.With(new { Bidders = 1.78, KeeperCapital = 1e12 }));
         var (clip, _) = BlackThursday(Clip);
-        Assert.Equal(0, clip.Free);
+        Assert.Equal(0, clip.ZeroBidShare);
         Assert.True(clip.BadDebt < 0.5 * flip.BadDebt, $"{clip.BadDebt} against {flip.BadDebt}");
     }
 
     [Fact]
     public void Static_gas_bids_reproduce_the_zero_bid_share_of_a_calm_day_and_of_the_crisis()
     {
-        // With 7.31 potential bidders, 1 % of lots get a zero bid at the normal gas price and 36 % at six times that
-        // price.
+        // With 7.31 potential bidders, who bid three times the normal gas price, 1 % of lots get a zero bid at the
+        // normal gas price and 36 % at six times that price.
         double Share(double gas) => SoleBidder.Share(7.31 * Bids.InclusionProbability(Math.Log(3 / gas), 1)[0]);
         Assert.InRange(Share(1), 0.008, 0.013);
         Assert.InRange(Share(6), 0.33, 0.39);
     }
 
     [Fact]
-    public void The_hole_parameter_limits_the_amount_in_auction()
+    public void Open_auctions_never_have_to_raise_more_than_the_limit()
     {
         var lending = new MakerLending(Clip with { Hole = new(3e6) });
         var rig = new LendingRig(lending);
@@ -61,8 +64,8 @@ public class MakerLendingTests
         Assert.Empty(kind.Parameters.Where(x => !AffectsOutputs(kind, x)).Select(x => x.Name));
     }
 
-    private static ((double Free, double DeficitShare, double BadDebt) Result, MakerLending Lending) BlackThursday(
-        MakerLending.Parameters p)
+    private static ((double ZeroBidShare, double DeficitShare, double BadDebt) Result, MakerLending Lending)
+        BlackThursday(MakerLending.Parameters p)
     {
         const int Paths = 16;
         const int Ticks = 576;
@@ -72,14 +75,14 @@ public class MakerLendingTests
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         for (var tick = 0; tick < Ticks; tick++)
         {
-            var price = 200 * Math.Exp(path.ValueAt(tick * 300.0, 1));
+            var price = 200 * Math.Exp(path.ValueAt(seconds: tick * 300.0, severity: 1));
             rig.Step(_ => price);
         }
 
         var sold = lending.Auctions.LotsSold.Span.ToArray().Sum();
-        var free = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
-        var bad = lending.Loans.LoanPool.BadDebtRealised.Span.ToArray().Sum();
-        var taken = lending.Auctions.ZeroBidCollateral.Span.ToArray().Sum();
-        return ((free / sold, bad / taken, bad / Paths), lending);
+        var zeroBidLots = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
+        var badDebt = lending.Loans.LoanPool.BadDebtRealised.Span.ToArray().Sum();
+        var zeroBidValue = lending.Auctions.ZeroBidCollateral.Span.ToArray().Sum();
+        return ((zeroBidLots / sold, badDebt / zeroBidValue, badDebt / Paths), lending);
     }
 }

@@ -2,28 +2,30 @@ using ScenarioGrid.Models.Lending;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 
-/// <summary>Tests of how liquidations change a deposit in Liquity's stability pool.</summary>
+/// <summary>
+/// Tests of how liquidations change a deposit in Liquity's stability pool. Reference cases are in
+/// src/ScenarioGrid.Models/References/lending.txt.
+/// </summary>
 public class StabilityPoolTests
 {
-    // C19b.
     [Fact]
     public void Each_of_three_deposits_bears_a_third()
     {
         var start = Pool.Create(30_000);
-        var after = start.Offset(10_000, 100 * 0.995);
+        var after = start.Offset(debt: 10_000, collateral: 100 * 0.995); // The liquidator keeps 0.5 %.
         ReferenceCases.Check("C19b", after.Remaining(10_000, start)[0], after.Gain(10_000, start)[0]);
     }
 
     [Fact]
     public void The_running_product_and_sum_match_per_deposit_accounting() =>
         Gen.Select(Gen.Double[1.0, 1e6].Array[1, 6],
-            Gen.Select(Gen.Double[0.0, 0.9], Gen.Double[0.0, 100]).Array[1, 20]).Sample((deposits, debts) =>
+            Gen.Select(Gen.Double[0.0, 0.9], Gen.Double[0.0, 100]).Array[1, 20]).Sample((deposits, liquidations) =>
             {
                 var pool = Pool.Create(0);
                 var balances = new List<double>();
                 var gains = new List<double>();
                 var snapshots = new List<Pool>();
-                for (var step = 0; step < debts.Length; step++)
+                for (var step = 0; step < liquidations.Length; step++)
                 {
                     if (step < deposits.Length)
                     {
@@ -33,7 +35,7 @@ public class StabilityPoolTests
                         pool = pool.Add(deposits[step]);
                     }
 
-                    var (share, tokens) = debts[step];
+                    var (share, tokens) = liquidations[step];
                     pool = pool.Offset(pool.Coins * share, tokens);
                     var total = balances.Sum();
                     for (var k = 0; k < balances.Count; k++)
@@ -55,13 +57,14 @@ public class StabilityPoolTests
     [Fact]
     public void A_debt_as_large_as_the_pool_empties_it()
     {
-        var after = Pool.Create(100).Offset(100, 5);
+        var after = Pool.Create(100).Offset(debt: 100, collateral: 5);
         Assert.Equal((0.0, 0.0, 0.05), (after.Coins[0], after.Product[0], after.Sum[0]));
         Assert.Equal(after, after.Offset(10, 1));
     }
 
     /// <summary>
-    /// Running totals of the pool. A deposit d made at P0 and S0 has d P / P0 remaining and has gained d (S - S0) / P0.
+    /// Running totals of the pool. Product is the remaining share of an initial deposit, and Sum is the collateral
+    /// gained per coin of it. A later deposit is valued against a snapshot of the pool from when it was made.
     /// </summary>
     private readonly record struct Pool(Vec Coins, Vec Product, Vec Sum)
     {

@@ -23,7 +23,6 @@ internal sealed class MarginRig
     private readonly double _slippage;
     private readonly Queue<double[]> _sales = new();
     private readonly Queue<double[]> _purchases = new();
-    private readonly (double Base, double Quote)[] _waiting;
 
     public MarginRig(
         PerpetualMargin.Parameters parameters, double price = 100, double depth = 1e12, double slippage = 0,
@@ -32,12 +31,11 @@ internal sealed class MarginRig
         _slippage = slippage;
         ClearingHouse = new PerpetualMargin(parameters);
         _harness = new Harness(ClearingHouse, paths, seconds, count);
-        _waiting = new (double, double)[_harness.Paths];
         _harness.Set(ClearingHouse.PriceCheck.OracleIsValid, 1);
-        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1).Set(
-            ClearingHouse.Sales.Latency, 1);
-        _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1).Set(
-            ClearingHouse.Keepers.Blocks, 60);
+        _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1)
+            .Set(ClearingHouse.Sales.Latency, 1);
+        _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1)
+            .Set(ClearingHouse.Keepers.Blocks, 60);
         _harness.Set(ClearingHouse.Keepers.GasCost.NativePrice, 1);
         Depth = depth;
         SetPrices(_ => price);
@@ -69,8 +67,8 @@ internal sealed class MarginRig
     /// <summary>Returns the equity of a cohort at the mark price on one path.</summary>
     public double Equity(int row, int path = 0)
     {
-        var at = row * _harness.Paths + path;
-        return ClearingHouse.Accounts.CohortBalance.AllRows[at] + ClearingHouse.Accounts.CohortSize.AllRows[at]
+        var index = row * _harness.Paths + path;
+        return ClearingHouse.Accounts.CohortBalance.AllRows[index] + ClearingHouse.Accounts.CohortSize.AllRows[index]
             * (ClearingHouse.Accounts.OraclePrice.Span[path] - ClearingHouse.Accounts.Funding.Span[path]);
     }
 
@@ -108,11 +106,12 @@ internal sealed class MarginRig
             return;
         }
 
-        var sales = _sales.Dequeue();
-        var purchases = _purchases.Dequeue();
+        _sales.Dequeue();
+        _purchases.Dequeue();
         for (var path = 0; path < _harness.Paths; path++)
         {
-            ClearingHouse.Sales.Fill.Span[path] = ClearingHouse.Purchases.Fill.Span[path] = Filled;
+            ClearingHouse.Sales.Fill.Span[path] = Filled;
+            ClearingHouse.Purchases.Fill.Span[path] = Filled;
         }
     }
 
@@ -120,11 +119,12 @@ internal sealed class MarginRig
     {
         for (var path = 0; path < _harness.Paths; path++)
         {
-            var at = price(path);
-            ClearingHouse.Accounts.OraclePrice.Span[path] = ClearingHouse.Sales.Spot.Span[path] = at;
-            ClearingHouse.Sales.AveragePrice.Span[path] = at * (1 - _slippage);
-            ClearingHouse.Purchases.AveragePrice.Span[path] = at * (1 + _slippage);
-            ClearingHouse.Sales.Reserve.Span[path] = Depth / at;
+            var pathPrice = price(path);
+            ClearingHouse.Accounts.OraclePrice.Span[path] = pathPrice;
+            ClearingHouse.Sales.Spot.Span[path] = pathPrice;
+            ClearingHouse.Sales.AveragePrice.Span[path] = pathPrice * (1 - _slippage);
+            ClearingHouse.Purchases.AveragePrice.Span[path] = pathPrice * (1 + _slippage);
+            ClearingHouse.Sales.Reserve.Span[path] = Depth / pathPrice;
             ClearingHouse.Purchases.Reserve.Span[path] = Depth;
         }
     }

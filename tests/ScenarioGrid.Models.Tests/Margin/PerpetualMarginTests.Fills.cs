@@ -29,11 +29,12 @@ public partial class PerpetualMarginTests
         rig.Set(rig.ClearingHouse.Sales.Latency, 2);
         rig.Step(94);
         var ordered = rig.ClearingHouse.InFlight.Span[0];
-        foreach (var left in new[] { 1, 0.5, 0.25, 0.125 })
+        foreach (var pendingShare in new[] { 1, 0.5, 0.25, 0.125 })
         {
             rig.Step(94);
-            Assert.Equal(left * ordered, rig.ClearingHouse.InFlight.Span[0], tolerance: 1e-3);
-            Assert.Equal((1 - left) * ordered / 1e6, rig.ClearingHouse.Accounts.LongsClosed.Span[0], tolerance: 1e-9);
+            Assert.Equal(pendingShare * ordered, rig.ClearingHouse.InFlight.Span[0], tolerance: 1e-3);
+            var closedShare = rig.ClearingHouse.Accounts.LongsClosed.Span[0];
+            Assert.Equal((1 - pendingShare) * ordered / 1e6, closedShare, tolerance: 1e-9);
             Assert.Equal(0, rig.ClearingHouse.Sales.Order.Span[0], tolerance: 1e-3);
         }
     }
@@ -54,7 +55,7 @@ public partial class PerpetualMarginTests
     public void A_liquidation_uses_gas_on_the_chain()
     {
         // Each position of 20,000 USD uses 500,000 gas.
-        var rig = new MarginRig(Plain with { Keepers = Costly }).Step(100);
+        var rig = new MarginRig(Plain with { Keepers = GasPayingKeepers }).Step(100);
         Assert.Equal(0, rig.ClearingHouse.Keepers.GasUsed.Span[0]);
 
         rig.Step(94);

@@ -5,10 +5,15 @@ using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 
+/// <summary>
+/// Tests of the clearing house. In most of them, each side holds one million tokens bought at 100 with a margin of 10
+/// each. Reference cases are in src/ScenarioGrid.Models/References/margin.txt.
+/// </summary>
 public partial class PerpetualMarginTests
 {
     /// <summary>Keepers that act immediately and pay for 500,000 gas.</summary>
-    private static readonly Keepers.Parameters Costly = Plain.Keepers with { LiquidationGas = new(500_000) };
+    private static readonly Keepers.Parameters GasPayingKeepers =
+        Plain.Keepers with { LiquidationGas = new(500_000) };
 
     [Fact]
     public void Dollars_are_conserved_and_positions_net_to_zero() =>
@@ -30,30 +35,31 @@ public partial class PerpetualMarginTests
                     Assert.Equal(0, rig.NetSize(0), tolerance: 1e-9 * 5e6);
                 }
 
-                var house = rig.ClearingHouse;
-                Assert.Equal(house.Accounts.Waterfall.BadDebt.Span[0], house.Accounts.Waterfall.InsuranceDraw.Span[0]
-                    + house.Accounts.AdlLoss.Span[0]
-                    + house.Accounts.SocialisedLoss.Span[0] + house.Accounts.UnpaidLoss.Span[0], tolerance: 1e-3);
+                var accounts = rig.ClearingHouse.Accounts;
+                var allocated = accounts.Waterfall.InsuranceDraw.Span[0] + accounts.AdlLoss.Span[0]
+                    + accounts.SocialisedLoss.Span[0] + accounts.UnpaidLoss.Span[0];
+                Assert.Equal(accounts.Waterfall.BadDebt.Span[0], allocated, tolerance: 1e-3);
             }, iter: 200);
 
     [Theory]
     [InlineData(-1)]
     [InlineData(1)]
-    public void Nothing_is_liquidated_before_the_published_trigger(int side)
+    public void Nothing_is_liquidated_before_the_published_trigger(int priceDirection)
     {
-        // With a margin of 10 at 100 and 5 % maintenance, a long is liquidatable below 90 / 0.95 and a short above 110
-        // / 1.05.
-        var trigger = side < 0 ? 90 / 0.95 : 110 / 1.05;
-        var rig = new MarginRig(Plain).Step(trigger * (1 - side * 1e-9), ticks: 5);
+        // With a margin of 10 at a price of 100 and a maintenance margin of 5 %,
+        // a long is liquidatable below 90 / 0.95 and a short above 110 / 1.05.
+        var trigger = priceDirection < 0 ? 90 / 0.95 : 110 / 1.05;
+        var rig = new MarginRig(Plain).Step(trigger * (1 - priceDirection * 1e-9), ticks: 5);
         Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
         Assert.Equal(0, rig.ClearingHouse.Accounts.NearestLiquidation.Span[0], tolerance: 1e-8);
 
-        rig.Step(trigger * (1 + side * 1e-3), ticks: 5);
+        rig.Step(trigger * (1 + priceDirection * 1e-3), ticks: 5);
         Assert.Equal(100e6 * trigger / 100, rig.Totals[rig.ClearingHouse.Liquidated], tolerance: 0.06 * 100e6);
-        Assert.True((side < 0 ? rig.ClearingHouse.Accounts.LongsClosed : rig.ClearingHouse.Accounts.ShortsClosed)
-            .Span[0] > 0.94);
-        Assert.Equal(
-            0, (side < 0 ? rig.ClearingHouse.Accounts.ShortsClosed : rig.ClearingHouse.Accounts.LongsClosed).Span[0]);
+        var accounts = rig.ClearingHouse.Accounts;
+        var losingSideClosed = priceDirection < 0 ? accounts.LongsClosed : accounts.ShortsClosed;
+        var winningSideClosed = priceDirection < 0 ? accounts.ShortsClosed : accounts.LongsClosed;
+        Assert.True(losingSideClosed.Span[0] > 0.94);
+        Assert.Equal(0, winningSideClosed.Span[0]);
     }
 
     [Fact]
@@ -74,10 +80,10 @@ public partial class PerpetualMarginTests
         var rig = new MarginRig(Plain with { InitialInsuranceFund = new(1e9) }, depth: 10e6).Step(112);
         var tokens = rig.ClearingHouse.InFlight.Span[0];
         var quote = rig.ClearingHouse.Purchases.Order.Span[0];
-        var x = 10e6 / 112;
-        var y = 10e6;
-        Assert.Equal(tokens, ConstantProduct.AmountOut(quote, y, x, 1)[0], tolerance: 1e-6);
-        Assert.Equal(112 * 1.075, (y + quote) / (x - tokens), tolerance: 1e-6);
+        var baseReserve = 10e6 / 112;
+        var quoteReserve = 10e6;
+        Assert.Equal(tokens, ConstantProduct.AmountOut(quote, quoteReserve, baseReserve, 1)[0], tolerance: 1e-6);
+        Assert.Equal(112 * 1.075, (quoteReserve + quote) / (baseReserve - tokens), tolerance: 1e-6);
         Assert.Equal(0, rig.ClearingHouse.Sales.Order.Span[0]);
         Assert.Equal(112 * (1e6 - tokens), rig.ClearingHouse.LateLiquidations.Span[0], tolerance: 1);
     }
@@ -107,8 +113,9 @@ public partial class PerpetualMarginTests
     [Fact]
     public void Traders_that_meet_a_margin_call_keep_their_positions()
     {
-        var answering = Plain with { ResponsiveShare = new(1), FreeCollateralShare = new(1), ReactionDelay = new(0) };
-        var rig = new MarginRig(answering).Step(95.5).Step(92);
+        var responsive =
+            Plain with { ResponsiveShare = new(1), FreeCollateralShare = new(1), ReactionDelay = new(0) };
+        var rig = new MarginRig(responsive).Step(95.5).Step(92);
         Assert.Equal(0, rig.Totals[rig.ClearingHouse.Liquidated]);
 
         // At 95.5 the margin is 5.5 per token. Traders restore it to 10 % of the value, which is still enough at 92.
@@ -134,6 +141,8 @@ public partial class PerpetualMarginTests
     {
         var rig = new MarginRig(Plain with { FundingInterest = new(0.1), FundingCap = new(10) }, seconds: 3600);
         rig.Step(100, ticks: 24);
+
+        // Each cohort holds 50M and pays or receives 10 % per year for one day.
         var paid = 50e6 * 0.1 / 365;
         Assert.Equal(5e6 - paid, rig.Equity(0), tolerance: 1e-3);
         Assert.Equal(5e6 + paid, rig.Equity(2), tolerance: 1e-3);
@@ -170,7 +179,7 @@ public partial class PerpetualMarginTests
     public void Keepers_do_not_liquidate_when_the_fee_does_not_cover_the_gas()
     {
         // The fee of 1 % on 20,000 USD is 200 USD, but 500,000 gas at 300 gwei and 2000 USD costs 300 USD.
-        var rig = new MarginRig(Plain with { Keepers = Costly });
+        var rig = new MarginRig(Plain with { Keepers = GasPayingKeepers });
         rig.Set(rig.ClearingHouse.Keepers.GasCost.NativePrice, 2000);
         rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 300);
         Assert.Equal(0, rig.Step(94, ticks: 5).Totals[rig.ClearingHouse.Liquidated]);
@@ -183,11 +192,11 @@ public partial class PerpetualMarginTests
     public void The_shortfall_from_latency_equals_a_put_struck_at_the_bankruptcy_price()
     {
         const double Trigger = 54683.544303797;
-        const double Bankrupt = 54_000;
+        const double BankruptcyPrice = 54_000;
         const double Volatility = 0.8;
         const double Seconds = 3600;
         var deviation = Volatility * Math.Sqrt(Seconds / Tick.SecondsPerYear);
-        var (probability, put) = LatencyShortfall.Compute(Trigger, Bankrupt, deviation);
+        var (probability, put) = LatencyShortfall.Compute(Trigger, BankruptcyPrice, deviation);
         ReferenceCases.Check("MA13", probability, put);
 
         // One bitcoin is bought at 60,000 with a margin of 6000. Just below the trigger its margin is under 1.25 %, and

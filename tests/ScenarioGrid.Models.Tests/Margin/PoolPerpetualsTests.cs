@@ -7,7 +7,7 @@ public class PoolPerpetualsTests
     private const double Hour = 3600;
 
     /// <summary>Traders open one million per side per hour and practically never close.</summary>
-    private static readonly PoolPerpetuals.Parameters Calm = new()
+    private static readonly PoolPerpetuals.Parameters SteadyDemand = new()
     {
         Pool = new(100e6), Volume = new(2e6 / Hour), Burst = new(0), Momentum = new(0), HoldingTime = new(31_536_000),
         TradeFee = new(0), BorrowFee = new(0), OpenInterestCap = new(10e6),
@@ -16,7 +16,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void Open_interest_does_not_exceed_the_cap()
     {
-        var (exchange, harness) = Run(Calm);
+        var (exchange, harness) = Run(SteadyDemand);
         harness.Step(30);
         Assert.Equal(10e6, Value(exchange.OpenInterest), 1e4);
         Assert.InRange(Value(exchange.RejectedShare), 0.99, 1);
@@ -31,7 +31,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void The_pool_pays_the_profits_that_exceed_the_margin_of_the_losing_side()
     {
-        var (exchange, harness) = Run(Calm);
+        var (exchange, harness) = Run(SteadyDemand);
         harness.Step();
         harness.Set(exchange.OraclePrice, 1.3).Set(exchange.Halted, 1).Step();
         Assert.Equal(200_000 / 100e6, Value(exchange.ProviderLoss), 1e-5);
@@ -41,7 +41,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void A_liquidated_position_does_not_return()
     {
-        var (exchange, harness) = Run(Calm);
+        var (exchange, harness) = Run(SteadyDemand);
         harness.Step().Set(exchange.CapMultiple, 0);
         harness.Set(exchange.OraclePrice, 0.5).Step();
         harness.Set(exchange.OraclePrice, 1).Step();
@@ -52,7 +52,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void Latency_arbitrageurs_profit_from_a_lagging_oracle()
     {
-        var (exchange, harness) = Run(Calm with { TradeFee = new(0.001), InformedVolume = new(1e6 / Hour) });
+        var (exchange, harness) = Run(SteadyDemand with { TradeFee = new(0.001), InformedVolume = new(1e6 / Hour) });
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.02).Step();
         Assert.Equal(1e6 * (0.02 - 0.002), Value(exchange.LatencyArbitrageLoss), 1e-3);
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.0015).Step();
@@ -62,7 +62,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void A_pool_that_is_empty_leaves_profits_unpaid()
     {
-        var (exchange, harness) = Run(Calm);
+        var (exchange, harness) = Run(SteadyDemand);
         harness.Set(exchange.AttackGain, 130e6).Step();
         Assert.Equal((0, 30e6), (Value(exchange.Pool), Value(exchange.Unpaid)));
         Assert.Equal(30.0 / 130, Value(exchange.Haircut), 1e-9);
@@ -71,7 +71,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void Reported_losses_are_the_amounts_that_the_pool_paid()
     {
-        var (exchange, harness) = Run(Calm with { InformedVolume = new(1e6 / Hour) });
+        var (exchange, harness) = Run(SteadyDemand with { InformedVolume = new(1e6 / Hour) });
 
         // Latency arbitrageurs claim 300M and a manipulator claims 100M from a pool of 100M.
         harness.Set(exchange.Valuation.NamedMarketPrice, 301).Set(exchange.AttackGain, 100e6).Step();
@@ -85,7 +85,7 @@ public class PoolPerpetualsTests
     [Fact]
     public void A_higher_oracle_price_does_not_fill_the_open_interest_cap()
     {
-        var (exchange, harness) = Run(Calm with { InformedVolume = new(0) });
+        var (exchange, harness) = Run(SteadyDemand with { InformedVolume = new(0) });
         harness.Step();
 
         harness.Set(exchange.OraclePrice, 20).Step();

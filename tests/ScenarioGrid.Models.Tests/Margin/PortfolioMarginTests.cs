@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Margin;
 
 public class PortfolioMarginTests
 {
-    private const double Start = 2000;
+    private const double InitialPrice = 2000;
 
     /// <summary>Every account starts with enough collateral under every margin model.</summary>
     [Theory]
@@ -16,18 +16,19 @@ public class PortfolioMarginTests
     [InlineData(MarginModel.Derive)]
     public void Nothing_is_liquidated_at_a_constant_price(MarginModel model)
     {
-        var (exchange, _) = Run(new() { Margin = new() { MarginModel = model } }, (20, Start));
-        Assert.Equal((0, 0, 0), (Value(exchange.Liquidated), Value(exchange.OptionAccounts.Waterfall.BadDebt),
-            Value(exchange.MakersClosed)));
+        var (exchange, _) = Run(new() { Margin = new() { MarginModel = model } }, ticks: 20);
+        Assert.Equal(0, Value(exchange.Liquidated));
+        Assert.Equal(0, Value(exchange.OptionAccounts.Waterfall.BadDebt));
+        Assert.Equal(0, Value(exchange.MakersClosed));
         Assert.Equal(0, Value(exchange.MakersLoss), 0.02);
     }
 
     [Fact]
     public void Under_Derive_rules_token_collateral_raises_the_capital_and_accounts_open_healthy()
     {
-        var (cash, _) = Run(new() { Traders = new() { Buffer = new(0) } }, (1, Start));
+        var (cash, _) = Run(new() { Traders = new() { Buffer = new(0) } });
         var (tokens, _) = Run(
-            new() { Traders = new() { Buffer = new(0) }, Accounts = new() { TokenCollateral = new(1) } }, (1, Start));
+            new() { Traders = new() { Buffer = new(0) }, Accounts = new() { TokenCollateral = new(1) } });
         Assert.True(Value(tokens.CapitalPerNotional) > 1.1 * Value(cash.CapitalPerNotional));
         Assert.Equal(0, Value(tokens.Liquidated));
     }
@@ -37,7 +38,7 @@ public class PortfolioMarginTests
     public void Portfolio_margin_requires_less_capital_than_margin_per_leg()
     {
         double Capital(MarginModel model) =>
-            Value(Run(new() { Margin = new() { MarginModel = model } }, (1, Start)).Exchange.CapitalPerNotional);
+            Value(Run(new() { Margin = new() { MarginModel = model } }).Exchange.CapitalPerNotional);
         Assert.InRange(Capital(MarginModel.Cross), 0.26, 0.30);
         Assert.InRange(Capital(MarginModel.Derive) / Capital(MarginModel.Cross), 0.7, 0.85);
     }
@@ -51,13 +52,13 @@ public class PortfolioMarginTests
     [InlineData(1e6, true)]
     public void A_late_liquidation_costs_the_fund_first_and_then_all_accounts(double fund, bool isShared)
     {
-        var (exchange, harness) = Run(new() { Accounts = new() { InitialInsuranceFund = new(fund) } }, (1, Start));
+        var (exchange, harness) = Run(new() { Accounts = new() { InitialInsuranceFund = new(fund) } });
         harness.Set(exchange.ChainIsUp, 0);
-        Step(exchange, harness, 10, 0.75 * Start);
+        Step(exchange, harness, ticks: 10, 0.75 * InitialPrice);
         Assert.Equal(0, Value(exchange.OptionAccounts.Waterfall.BadDebt));
 
         harness.Set(exchange.ChainIsUp, 1);
-        Step(exchange, harness, 60, 0.75 * Start);
+        Step(exchange, harness, ticks: 60, 0.75 * InitialPrice);
         var debt = Value(exchange.OptionAccounts.Waterfall.BadDebt);
         Assert.InRange(debt, 2e6, 40e6);
         Assert.Equal(isShared, Value(exchange.OptionAccounts.SocialisedLoss) > 0);
@@ -69,9 +70,9 @@ public class PortfolioMarginTests
     [Fact]
     public void A_fund_held_in_tokens_loses_value_in_a_price_fall()
     {
-        var (exchange, harness) = Run(new() { Accounts = new() { TokenCollateral = new(1) } }, (1, Start));
+        var (exchange, harness) = Run(new() { Accounts = new() { TokenCollateral = new(1) } });
         harness.Set(exchange.Halted, 1);
-        Step(exchange, harness, 1, 0.6 * Start);
+        Step(exchange, harness, ticks: 1, 0.6 * InitialPrice);
         Assert.Equal(0.6 * 5e6, Value(exchange.OptionAccounts.InsuranceFund), 1e-3);
     }
 
@@ -83,10 +84,10 @@ public class PortfolioMarginTests
     {
         double Loss(double interval)
         {
-            var (exchange, harness) = Run(new() { MakerInterval = new(interval) }, (1, Start));
+            var (exchange, harness) = Run(new() { MakerInterval = new(interval) });
             for (var tick = 1; tick <= 40; tick++)
             {
-                Step(exchange, harness, 1, Start * (1 - 0.005 * tick));
+                Step(exchange, harness, ticks: 1, InitialPrice * (1 - 0.005 * tick));
             }
 
             return Value(exchange.MakersLoss);
@@ -99,12 +100,12 @@ public class PortfolioMarginTests
     [Fact]
     public void Option_settlements_conserve_dollars()
     {
-        var (exchange, harness) = Run(new() { Book = new() { Tenor = new(7200) } }, (1, Start));
+        var (exchange, harness) = Run(new() { Book = new() { Tenor = new(7200) } });
         var accounts = exchange.OptionAccounts;
         double TotalCash() => accounts.Balance.AllRows.ToArray().Where((_, path) => path % harness.Paths == 0).Sum()
             + Value(accounts.CounterpartyBalance) + Value(accounts.Waterfall.Fund);
         var before = TotalCash();
-        Step(exchange, harness, 300, 0.97 * Start);
+        Step(exchange, harness, ticks: 300, 0.97 * InitialPrice);
         Assert.Equal(before, TotalCash(), 1e-3);
     }
 
@@ -114,33 +115,36 @@ public class PortfolioMarginTests
     [InlineData(1, 0.5)]
     public void An_account_that_cannot_be_liquidated_becomes_bad_debt_at_the_end(double reach, double cost)
     {
-        var (exchange, harness) = Run(new(), (1, Start), count: 100);
+        var (exchange, harness) = Run(new(), count: 100);
         harness.Set(exchange.Margin.Reach, reach).Set(exchange.Margin.CostShare, cost);
-        Step(exchange, harness, 98, 0.75 * Start);
+        Step(exchange, harness, ticks: 98, 0.75 * InitialPrice);
         Assert.Equal((0, 0), (Value(exchange.Liquidated), Value(exchange.OptionAccounts.Waterfall.BadDebt)));
-        Step(exchange, harness, 1, 0.75 * Start);
+        Step(exchange, harness, ticks: 1, 0.75 * InitialPrice);
         Assert.InRange(Value(exchange.OptionAccounts.Waterfall.BadDebt), 2e6, 60e6);
     }
 
     private static double Value(Lane lane) => lane.Span[0];
 
+    /// <summary>
+    /// Starts an exchange and runs some ticks at the initial price. The whole run has <paramref name="count"/> ticks.
+    /// </summary>
     private static (PortfolioMargin Exchange, Harness Harness) Run(
-        PortfolioMargin.Parameters p, (int Ticks, double Price) first, int count = 1_000_000)
+        PortfolioMargin.Parameters p, int ticks = 1, int count = 1_000_000)
     {
         var exchange = new PortfolioMargin(p);
         var smile = exchange.Book.Smile;
         var sales = exchange.Sales;
         var purchases = exchange.Purchases;
         var harness = new Harness(exchange, seconds: 60, count: count);
-        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(
-            smile.Fading, 365);
+        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1)
+            .Set(smile.Fading, 365);
         harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
-        harness.Set(exchange.OptionAccounts.OraclePrice, Start).Set(exchange.PriceCheck.OracleIsValid, 1);
-        harness.Set(sales.Reserve, 5e6).Set(sales.IsUp, 1).Set(sales.Spot, Start).Set(sales.Latency, 1);
-        harness.Set(sales.Fill, 1).Set(sales.AveragePrice, Start);
-        harness.Set(purchases.Reserve, 1e10).Set(purchases.Fill, 1).Set(purchases.AveragePrice, Start);
+        harness.Set(exchange.OptionAccounts.OraclePrice, InitialPrice).Set(exchange.PriceCheck.OracleIsValid, 1);
+        harness.Set(sales.Reserve, 5e6).Set(sales.IsUp, 1).Set(sales.Spot, InitialPrice).Set(sales.Latency, 1);
+        harness.Set(sales.Fill, 1).Set(sales.AveragePrice, InitialPrice);
+        harness.Set(purchases.Reserve, 1e10).Set(purchases.Fill, 1).Set(purchases.AveragePrice, InitialPrice);
         harness.Start();
-        Step(exchange, harness, first.Ticks, first.Price);
+        Step(exchange, harness, ticks, InitialPrice);
         return (exchange, harness);
     }
 

@@ -16,14 +16,14 @@ public class OptionVaultTests
     {
         Sells = OptionVault.Side.Puts, Tenor = new(6.87 * Day), RollTime = new(0),
         StrikeDistance = new(2 * Math.Log(2900 / 2600.0) / Math.Sqrt(6.87 / 30)), Capital = new(29_790.664 * 2900),
-        Leverage = new(1), Spread = new(0), FailedAuctionShare = new(1), FailedAuctionPriceRatio = new(
-            196_882 / 560_052.0),
+        Leverage = new(1), Spread = new(0), FailedAuctionShare = new(1),
+        FailedAuctionPriceRatio = new(196_882 / 560_052.0),
     };
 
     [Fact]
     public void A_failed_auction_loses_two_thirds_of_the_premium()
     {
-        var (vault, harness) = Run(Ribbon, 2900, 0.725, 6.87 * Day);
+        var (vault, harness) = Run(Ribbon, price: 2900, volatility: 0.725, seconds: 6.87 * Day);
         Assert.Equal(560_052, Value(vault.Premium) + Value(vault.AuctionDiscountLoss), 0.01 * 560_052);
 
         // The first auction succeeds, and all later ones fail.
@@ -39,7 +39,8 @@ public class OptionVaultTests
     [Fact]
     public void A_reserve_price_prevents_a_sale_in_a_failed_auction()
     {
-        var (vault, harness) = Run(Ribbon with { ReservePrice = new(0.8) }, 2900, 0.725, 6.87 * Day);
+        var p = Ribbon with { ReservePrice = new(0.8) };
+        var (vault, harness) = Run(p, price: 2900, volatility: 0.725, seconds: 6.87 * Day);
         harness.Step(2);
         Assert.Equal((1, 0, 0), (Value(vault.Unsold), Value(vault.Size), Value(vault.AuctionDiscountLoss)));
     }
@@ -50,10 +51,10 @@ public class OptionVaultTests
     {
         var p = new OptionVault.Parameters
         {
-            Tenor = new(14 * Day), RollTime = new(0), Spread = new(0), FailedAuctionShare = new(
-                0), StrikeDistance = new(0.3),
+            Tenor = new(14 * Day), RollTime = new(0), Spread = new(0), FailedAuctionShare = new(0),
+            StrikeDistance = new(0.3),
         };
-        var (vault, harness) = Run(p, 2000, 0.8, 3600);
+        var (vault, harness) = Run(p, price: 2000, volatility: 0.8, seconds: 3600);
         var premium = Value(vault.Premium);
         Assert.Equal(p.Capital, Value(vault.Performance.NetAssetValue), 1e-3);
         var decay = 0.0;
@@ -72,19 +73,19 @@ public class OptionVaultTests
     public void Gamma_above_the_limit_is_bought_back()
     {
         var p = new OptionVault.Parameters { StrikeDistance = new(0), RollTime = new(0), Leverage = new(2) };
-        var free = Run(p, 2000, 0.8, 3600);
-        var bound = Run(p with { GammaLimit = new(12) }, 2000, 0.8, 3600);
-        free.Harness.Step(13 * 24);
-        bound.Harness.Step(13 * 24);
-        Assert.True(Value(free.Vault.Gamma) > 20, $"{Value(free.Vault.Gamma)}");
-        Assert.Equal(12, Value(bound.Vault.Gamma), 0.2);
-        Assert.True(Value(bound.Vault.Size) < 0.6 * Value(free.Vault.Size));
+        var unlimited = Run(p, price: 2000, volatility: 0.8, seconds: 3600);
+        var limited = Run(p with { GammaLimit = new(12) }, price: 2000, volatility: 0.8, seconds: 3600);
+        unlimited.Harness.Step(13 * 24);
+        limited.Harness.Step(13 * 24);
+        Assert.True(Value(unlimited.Vault.Gamma) > 20, $"{Value(unlimited.Vault.Gamma)}");
+        Assert.Equal(12, Value(limited.Vault.Gamma), 0.2);
+        Assert.True(Value(limited.Vault.Size) < 0.6 * Value(unlimited.Vault.Size));
     }
 
     [Fact]
     public void A_highly_leveraged_vault_is_ruined_by_a_jump()
     {
-        var (vault, harness) = Run(new() { Leverage = new(5) }, 2000, 0.8, 3600);
+        var (vault, harness) = Run(new() { Leverage = new(5) }, price: 2000, volatility: 0.8, seconds: 3600);
         harness.Set(vault.OraclePrice, 1500).Step();
         Assert.Equal((1, 0), (Value(vault.IsRuined), Value(vault.Size)));
         Assert.True(Value(vault.Performance.Lost) > 0.5);
@@ -96,7 +97,8 @@ public class OptionVaultTests
     [Fact]
     public void Nothing_is_sold_on_a_chain_that_is_down()
     {
-        var (vault, harness) = Run(new() { Tenor = new(Day), RollTime = new(0) }, 2000, 0.8, 3600);
+        var p = new OptionVault.Parameters { Tenor = new(Day), RollTime = new(0) };
+        var (vault, harness) = Run(p, price: 2000, volatility: 0.8, seconds: 3600);
         harness.Step().Set(vault.ChainIsUp, 0).Step(30);
         Assert.Equal((0, 0), (Value(vault.Size), Value(vault.Premium)));
         harness.Set(vault.ChainIsUp, 1).Step(20);
@@ -112,15 +114,15 @@ public class OptionVaultTests
     private static double ImpliedVolatilityAt(OptionVault vault, double share)
     {
         var strike = vault.Book.Strike.Span[0];
-        var root = Math.Sqrt(6.87 / 365);
-        double At(double volatility) => Black76.Price(
-            2900, strike, Math.Log(2900 / strike), volatility * root, -1, out _)[0];
+        var sqrtYears = Math.Sqrt(6.87 / 365);
+        double PutValue(double volatility) =>
+            Black76.Price(2900, strike, Math.Log(2900 / strike), volatility * sqrtYears, -1, out _)[0];
         var low = 0.1;
         var high = 0.725;
         while (high - low > 1e-9)
         {
             var middle = (low + high) / 2;
-            (low, high) = At(middle) < share * At(0.725) ? (middle, high) : (low, middle);
+            (low, high) = PutValue(middle) < share * PutValue(0.725) ? (middle, high) : (low, middle);
         }
 
         return low;
@@ -135,9 +137,8 @@ public class OptionVaultTests
         var smile = vault.Book.Smile;
         var variance = volatility * volatility;
         var harness = new Harness(vault, seconds: seconds).Set(vault.OraclePrice, price)
-            .Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1).Set(
-                smile.Fading, 365)
-            .Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
+            .Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance)
+            .Set(smile.ReversionSpeed, 1).Set(smile.Fading, 365).Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
         return (vault, harness.Start());
     }
 }

@@ -10,7 +10,7 @@ public class VolatilityArbitrageurTests
     private const double Years = 7 / 365.0;
 
     /// <summary>A Black-Scholes market with a constant volatility of 80 %.</summary>
-    private static readonly VolatilityArbitrageur.Parameters Plain = new()
+    private static readonly VolatilityArbitrageur.Parameters BlackScholes = new()
     {
         JumpIntensity = new(0), VarianceMean = new(0.64), VolatilityOfVariance = new(0.001), Leverage = new(0),
         Fee = new(0), TradeGas = new(0), Depth = new(1e6 / 3600),
@@ -19,9 +19,9 @@ public class VolatilityArbitrageurTests
     [Fact]
     public void Correct_quotes_give_no_profit()
     {
-        var (taker, _) = Run(Plain with { Fee = new(1e-6) }, 0.8);
-        Assert.Equal((0, 0), (Value(taker.Profit), Value(taker.Trades)));
-        Assert.InRange(Value(taker.Mispricing), 0, 1e-6);
+        var (trader, _) = Run(BlackScholes with { Fee = new(1e-6) }, volatility: 0.8);
+        Assert.Equal((0, 0), (Value(trader.Profit), Value(trader.Trades)));
+        Assert.InRange(Value(trader.Mispricing), 0, 1e-6);
     }
 
     /// <summary>
@@ -30,62 +30,69 @@ public class VolatilityArbitrageurTests
     [Fact]
     public void A_wrong_volatility_gives_an_arbitrage_profit()
     {
-        var (taker, _) = Run(Plain, 0.7);
-        double At(double years) => Black76.Price(1, 1, 0, 0.8 * Math.Sqrt(years), 1, out _)[0]
+        var (trader, _) = Run(BlackScholes, volatility: 0.7);
+        double CallMispricing(double years) =>
+            Black76.Price(1, 1, 0, 0.8 * Math.Sqrt(years), 1, out _)[0]
             - Black76.Price(1, 1, 0, 0.7 * Math.Sqrt(years), 1, out _)[0];
-        Assert.Equal(0.1 * 0.3989 * Math.Sqrt(4 * Years), At(4 * Years), 2e-4);
-        Assert.Equal(At(4 * Years), Value(taker.Mispricing), 1e-6);
-        Assert.Equal(0.1, Value(taker.VolatilityError), 1e-4);
-        Assert.Equal(10, Value(taker.Trades));
-        Assert.InRange(Value(taker.Profit), 1e6 * (At(Years) + At(4 * Years)), 5e6 * (At(Years) + At(4 * Years)));
+        Assert.Equal(0.1 * 0.3989 * Math.Sqrt(4 * Years), CallMispricing(4 * Years), 2e-4);
+        Assert.Equal(CallMispricing(4 * Years), Value(trader.Mispricing), 1e-6);
+        Assert.Equal(0.1, Value(trader.VolatilityError), 1e-4);
+        Assert.Equal(10, Value(trader.Trades));
+
+        // Each expiry has five quotes of 1M, and the one at the money is mispriced the most.
+        var profitAtTheMoney = 1e6 * (CallMispricing(Years) + CallMispricing(4 * Years));
+        Assert.InRange(Value(trader.Profit), profitAtTheMoney, 5 * profitAtTheMoney);
     }
 
     /// <summary>The oracle price is off by 1 %, so calls near the money are mispriced by about half of that.</summary>
     [Fact]
     public void A_stale_price_causes_mispricing()
     {
-        var (taker, harness) = Run(Plain, 0.8);
-        harness.Set(taker.OraclePrice, 2000 / 1.01).Step();
-        Assert.Equal(0.0052, Value(taker.Mispricing), 3e-4);
+        var (trader, harness) = Run(BlackScholes, volatility: 0.8);
+        harness.Set(trader.OraclePrice, 2000 / 1.01).Step();
+        Assert.Equal(0.0052, Value(trader.Mispricing), 3e-4);
     }
 
     [Fact]
     public void Fees_and_gas_prevent_unprofitable_trades()
     {
-        var free = Run(Plain, 0.7).Taker;
-        var gas = Run(Plain with { TradeGas = new(1e5) }, 0.7, gasPrice: 20).Taker;
-        Assert.Equal(Value(gas.MakersLoss) - 6 * Value(gas.Trades), Value(gas.Profit), 1e-6);
-        Assert.Equal(Value(free.MakersLoss), Value(free.Profit), 1e-9);
-        Assert.Equal(0, Value(Run(Plain with { Fee = new(0.02) }, 0.7).Taker.Trades));
-        Assert.Equal(0, Value(Run(Plain with { TradeGas = new(1e7) }, 0.7, gasPrice: 2000).Taker.Trades));
+        var withoutGas = Run(BlackScholes, volatility: 0.7).Trader;
+        var withGas = Run(BlackScholes with { TradeGas = new(1e5) }, volatility: 0.7, gasPrice: 20).Trader;
+
+        // A trade uses 100,000 gas at 20 gwei and 3000 dollars, which costs 6 dollars.
+        Assert.Equal(Value(withGas.MakersLoss) - 6 * Value(withGas.Trades), Value(withGas.Profit), 1e-6);
+        Assert.Equal(Value(withoutGas.MakersLoss), Value(withoutGas.Profit), 1e-9);
+        Assert.Equal(0, Value(Run(BlackScholes with { Fee = new(0.02) }, volatility: 0.7).Trader.Trades));
+        var withCostlyGas = Run(BlackScholes with { TradeGas = new(1e7) }, volatility: 0.7, gasPrice: 2000).Trader;
+        Assert.Equal(0, Value(withCostlyGas.Trades));
     }
 
     [Fact]
     public void The_default_parameters_match_those_of_the_Bates_market()
     {
-        var taker = new VolatilityArbitrageur.Parameters();
+        var trader = new VolatilityArbitrageur.Parameters();
         var market = new BatesMarket.Parameters();
         Assert.Equal(
             (market.Variance.VarianceMean, market.Variance.MeanReversion, market.Variance.VolatilityOfVariance,
                 market.Variance.Leverage),
-            (taker.VarianceMean, taker.MeanReversion, taker.VolatilityOfVariance, taker.Leverage));
+            (trader.VarianceMean, trader.MeanReversion, trader.VolatilityOfVariance, trader.Leverage));
         Assert.Equal((market.JumpIntensity, market.JumpMean, market.JumpVolatility),
-            (taker.JumpIntensity, taker.JumpMean, taker.JumpVolatility));
+            (trader.JumpIntensity, trader.JumpMean, trader.JumpVolatility));
     }
 
     private static double Value(Lane lane) => lane.Span[0];
 
-    private static (VolatilityArbitrageur Taker, Harness Harness) Run(
+    private static (VolatilityArbitrageur Trader, Harness Harness) Run(
         VolatilityArbitrageur.Parameters p, double volatility, double gasPrice = 0)
     {
-        var taker = new VolatilityArbitrageur(p with { Tenor = new(Week) });
+        var trader = new VolatilityArbitrageur(p with { Tenor = new(Week) });
         var variance = volatility * volatility;
-        var smile = taker.Smile;
-        var harness = new Harness(taker, seconds: 3600).Set(taker.OraclePrice, 2000).Set(taker.MarketPrice, 2000);
-        harness.Set(taker.MarketVariance, 0.64).Set(taker.MarketStress, 1).Set(taker.ChainIsUp, 1);
+        var smile = trader.Smile;
+        var harness = new Harness(trader, seconds: 3600).Set(trader.OraclePrice, 2000).Set(trader.MarketPrice, 2000);
+        harness.Set(trader.MarketVariance, 0.64).Set(trader.MarketStress, 1).Set(trader.ChainIsUp, 1);
         harness.Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, variance).Set(smile.ReversionSpeed, 1);
         harness.Set(smile.Fading, 365).Set(smile.Curvature, 0).Set(smile.Decay, 0.1);
-        harness.Set(taker.GasCost.GasPrice, gasPrice).Set(taker.GasCost.NativePrice, 3000);
-        return (taker, harness.Start().Step());
+        harness.Set(trader.GasCost.GasPrice, gasPrice).Set(trader.GasCost.NativePrice, 3000);
+        return (trader, harness.Start().Step());
     }
 }

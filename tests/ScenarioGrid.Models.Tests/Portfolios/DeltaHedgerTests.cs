@@ -27,6 +27,8 @@ public class DeltaHedgerTests
     public void The_band_rule_trades_to_the_edge_of_the_band()
     {
         var (hedger, harness) = Run(IntervalRule with { Rule = RebalancingRule.Band });
+
+        // The band is 5 % of the book's size of 1000, or 50 tokens on each side of its delta.
         harness.Step(2);
         Assert.Equal(50, Value(hedger.Rebalancer.Tokens), 1e-9);
         harness.Set(hedger.BookDelta, 40).Step(2);
@@ -55,6 +57,8 @@ public class DeltaHedgerTests
     {
         var (hedger, harness) = Run(IntervalRule);
         harness.Set(hedger.Rebalancer.GasCost.GasPrice, 10).Set(hedger.Rebalancer.GasCost.NativePrice, 2000).Step(2);
+
+        // The purchase of 100 tokens at 2000 costs 4 dollars of gas.
         Assert.Equal(-4, Value(hedger.Rebalancer.Cash) + 100 * 2000, 1e-6);
         harness.Set(hedger.Rebalancer.Sales.Spot, 2100).Step();
         Assert.Equal(100 * 100, Value(hedger.Profit), 1e-6);
@@ -68,9 +72,10 @@ public class DeltaHedgerTests
     [InlineData(30, 0, 0, 1.4247)]
     [InlineData(30, 0.001, -0.2814, 1.4404)]
     [InlineData(240, 0.001, -0.5978, 0.5610)]
-    public void More_frequent_hedging_costs_more_and_reduces_risk(int times, double cost, double mean, double deviation)
+    public void More_frequent_hedging_costs_more_and_reduces_risk(
+        int hedges, double cost, double mean, double deviation)
     {
-        var profit = Hedge(IntervalRule, times, cost, new());
+        var profit = Hedge(IntervalRule, hedges, cost, new());
         Assert.Equal((mean, deviation), (profit.Mean, profit.Deviation), Near);
     }
 
@@ -81,7 +86,8 @@ public class DeltaHedgerTests
     [Fact]
     public void The_optimal_band_has_less_risk_than_interval_hedging_at_equal_cost()
     {
-        var profit = Hedge(new() { Rule = RebalancingRule.Optimal, RiskAversion = new(100) }, 240, 0.001, new());
+        var rule = new RebalancerParameters { Rule = RebalancingRule.Optimal, RiskAversion = new(100) };
+        var profit = Hedge(rule, hedges: 240, cost: 0.001, new());
         Assert.Equal((-0.2790, 0.8398), (profit.Mean, profit.Deviation), Near);
         Assert.Equal(93, profit.Trades, 3.0);
     }
@@ -96,36 +102,38 @@ public class DeltaHedgerTests
     [InlineData(10, 0.2736)]
     [InlineData(20, 0.1960)]
     [InlineData(40, 0.1400)]
-    public void Risk_falls_with_the_square_root_of_the_number_of_hedges(int times, double expected)
+    public void Risk_falls_with_the_square_root_of_the_number_of_hedges(int hedges, double expected)
     {
         var call = new Call(20 / 52.0, 5000 / 49.0, 0.2, Rate: 0.05, Growth: 0.13);
-        var deviation = Hedge(IntervalRule, times, 0, call).Deviation;
+        var deviation = Hedge(IntervalRule, hedges, cost: 0, call).Deviation;
+
+        // The option's price of 2.40 and its strike are scaled from a spot of 49 to one of 100.
         Assert.Equal(expected, deviation / (2.4005273232717 * 100 / 49), 0.03 * expected);
     }
 
     /// <summary>
-    /// E. Derman and M. Kamal approximate the hedging error as sqrt(pi / 4) vega volatility / sqrt(number of hedges).
-    /// An independent simulation gives 0.42739 and 0.21843.
+    /// E. Derman and M. Kamal approximate the hedging error as sqrt(pi / 4) * vega * volatility / sqrt(number of
+    /// hedges). An independent simulation gives 0.42739 and 0.21843.
     /// </summary>
     [Theory]
     [InlineData(21, 0.44316761914758, 0.42739)]
     [InlineData(84, 0.22158380957379, 0.21843)]
-    public void Vega_predicts_the_error_of_interval_hedging(int times, double byVega, double simulated)
+    public void Vega_predicts_the_error_of_interval_hedging(int hedges, double byVega, double simulated)
     {
         var vega = OptionGreeks.Compute(100, 100, 1 / 12.0, 0.2, 0.05, 0, 1).Vega[0];
-        Assert.Equal(byVega, Math.Sqrt(Math.PI / 4) * vega * 0.2 / Math.Sqrt(times), 1e-12);
-        var profit = Hedge(IntervalRule, times, 0, new(1 / 12.0, Volatility: 0.2, Rate: 0.05));
+        Assert.Equal(byVega, Math.Sqrt(Math.PI / 4) * vega * 0.2 / Math.Sqrt(hedges), 1e-12);
+        var profit = Hedge(IntervalRule, hedges, cost: 0, new(1 / 12.0, Volatility: 0.2, Rate: 0.05));
         Assert.Equal(simulated, profit.Deviation, 0.03 * simulated);
     }
 
     /// <summary>
-    /// H. Leland shows that hedging with a round-trip cost of k is equivalent to a higher volatility. The first and
-    /// last trades are additional costs.
+    /// H. Leland shows that hedging with transaction costs is equivalent to hedging at a higher volatility. The first
+    /// and last trades are additional costs.
     /// </summary>
     [Theory]
     [InlineData(30)]
     [InlineData(240)]
-    public void Hedging_costs_match_the_Leland_volatility_adjustment(int times)
+    public void Hedging_costs_match_the_Leland_volatility_adjustment(int hedges)
     {
         static double Leland(double cost, double volatility, double years) =>
             volatility * Math.Sqrt(1 + Math.Sqrt(2 / Math.PI) * cost / (volatility * Math.Sqrt(years)));
@@ -134,10 +142,10 @@ public class DeltaHedgerTests
 
         const double Years = 30 / 365.0;
         var call = OptionGreeks.Compute(100, 100, Years, 0.8, 0, 0, 1);
-        var adjusted = OptionGreeks.Compute(100, 100, Years, Leland(0.002, 0.8, Years / times), 0, 0, 1);
+        var adjusted = OptionGreeks.Compute(100, 100, Years, Leland(0.002, 0.8, Years / hedges), 0, 0, 1);
         var firstAndLastCost = 0.1 * (call.Delta[0] + 0.5);
         var expected = call.Value[0] - adjusted.Value[0] - firstAndLastCost;
-        Assert.Equal(expected, Hedge(IntervalRule, times, 0.001, new()).Mean, 0.03);
+        Assert.Equal(expected, Hedge(IntervalRule, hedges, cost: 0.001, new()).Mean, 0.03);
     }
 
     /// <summary>
@@ -148,7 +156,7 @@ public class DeltaHedgerTests
     [InlineData(0.7, 2.2742633144587)]
     [InlineData(0.95, -3.4042474151635)]
     public void A_hedged_seller_earns_the_gap_between_implied_and_realised_volatility(double realised, double earned) =>
-        Assert.Equal(earned, 2 * Hedge(IntervalRule, 30, 0, new(Realised: realised)).Mean, 0.1);
+        Assert.Equal(earned, 2 * Hedge(IntervalRule, hedges: 30, cost: 0, new(Realised: realised)).Mean, 0.1);
 
     [Fact]
     public void The_hedger_does_not_trade_while_the_chain_is_down()
@@ -174,18 +182,18 @@ public class DeltaHedgerTests
 
     /// <summary>Sells a call, hedges it until expiry and returns statistics of the final profit.</summary>
     private static (double Mean, double Deviation, double Trades) Hedge(
-        RebalancerParameters rule, int times, double cost, Call call)
+        RebalancerParameters rule, int hedges, double cost, Call call)
     {
         const int Paths = 16_384;
-        var seconds = call.Years * Tick.SecondsPerYear / times;
+        var seconds = call.Years * Tick.SecondsPerYear / hedges;
         var hedger = new DeltaHedger(new() { Rebalancing = rule with { Interval = new(seconds) } });
         var rebalancer = hedger.Rebalancer;
-        var harness = Venue(hedger, Paths, seconds, 100, cost).Set(hedger.BookSize, 1).Start();
-        var root = (call.Realised ?? call.Volatility) * Math.Sqrt(call.Years / times);
-        var drift = (call.Growth - call.Rate) * call.Years / times - 0.5 * root * root;
+        var harness = SetUpVenue(hedger, Paths, seconds, price: 100, fee: cost).Set(hedger.BookSize, 1).Start();
+        var stepStdDev = (call.Realised ?? call.Volatility) * Math.Sqrt(call.Years / hedges);
+        var drift = (call.Growth - call.Rate) * call.Years / hedges - 0.5 * stepStdDev * stepStdDev;
         var random = new Random(5);
         var trades = 0.0;
-        for (var k = 0; k <= times + 1; k++)
+        for (var k = 0; k <= hedges + 1; k++)
         {
             for (var path = 0; path < Paths; path++)
             {
@@ -193,17 +201,17 @@ public class DeltaHedgerTests
                 rebalancer.Sales.AveragePrice.Span[path] = price * (1 - cost);
                 rebalancer.Purchases.AveragePrice.Span[path] = price * (1 + cost);
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
-                price *= k == 0 || k > times ? 1 : Math.Exp(root * z + drift);
+                price *= k == 0 || k > hedges ? 1 : Math.Exp(stepStdDev * z + drift);
                 rebalancer.Purchases.Spot.Span[path] = price;
             }
 
             for (var i = 0; i < Paths / Vec.Width; i++)
             {
                 var price = rebalancer.Sales.Spot[i];
-                var years = Math.Max(times - k, 1e-9) * call.Years / times;
+                var years = Math.Max(hedges - k, 1e-9) * call.Years / hedges;
                 var greeks = OptionGreeks.Compute(price, call.PresentStrike, years, call.Volatility, 0, 0, 1);
-                hedger.BookDelta[i] = k < times ? greeks.Delta : 0;
-                hedger.BookRelativeGamma[i] = k < times ? greeks.Gamma * price : 0;
+                hedger.BookDelta[i] = k < hedges ? greeks.Delta : 0;
+                hedger.BookRelativeGamma[i] = k < hedges ? greeks.Gamma * price : 0;
             }
 
             harness.Step();
@@ -223,12 +231,13 @@ public class DeltaHedgerTests
     private static (DeltaHedger Hedger, Harness Harness) Run(RebalancerParameters rule)
     {
         var hedger = new DeltaHedger(new() { Rebalancing = rule });
-        var harness = Venue(hedger, 8, Hour, 2000, 0.0005).Set(hedger.BookDelta, 100).Set(hedger.BookSize, 1000);
+        var harness = SetUpVenue(hedger, paths: 8, Hour, price: 2000, fee: 0.0005);
+        harness.Set(hedger.BookDelta, 100).Set(hedger.BookSize, 1000);
         return (hedger, harness.Start());
     }
 
     /// <summary>Configures a venue that fills every order at its price.</summary>
-    private static Harness Venue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
+    private static Harness SetUpVenue(DeltaHedger hedger, int paths, double seconds, double price, double fee)
     {
         var sales = hedger.Rebalancer.Sales;
         var purchases = hedger.Rebalancer.Purchases;

@@ -20,11 +20,11 @@ public class RiskParityPortfolioTests
     [InlineData(Rule.EqualRisk, 2.0 / 3, 0.5)]
     [InlineData(Rule.InverseVolatility, 2.0 / 3, 0.5)]
     [InlineData(Rule.EqualWeight, 0.5, 0.2 / 0.28)]
-    public void Weights_follow_the_selected_scheme(Rule rule, double calm, double largestRisk)
+    public void Weights_follow_the_selected_scheme(Rule rule, double firstWeight, double largestRisk)
     {
         var p = Plain with { Weights = rule, Lookback = new(365 * Day) };
-        var (portfolio, harness) = Run(p, 0.04, 0.16);
-        Assert.Equal(calm * 100, portfolio.Tokens[0, 0][0], 1e-5);
+        var (portfolio, harness) = Run(p, variances: [0.04, 0.16]);
+        Assert.Equal(firstWeight * 100, portfolio.Tokens[0, 0][0], 1e-5);
         harness.Step();
         Assert.Equal(largestRisk, portfolio.LargestRisk[0][0], 1e-5);
     }
@@ -34,7 +34,7 @@ public class RiskParityPortfolioTests
     public void The_portfolio_holds_dollars_when_volatility_exceeds_the_target()
     {
         var p = Plain with { TargetVolatility = new(0.15), InitialCorrelation = new(1) };
-        var (portfolio, _) = Run(p, 0.62 * 0.62, 0.62 * 0.62);
+        var (portfolio, _) = Run(p, variances: [0.62 * 0.62, 0.62 * 0.62]);
         Assert.Equal(1 - 0.241935483871, portfolio.Cash[0][0] / 100, 1e-7);
     }
 
@@ -46,7 +46,7 @@ public class RiskParityPortfolioTests
     public void Sales_pay_for_purchases()
     {
         var p = Plain with { Weights = Rule.EqualWeight, Interval = new(2 * Day) };
-        var (portfolio, harness) = Run(p, 0.04, 0.04);
+        var (portfolio, harness) = Run(p, variances: [0.04, 0.04]);
         harness.Set(portfolio.Prices[0], 1.5).Set(portfolio.Sales.AveragePrice[0], 1.5 * 0.997).Step(2);
         Assert.Equal((12.5 / 1.5, 0), (portfolio.Sales.Order[0][0][0], portfolio.Purchases.Order[1][0][0]), Near);
         harness.Step();
@@ -64,8 +64,11 @@ public class RiskParityPortfolioTests
     [Fact]
     public void Fees_are_paid_on_both_sides()
     {
-        var p = Plain with { Weights = Rule.InverseVolatility, Interval = new(2 * Day), Lookback = new(365 * Day) };
-        var (portfolio, harness) = Run(p, 40 * 40, 60 * 60);
+        var p = Plain with
+        {
+            Weights = Rule.InverseVolatility, Interval = new(2 * Day), Lookback = new(365 * Day),
+        };
+        var (portfolio, harness) = Run(p, variances: [40 * 40, 60 * 60]);
         harness.Set(portfolio.Prices[0], 1.25).Set(portfolio.Sales.AveragePrice[0], 1.25 * 0.997);
         harness.Set(portfolio.Prices[1], 0.9).Set(portfolio.Purchases.AveragePrice[1], 0.9 / 0.997).Step(4);
         Assert.Equal(110.94957, portfolio.Performance.NetAssetValue[0][0], 1e-3);
@@ -73,13 +76,13 @@ public class RiskParityPortfolioTests
     }
 
     /// <summary>
-    /// Two tokens fall by a tenth in one day. With a decay of 0.94, their daily covariance becomes 0.06 (ln 0.9)^2.
+    /// Two tokens fall by a tenth in one day. With a decay of 0.94, their daily covariance becomes 0.06 * ln(0.9)^2.
     /// </summary>
     [Fact]
     public void A_joint_fall_raises_the_estimated_covariance()
     {
         var p = Plain with { InitialCorrelation = new(0), Lookback = new(Day * Math.Log(2) / -Math.Log(0.94)) };
-        var (portfolio, harness) = Run(p, 0.04, 0.04);
+        var (portfolio, harness) = Run(p, variances: [0.04, 0.04]);
         harness.Set(portfolio.Prices[0], 0.9).Set(portfolio.Prices[1], 0.9).Step();
         var added = 0.06 * 365 * Math.Log(0.9) * Math.Log(0.9);
         var variance = portfolio.Covariances[0, 0][0];
@@ -91,7 +94,7 @@ public class RiskParityPortfolioTests
         Math.Abs(x.A - y.A) < 1e-8 && Math.Abs(x.B - y.B) < 1e-8;
 
     /// <summary>Starts a portfolio of two tokens priced at one, on venues that fill every order.</summary>
-    private static (RiskParityPortfolio Portfolio, Harness Harness) Run(Parameters p, params double[] variances)
+    private static (RiskParityPortfolio Portfolio, Harness Harness) Run(Parameters p, double[] variances)
     {
         var portfolio = new RiskParityPortfolio(p);
         var harness = new Harness(portfolio, seconds: Day);

@@ -7,7 +7,11 @@ namespace ScenarioGrid.Models.Tests.Portfolios;
 public class TailReserveTests
 {
     private const double Day = 86_400;
+    /// <summary>Annual variance of the diffusion and the jumps together.</summary>
     private const double Variance = 0.5628;
+
+    /// <summary>Log fall in one day that the reserve covers.</summary>
+    private const double CoveredLogFall = 0.1054152135559;
 
     private static readonly TailReserve.Parameters Jumpy = new()
     {
@@ -24,7 +28,7 @@ public class TailReserveTests
     {
         var (model, _) = Run(Jumpy);
         Assert.Equal(1.8275915, model.TailMultiple.Span[0], 1e-7);
-        Assert.Equal(1e6 * (1 - Math.Exp(-0.1054152135559)), model.Reserve.Span[0], 15.0);
+        Assert.Equal(1e6 * (1 - Math.Exp(-CoveredLogFall)), model.Reserve.Span[0], 15.0);
         Assert.Equal(1, Run(Jumpy with { JumpIntensity = new(0) }).Model.TailMultiple.Span[0], 1e-12);
     }
 
@@ -48,27 +52,30 @@ public class TailReserveTests
     [Fact]
     public void Jumps_breach_the_reserve_more_often()
     {
-        double Share(Market market)
+        double BreachShare(Market market)
         {
             var (run, _) = MarketRig.Run(market, 1, 200_000, Day);
-            return run.MarketPrice.Price.Span.ToArray().Count(x => x < 100 * Math.Exp(-0.1054152135559)) / 200_000.0;
+            return run.MarketPrice.Price.Span.ToArray().Count(x => x < 100 * Math.Exp(-CoveredLogFall)) / 200_000.0;
         }
 
-        var calm =
-            Share(new GbmMarket(new() { Market = new() { Spot = new(100) }, Volatility = new(Math.Sqrt(Variance)) }));
-        var jumpy = Share(new MertonJumpMarket(new()
+        var lognormal = BreachShare(new GbmMarket(new()
+        {
+            Market = new() { Spot = new(100) }, Volatility = new(Math.Sqrt(Variance)),
+        }));
+        var withJumps = BreachShare(new MertonJumpMarket(new()
         {
             Market = new() { Spot = new(100) }, Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
             JumpVolatility = new(0.12),
         }));
-        Assert.Equal(Gaussian.Cdf(-(0.1054152135559 - Variance / 730) / Math.Sqrt(Variance / 365)), calm, 5e-4);
-        Assert.InRange(jumpy, 2.5 * calm, 4 * calm);
+        var expected = Gaussian.Cdf(-(CoveredLogFall - Variance / (2 * 365)) / Math.Sqrt(Variance / 365));
+        Assert.Equal(expected, lognormal, 5e-4);
+        Assert.InRange(withJumps, 2.5 * lognormal, 4 * lognormal);
     }
 
     private static (TailReserve Model, Harness Harness) Run(TailReserve.Parameters p)
     {
         var model = new TailReserve(p);
-        return (model, new Harness(model, seconds: 3600).Set(model.MarketPrice, 100).Set(model.MarketVariance, Variance)
-            .Start());
+        var harness = new Harness(model, seconds: 3600).Set(model.MarketPrice, 100).Set(model.MarketVariance, Variance);
+        return (model, harness.Start());
     }
 }

@@ -36,14 +36,16 @@ public class TreasuryTests
     [Fact]
     public void A_runway_in_dollars_outlasts_a_crash()
     {
-        double Lasted(double runway)
+        double SurvivalDays(double runway)
         {
             var (treasury, harness) = Run(LowReserves with { Ether = new(12e6), Runway = new(runway) });
             harness.Step(30).Set(treasury.EtherSales.Spot, 0.3).Set(treasury.EtherSales.AveragePrice, 0.3).Step(330);
             return Value(treasury.SurvivalTime) / Day;
         }
 
-        Assert.True(Lasted(365 * Day) >= 360 && Lasted(0) < 150, $"{Lasted(365 * Day)} and {Lasted(0)}");
+        var withRunway = SurvivalDays(365 * Day);
+        var withoutRunway = SurvivalDays(0);
+        Assert.True(withRunway >= 360 && withoutRunway < 150, $"{withRunway} and {withoutRunway}");
     }
 
     [Fact]

@@ -8,8 +8,8 @@ public class BridgeRunTests
     public void The_shock_multiplies_withdrawals_for_its_duration()
     {
         var shock = new BridgeRun(new() { Multiple = new(9), For = new(3600) });
-        Assert.Equal([9, 3, 1], new[] { shock.ValueAt(0, 1), shock.ValueAt(3599, 0.5), shock.ValueAt(3600, 1) },
-            (a, b) =>
-            Math.Abs(a - b) < 1e-12);
+        Assert.Equal(9, shock.ValueAt(seconds: 0, severity: 1), 1e-12);
+        Assert.Equal(3, shock.ValueAt(seconds: 3599, severity: 0.5), 1e-12);
+        Assert.Equal(1, shock.ValueAt(seconds: 3600, severity: 1), 1e-12);
     }
 }

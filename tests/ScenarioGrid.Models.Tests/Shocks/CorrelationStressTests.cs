@@ -12,9 +12,9 @@ public class CorrelationStressTests
     {
         var shock = new CorrelationStress(new() { Weight = new(0.6), For = new(100) });
 
-        Assert.Equal(0.6, shock.ValueAt(99, 1));
-        Assert.Equal(1, shock.ValueAt(99, 2));
-        Assert.Equal(0, shock.ValueAt(100, 1));
+        Assert.Equal(0.6, shock.ValueAt(seconds: 99, severity: 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 99, severity: 2));
+        Assert.Equal(0, shock.ValueAt(seconds: 100, severity: 1));
     }
 
     /// <summary>
@@ -23,7 +23,7 @@ public class CorrelationStressTests
     [Fact]
     public void The_default_raises_the_normal_correlation_to_that_of_the_worst_days()
     {
-        var weight = new CorrelationStress(new()).ValueAt(0, 1);
+        var weight = new CorrelationStress(new()).ValueAt(seconds: 0, severity: 1);
 
         Assert.Equal(0.8654, (1 - weight) * 0.837 + weight, 1e-3);
     }

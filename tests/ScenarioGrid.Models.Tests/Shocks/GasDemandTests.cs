@@ -13,11 +13,11 @@ public class GasDemandTests
     {
         var shock = new GasDemand(new() { Multiple = new(9), Ramp = new(100), For = new(1000) });
 
-        Assert.Equal(1, shock.ValueAt(0, 1));
-        Assert.Equal(3, shock.ValueAt(50, 1), 1e-14);
-        Assert.Equal(9, shock.ValueAt(999, 1), 1e-14);
-        Assert.Equal(81, shock.ValueAt(999, 2), 1e-12);
-        Assert.Equal(1, shock.ValueAt(1000, 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(3, shock.ValueAt(seconds: 50, severity: 1), 1e-14);
+        Assert.Equal(9, shock.ValueAt(seconds: 999, severity: 1), 1e-14);
+        Assert.Equal(81, shock.ValueAt(seconds: 999, severity: 2), 1e-12);
+        Assert.Equal(1, shock.ValueAt(seconds: 1000, severity: 1));
     }
 
     /// <summary>Etherscan reports 77.9 and 84.8 gwei on 12 and 13 March 2020, up from 12.9 gwei.</summary>
@@ -32,7 +32,7 @@ public class GasDemandTests
         };
         var chain = new ProofOfStakeChain(p);
         var harness = new Harness(chain, seconds: 60).Start();
-        harness.Step(600, tick => harness.Set(chain.GasMarket.DemandMultiple, shock.ValueAt(tick * 60, 1)));
+        harness.Step(600, tick => harness.Set(chain.GasMarket.DemandMultiple, shock.ValueAt(tick * 60, severity: 1)));
 
         Assert.InRange(chain.ChainPorts.GasPrice.Span[0], 76, 85);
     }

@@ -8,6 +8,8 @@ public class HostTakeoverTests
     public void The_compromise_lasts_for_its_duration_times_the_severity()
     {
         var shock = new HostTakeover(new() { For = new(100) });
-        Assert.Equal([1, 0, 1], new[] { shock.ValueAt(99, 1), shock.ValueAt(100, 1), shock.ValueAt(100, 2) });
+        Assert.Equal(1, shock.ValueAt(seconds: 99, severity: 1));
+        Assert.Equal(0, shock.ValueAt(seconds: 100, severity: 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 100, severity: 2));
     }
 }

@@ -13,16 +13,16 @@ public class HotAppTests
     {
         var shock = new HotApp(new() { Multiple = new(16), Ramp = new(100), For = new(1000) });
 
-        Assert.Equal(1, shock.ValueAt(0, 1));
-        Assert.Equal(4, shock.ValueAt(50, 1), 1e-14);
-        Assert.Equal(16, shock.ValueAt(999, 1), 1e-13);
-        Assert.Equal(4, shock.ValueAt(999, 0.5), 1e-14);
-        Assert.Equal(1, shock.ValueAt(1000, 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(4, shock.ValueAt(seconds: 50, severity: 1), 1e-14);
+        Assert.Equal(16, shock.ValueAt(seconds: 999, severity: 1), 1e-13);
+        Assert.Equal(4, shock.ValueAt(seconds: 999, severity: 0.5), 1e-14);
+        Assert.Equal(1, shock.ValueAt(seconds: 1000, severity: 1));
     }
 
     /// <summary>
-    /// The Otherside sale of 30 April 2022 drew 4 to 7 times the normal demand of Ethereum, which is modelled as one
-    /// shard.
+    /// The sale of Otherside NFTs on 30 April 2022 drew 4 to 7 times the normal demand of Ethereum, which is modelled
+    /// as one shard.
     /// </summary>
     [Fact]
     public void The_default_reproduces_the_demand_of_the_Otherside_sale()
@@ -36,8 +36,9 @@ public class HotAppTests
             HotDeviation = new(0),
         });
         var harness = new Harness(chain, seconds: 60).Start();
-        harness.Step(170, tick => harness.Set(chain.HotAppMultiple, shock.ValueAt(tick * 60, 1)));
+        harness.Step(170, tick => harness.Set(chain.HotAppMultiple, shock.ValueAt(seconds: tick * 60, severity: 1)));
 
+        // At an elasticity of 1/2, demand is the square root of the base fee relative to its normal 20 gwei.
         Assert.InRange(Math.Sqrt(chain.GasMarket.BaseFee.Span[0] / 20), 4, 7);
     }
 }

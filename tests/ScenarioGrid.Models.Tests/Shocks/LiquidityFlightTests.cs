@@ -17,11 +17,11 @@ public class LiquidityFlightTests
             Fraction = new(0.75), HalfLife = new(10), For = new(1000), Recovery = new(500),
         });
 
-        Assert.Equal(1, shock.ValueAt(0, 1));
-        Assert.Equal(0.5, shock.ValueAt(10, 1), 1e-14);
-        Assert.Equal(0.25, shock.ValueAt(999, 1), 1e-12);
-        Assert.Equal(0.5, shock.ValueAt(1500, 1), 1e-12);
-        Assert.Equal(0.0625, shock.ValueAt(999, 2), 1e-12);
+        Assert.Equal(1, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(0.5, shock.ValueAt(seconds: 10, severity: 1), 1e-14);
+        Assert.Equal(0.25, shock.ValueAt(seconds: 999, severity: 1), 1e-12);
+        Assert.Equal(0.5, shock.ValueAt(seconds: 1500, severity: 1), 1e-12);
+        Assert.Equal(0.0625, shock.ValueAt(seconds: 999, severity: 2), 1e-12);
     }
 
     [Fact]
@@ -29,8 +29,8 @@ public class LiquidityFlightTests
     {
         var shock = new LiquidityFlight(new() { Fraction = new(0.98), HalfLife = new(0), Recovery = new(0) });
 
-        Assert.Equal(0.02, shock.ValueAt(0, 1), 1e-15);
-        Assert.Equal(0.02, shock.ValueAt(1000 * Day, 1), 1e-15);
+        Assert.Equal(0.02, shock.ValueAt(seconds: 0, severity: 1), 1e-15);
+        Assert.Equal(0.02, shock.ValueAt(seconds: 1000 * Day, severity: 1), 1e-15);
     }
 
     /// <summary>
@@ -41,7 +41,7 @@ public class LiquidityFlightTests
     {
         var shock = new LiquidityFlight(new());
 
-        Assert.Equal(0.43, shock.ValueAt(3 * Day, 1), 0.01);
-        Assert.Equal(0.60, shock.ValueAt(93 * Day, 1), 0.01);
+        Assert.Equal(0.43, shock.ValueAt(seconds: 3 * Day, severity: 1), 0.01);
+        Assert.Equal(0.60, shock.ValueAt(seconds: 93 * Day, severity: 1), 0.01);
     }
 }

@@ -12,10 +12,10 @@ public class PauseTests
     {
         var shock = new Pause(new() { For = new(600) });
 
-        Assert.Equal(1, shock.ValueAt(0, 1));
-        Assert.Equal(1, shock.ValueAt(599, 1));
-        Assert.Equal(0, shock.ValueAt(600, 1));
-        Assert.Equal(1, shock.ValueAt(1199, 2));
-        Assert.Equal(0, shock.ValueAt(0, 0));
+        Assert.Equal(1, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 599, severity: 1));
+        Assert.Equal(0, shock.ValueAt(seconds: 600, severity: 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 1199, severity: 2));
+        Assert.Equal(0, shock.ValueAt(seconds: 0, severity: 0));
     }
 }

@@ -12,11 +12,11 @@ public class PriceJumpTests
     {
         var shock = new PriceJump(new() { Size = new(-0.4), Fall = new(600), Recovery = new(1000) });
 
-        Assert.Equal(0, shock.ValueAt(0, 1));
-        Assert.Equal(Math.Log(0.6) / 2, shock.ValueAt(300, 1), 1e-15);
-        Assert.Equal(0.6, Math.Exp(shock.ValueAt(600, 1)), 1e-15);
-        Assert.Equal(Math.Log(0.6) / 8, shock.ValueAt(3600, 1), 1e-15);
-        Assert.Equal(0.36, Math.Exp(shock.ValueAt(600, 2)), 1e-15);
+        Assert.Equal(0, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(Math.Log(0.6) / 2, shock.ValueAt(seconds: 300, severity: 1), 1e-15);
+        Assert.Equal(0.6, Math.Exp(shock.ValueAt(seconds: 600, severity: 1)), 1e-15);
+        Assert.Equal(Math.Log(0.6) / 8, shock.ValueAt(seconds: 3600, severity: 1), 1e-15);
+        Assert.Equal(0.36, Math.Exp(shock.ValueAt(seconds: 600, severity: 2)), 1e-15);
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public class PriceJumpTests
     {
         var shock = new PriceJump(new() { Size = new(0.5), Fall = new(0), Recovery = new(0) });
 
-        Assert.Equal(1.5, Math.Exp(shock.ValueAt(0, 1)), 1e-15);
-        Assert.Equal(1.5, Math.Exp(shock.ValueAt(1e9, 1)), 1e-15);
+        Assert.Equal(1.5, Math.Exp(shock.ValueAt(seconds: 0, severity: 1)), 1e-15);
+        Assert.Equal(1.5, Math.Exp(shock.ValueAt(seconds: 1e9, severity: 1)), 1e-15);
     }
 }

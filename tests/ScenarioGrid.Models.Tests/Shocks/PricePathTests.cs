@@ -32,8 +32,8 @@ public class PricePathTests
     {
         var shock = new PricePath(new() { Shape = shape, Asset = asset });
 
-        Assert.Equal(ratio, Math.Exp(shock.ValueAt(hours * Hour, 1)), 1e-12);
-        Assert.Equal(ratio * ratio, Math.Exp(shock.ValueAt(hours * Hour, 2)), 1e-12);
+        Assert.Equal(ratio, Math.Exp(shock.ValueAt(seconds: hours * Hour, severity: 1)), 1e-12);
+        Assert.Equal(ratio * ratio, Math.Exp(shock.ValueAt(seconds: hours * Hour, severity: 2)), 1e-12);
     }
 
     [Fact]
@@ -41,9 +41,9 @@ public class PricePathTests
     {
         var shock = new PricePath(new());
 
-        Assert.Equal(0, shock.ValueAt(0, 1));
-        Assert.Equal(Math.Log(0.9248) / 4, shock.ValueAt(Hour, 1), 1e-15);
-        Assert.Equal((Math.Log(0.5373) + Math.Log(0.4767)) / 2, shock.ValueAt(21 * Hour, 1), 1e-12);
+        Assert.Equal(0, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(Math.Log(0.9248) / 4, shock.ValueAt(seconds: Hour, severity: 1), 1e-15);
+        Assert.Equal((Math.Log(0.5373) + Math.Log(0.4767)) / 2, shock.ValueAt(seconds: 21 * Hour, severity: 1), 1e-12);
     }
 
     /// <summary>No point of the Black Thursday path lies below the historical low.</summary>
@@ -51,7 +51,7 @@ public class PricePathTests
     public void The_lowest_point_is_the_recorded_low()
     {
         var shock = new PricePath(new());
-        var low = Enumerable.Range(0, 48 * 60).Min(minute => Math.Exp(shock.ValueAt(minute * 60, 1)));
+        var low = Enumerable.Range(0, 48 * 60).Min(minute => Math.Exp(shock.ValueAt(minute * 60, severity: 1)));
 
         Assert.Equal(0.4767, low, 1e-12);
     }
@@ -62,9 +62,9 @@ public class PricePathTests
         var held = new PricePath(new());
         var released = new PricePath(new() { ReleaseHalfLife = new(10 * Hour) });
 
-        Assert.Equal(Math.Log(0.7242), held.ValueAt(1000 * Hour, 1), 1e-15);
-        Assert.Equal(Math.Log(0.7242), released.ValueAt(48 * Hour, 1), 1e-15);
-        Assert.Equal(Math.Log(0.7242) / 4, released.ValueAt(68 * Hour, 1), 1e-14);
+        Assert.Equal(Math.Log(0.7242), held.ValueAt(seconds: 1000 * Hour, severity: 1), 1e-15);
+        Assert.Equal(Math.Log(0.7242), released.ValueAt(seconds: 48 * Hour, severity: 1), 1e-15);
+        Assert.Equal(Math.Log(0.7242) / 4, released.ValueAt(seconds: 68 * Hour, severity: 1), 1e-14);
     }
 
     [Fact]

@@ -12,8 +12,8 @@ public class ReserveLossTests
     {
         var shock = new ReserveLoss(new() { Fraction = new(0.6), For = new(100) });
 
-        Assert.Equal(0.6, shock.ValueAt(99, 1));
-        Assert.Equal(1, shock.ValueAt(99, 2));
-        Assert.Equal(0, shock.ValueAt(100, 1));
+        Assert.Equal(0.6, shock.ValueAt(seconds: 99, severity: 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 99, severity: 2));
+        Assert.Equal(0, shock.ValueAt(seconds: 100, severity: 1));
     }
 }

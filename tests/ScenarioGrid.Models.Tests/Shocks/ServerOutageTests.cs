@@ -12,9 +12,9 @@ public class ServerOutageTests
     {
         var shock = new ServerOutage(new() { Fraction = new(0.6), For = new(100) });
 
-        Assert.Equal(0.6, shock.ValueAt(0, 1));
-        Assert.Equal(0.3, shock.ValueAt(99, 0.5));
-        Assert.Equal(1, shock.ValueAt(99, 2));
-        Assert.Equal(0, shock.ValueAt(100, 1));
+        Assert.Equal(0.6, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(0.3, shock.ValueAt(seconds: 99, severity: 0.5));
+        Assert.Equal(1, shock.ValueAt(seconds: 99, severity: 2));
+        Assert.Equal(0, shock.ValueAt(seconds: 100, severity: 1));
     }
 }

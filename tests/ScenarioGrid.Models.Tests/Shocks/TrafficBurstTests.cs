@@ -12,10 +12,10 @@ public class TrafficBurstTests
     {
         var shock = new TrafficBurst(new() { Multiple = new(9), Ramp = new(100), For = new(1000) });
 
-        Assert.Equal(1, shock.ValueAt(0, 1));
-        Assert.Equal(3, shock.ValueAt(50, 1), 1e-14);
-        Assert.Equal(9, shock.ValueAt(999, 1), 1e-14);
-        Assert.Equal(81, shock.ValueAt(999, 2), 1e-12);
-        Assert.Equal(1, shock.ValueAt(1000, 1));
+        Assert.Equal(1, shock.ValueAt(seconds: 0, severity: 1));
+        Assert.Equal(3, shock.ValueAt(seconds: 50, severity: 1), 1e-14);
+        Assert.Equal(9, shock.ValueAt(seconds: 999, severity: 1), 1e-14);
+        Assert.Equal(81, shock.ValueAt(seconds: 999, severity: 2), 1e-12);
+        Assert.Equal(1, shock.ValueAt(seconds: 1000, severity: 1));
     }
 }

@@ -12,12 +12,12 @@ public class VolatilityShockTests
     {
         var shock = new VolatilityShock(new() { Multiple = new(4), For = new(100), HalfLife = new(50) });
 
-        Assert.Equal(4, shock.ValueAt(0, 1), 1e-14);
-        Assert.Equal(4, shock.ValueAt(99, 1), 1e-14);
-        Assert.Equal(4, shock.ValueAt(100, 1), 1e-14);
-        Assert.Equal(2, shock.ValueAt(150, 1), 1e-14);
-        Assert.Equal(16, shock.ValueAt(50, 2), 1e-13);
-        Assert.Equal(2, shock.ValueAt(50, 0.5), 1e-14);
+        Assert.Equal(4, shock.ValueAt(seconds: 0, severity: 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(seconds: 99, severity: 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(seconds: 100, severity: 1), 1e-14);
+        Assert.Equal(2, shock.ValueAt(seconds: 150, severity: 1), 1e-14);
+        Assert.Equal(16, shock.ValueAt(seconds: 50, severity: 2), 1e-13);
+        Assert.Equal(2, shock.ValueAt(seconds: 50, severity: 0.5), 1e-14);
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public class VolatilityShockTests
     {
         var shock = new VolatilityShock(new() { For = new(100), HalfLife = new(0) });
 
-        Assert.Equal(5.3, shock.ValueAt(99.9, 1), 1e-14);
-        Assert.Equal(1, shock.ValueAt(100, 1));
+        Assert.Equal(5.3, shock.ValueAt(seconds: 99.9, severity: 1), 1e-14);
+        Assert.Equal(1, shock.ValueAt(seconds: 100, severity: 1));
     }
 }

@@ -12,8 +12,8 @@ public class WhipsawShockTests
     {
         var shock = new WhipsawShock(new() { Volatility = new(4), For = new(100), HalfLife = new(50) });
 
-        Assert.Equal(4, shock.ValueAt(99, 1), 1e-14);
-        Assert.Equal(8, shock.ValueAt(99, 2), 1e-14);
-        Assert.Equal(2, shock.ValueAt(150, 1), 1e-14);
+        Assert.Equal(4, shock.ValueAt(seconds: 99, severity: 1), 1e-14);
+        Assert.Equal(8, shock.ValueAt(seconds: 99, severity: 2), 1e-14);
+        Assert.Equal(2, shock.ValueAt(seconds: 150, severity: 1), 1e-14);
     }
 }

@@ -13,11 +13,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// and P0 is the entry price:
 /// </para>
 /// <code>
-/// equity         E = Q + s P
-/// profit         clip(s (P - P0), 0, E)
-/// deleveraging   bankrupt positions are closed against profitable ones, in rank order, at the price where E = 0
-/// socialisation  all profitable traders lose the same share of their profit, and takers bear any remainder
+/// equity   E = Q + s * P
+/// profit   clamp(s * (P - P0), 0, E)
 /// </code>
+/// <para>
+/// Auto-deleveraging closes bankrupt positions against profitable ones, in order of rank, at the price where E is 0. A
+/// socialised loss takes the same share of every profitable trader's profit, and takers bear any remainder.
+/// </para>
 /// <para>
 /// Takers are the counterparties that take over liquidated positions on the venue. The exchange liquidates, ranks and
 /// socialises at the mark price. Losses are valued at the market price.
@@ -106,44 +108,45 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>Opens the positions of a cohort at the mark price, with the given notional value and margin.</summary>
     public void Open(int row, double value, double margin, int i)
     {
-        var signed = row < cohorts ? value : -value;
+        var signedValue = row < cohorts ? value : -value;
         InitialPrice[i] = OraclePrice[i];
-        CohortSize[row, i] = signed / OraclePrice[i];
-        CohortBalance[row, i] = margin - signed;
+        CohortSize[row, i] = signedValue / OraclePrice[i];
+        CohortBalance[row, i] = margin - signedValue;
     }
 
     /// <summary>
     /// Publishes the share of positions closed, the distance to the nearest liquidation and the haircut.
     /// </summary>
-    public void PublishMeasures(double maintenance, double value, int i)
+    public void PublishMeasures(double maintenance, double openInterest, int i)
     {
         var price = OraclePrice[i];
-        var perPrice = 1 / price;
-        Vec closest = 1;
+        var inversePrice = 1 / price;
+        Vec minDistance = 1;
         Vec totalEquity = 0;
         var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
-            var open = Vec.Zero;
+            var openSize = Vec.Zero;
             for (var row = side * cohorts; row < (side + 1) * cohorts; row++)
             {
                 var size = CohortSize[row, i];
                 var held = Vec.Abs(size);
                 var quote = CohortBalance[row, i] - size * Funding[i];
-                var trigger = PerpetualLiquidation.LiquidationPrice(size, quote, maintenance, 0);
+                var liquidationPrice = PerpetualLiquidation.LiquidationPrice(size, quote, maintenance, 0);
                 var isSafe = quote + size * price >= held * price * maintenance;
-                var distance = Vec.Where(isSafe, Vec.Abs(trigger * perPrice - 1));
-                closest = Vec.Select(held > 0, Vec.Min(distance, closest), closest);
-                open += held;
+                var distance = Vec.Where(isSafe, Vec.Abs(liquidationPrice * inversePrice - 1));
+                minDistance = Vec.Select(held > 0, Vec.Min(distance, minDistance), minDistance);
+                openSize += held;
                 totalEquity += Vec.Max(quote + size * marketPrice, 0);
             }
 
-            (side == 0 ? LongsClosed : ShortsClosed)[i] = Vec.Max(1 - open / (value / InitialPrice[i]), 0);
+            var closedShare = side == 0 ? LongsClosed : ShortsClosed;
+            closedShare[i] = Vec.Max(1 - openSize / (openInterest / InitialPrice[i]), 0);
         }
 
-        NearestLiquidation[i] = closest;
-        var lost = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
-        Haircut[i] = Vec.Where(lost > 0, lost / (lost + totalEquity));
+        NearestLiquidation[i] = minDistance;
+        var uninsuredLoss = Vec.Max(Waterfall.BadDebt[i] - Waterfall.InsuranceDraw[i], 0);
+        Haircut[i] = Vec.Where(uninsuredLoss > 0, uninsuredLoss / (uninsuredLoss + totalEquity));
     }
 
     /// <summary>Returns the margin plus unrealised profit of a cohort at a price net of funding.</summary>
@@ -261,7 +264,7 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>
     /// Closes bankrupt positions against profitable positions on the other side, at the mean bankruptcy price.
     /// </summary>
-    public void Deleverage(int first, ReadOnlySpan<Vec> bankruptSizes, int i)
+    public void Deleverage(int firstRow, ReadOnlySpan<Vec> bankruptSizes, int i)
     {
         Vec amount = 0;
         Vec quote = 0;
@@ -278,22 +281,23 @@ public sealed class Accounts(int cohorts) : Part
 
         for (var k = 0; k < cohorts; k++)
         {
-            var share = ShareOf(first + k, bankruptSizes[k], i);
-            quote -= share * CohortBalance[first + k, i];
-            loss += share * Vec.Max(-MarketEquity(first + k, i), 0);
+            var share = ShareOf(firstRow + k, bankruptSizes[k], i);
+            quote -= share * CohortBalance[firstRow + k, i];
+            loss += share * Vec.Max(-MarketEquity(firstRow + k, i), 0);
         }
 
         var marketPrice = MarketPrice(i);
-        var signed = first == 0 ? amount : -amount;
-        var matchedShare = CloseProfitablePositions(cohorts - first, amount, Vec.Where(amount > 0, quote / signed), i);
+        var signedAmount = firstRow == 0 ? amount : -amount;
+        var bankruptcyPrice = Vec.Where(amount > 0, quote / signedAmount);
+        var matchedShare = CloseProfitablePositions(cohorts - firstRow, amount, bankruptcyPrice, i);
         for (var k = 0; k < cohorts; k++)
         {
-            var share = ShareOf(first + k, bankruptSizes[k], i) * matchedShare;
-            var isWrongful = OrderIsFalseLiquidation[first + k, i];
+            var share = ShareOf(firstRow + k, bankruptSizes[k], i) * matchedShare;
+            var isFalseLiquidation = OrderIsFalseLiquidation[firstRow + k, i];
             var closedValue = bankruptSizes[k] * matchedShare * marketPrice;
-            ForcedClosures.Record(closedValue, share * MarketEquity(first + k, i), isWrongful, i);
-            CohortBalance[first + k, i] -= share * CohortBalance[first + k, i];
-            CohortSize[first + k, i] -= share * CohortSize[first + k, i];
+            ForcedClosures.Record(closedValue, share * MarketEquity(firstRow + k, i), isFalseLiquidation, i);
+            CohortBalance[firstRow + k, i] -= share * CohortBalance[firstRow + k, i];
+            CohortSize[firstRow + k, i] -= share * CohortSize[firstRow + k, i];
         }
 
         AdlNotional[i] += amount * matchedShare * marketPrice;
@@ -306,32 +310,32 @@ public sealed class Accounts(int cohorts) : Part
 
     /// <summary>Closes profitable positions in descending order of their auto-deleveraging rank.</summary>
     /// <returns>The share of the amount that was matched.</returns>
-    private Vec CloseProfitablePositions(int first, Vec amount, Vec price, int i)
+    private Vec CloseProfitablePositions(int firstRow, Vec amount, Vec price, int i)
     {
-        Span<Vec> open = stackalloc Vec[cohorts];
+        Span<Vec> closable = stackalloc Vec[cohorts];
         Span<Vec> remaining = stackalloc Vec[cohorts];
         Span<Vec> ranks = stackalloc Vec[cohorts];
         var entry = InitialPrice[i];
         var mark = OraclePrice[i];
-        var net = NetPrice(i);
-        var gain = first == 0 ? mark / entry : entry / mark;
+        var netPrice = NetPrice(i);
+        var gain = firstRow == 0 ? mark / entry : entry / mark;
         for (var k = 0; k < cohorts; k++)
         {
-            var held = Vec.Abs(CohortSize[first + k, i]);
-            var equityAfter = Equity(first + k, price, i);
-            open[k] = Vec.Where((amount > 0) & (equityAfter > 0),
-                Vec.Max(held - Ordered[first + k, i] - OrderedEarlier[first + k, i], 0));
-            var leverage = held * mark / Vec.Max(Equity(first + k, net, i), equityAfter);
-            ranks[k] = Vec.Where(open[k] > 0, PerpetualLiquidation.Rank(gain, leverage));
+            var held = Vec.Abs(CohortSize[firstRow + k, i]);
+            var equityAfter = Equity(firstRow + k, price, i);
+            closable[k] = Vec.Where((amount > 0) & (equityAfter > 0),
+                Vec.Max(held - Ordered[firstRow + k, i] - OrderedEarlier[firstRow + k, i], 0));
+            var leverage = held * mark / Vec.Max(Equity(firstRow + k, netPrice, i), equityAfter);
+            ranks[k] = Vec.Where(closable[k] > 0, PerpetualLiquidation.Rank(gain, leverage));
         }
 
-        open.CopyTo(remaining);
+        closable.CopyTo(remaining);
         var unmatched = PerpetualLiquidation.Deleverage(amount, remaining, ranks);
         for (var k = 0; k < cohorts; k++)
         {
-            var closed = first == 0 ? open[k] - remaining[k] : remaining[k] - open[k];
-            CohortBalance[first + k, i] += closed * price;
-            CohortSize[first + k, i] -= closed;
+            var closed = firstRow == 0 ? closable[k] - remaining[k] : remaining[k] - closable[k];
+            CohortBalance[firstRow + k, i] += closed * price;
+            CohortSize[firstRow + k, i] -= closed;
         }
 
         return Vec.Where(amount > 0, 1 - unmatched / amount);

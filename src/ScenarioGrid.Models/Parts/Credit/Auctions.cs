@@ -8,43 +8,46 @@ public enum AuctionKind
     /// <summary>English auction: bids rise until no higher bid arrives (Maker until 2021).</summary>
     Flip,
 
-    /// <summary>Dutch auction: the price falls until a keeper buys (Maker LIQ-2.0).</summary>
+    /// <summary>Dutch auction: the price falls until a keeper buys (Maker's Liquidations 2.0, since 2021).</summary>
     Clip,
 }
 
 /// <summary>Auctions of seized collateral, modelled in batches of identical lots.</summary>
 /// <remarks>
 /// <para>
-/// Each lot must raise its tab, which is the debt plus the penalty. g is 1 minus the venue's fee, and x and y are the
-/// venue's reserves:
+/// The names are Maker's. A flip is an English auction and a clip a Dutch auction. A lot is the collateral on sale, and
+/// its tab is the amount to raise: the debt plus the penalty. Below, g is 1 minus the venue's fee, x is its token
+/// reserve, y its dollar reserve and q the tokens that keepers sell there. Each lot of a flip auction has n bidders
+/// after bidTime, where n is Poisson distributed:
 /// </para>
 /// <code>
-/// flip    after bidTime each lot has n bidders, where n is Poisson distributed with mean
-///           bidders Phi(ln(bid / gas)) (1 - (1 - inclusion)^blocks) (1 - exp(-bidTime / latency)) (1 - rejected)
-///           times the share of the tab that keepers can fund
-///         n = 0: bidding stays open for another bidTime. After auctionTime a keeper must restart the auction.
-///         n = 1: the lot is sold for a zero bid
-///         n &gt; 1: the runner-up values a token at v = g y/(x + g q) (1 - bidMargin E[2/(n+1)]). With
-///           beg = 1 + bidStep, the winner pays v lot/beg for the lot, or the tab for min(lot, beg tab/v) tokens.
-///           The remaining collateral is returned to its owner.
-/// clip    price(t) starts at top = topMultiple P: top cut^floor(t/step), top (1 - t/linearDecayTime) or top cut^(t/step)
-///         keepers buy q tokens while g x y/(x + g q)^2 &gt;= price (1 + margin + flash fee) + gas per token
-///         the auction is restarted after tail seconds or below cusp, for a reward of tip + chip tab
+/// flip  mean of n          bidders * probability that a keeper acts in time * share of the tab that keepers can fund
+///       runner-up's value  v = g * y / (x + g * q) * (1 - bidMargin * mean of 2 / (n + 1))
+///       winner pays        min(v * lot / (1 + bidStep), tab), approximately
+///       winner receives    min(lot, (1 + bidStep) * tab / v) tokens
+/// clip  starting price     topMultiple * oracle price
+///       keepers buy while  g * x * y / (x + g * q)^2 &gt;= price * (1 + keeperMargin + flashFee) + gas per token
+///       keeper's reward    tip + chip * tab, for starting or restarting an auction
 /// </code>
+/// <para>
+/// A flip auction without a bidder stays open for another bidTime, and a keeper must restart it after auctionTime. A
+/// single bidder gets the lot for a zero bid. Collateral that the winner does not receive returns to its owner. A clip
+/// auction must be restarted after the time tail, or when its price falls below the share cusp of the starting price.
+/// </para>
 /// <para>
 /// There are 16 batches. When all are in use, new lots join the most recent batch. Unsold lots stay in their batch.
 /// </para>
 /// <para>
-/// Source: dss, flip.sol, clip.sol, abaci.sol; whiterabbit, "Black Thursday for MakerDAO" for the zero-bid share of 36
-/// %. The bidder model is derived for this component.
+/// Source: dss, flip.sol, clip.sol, abaci.sol; whiterabbit, "Black Thursday for MakerDAO", for the share of zero bids
+/// (36 %). The bidder model is derived for this component.
 /// </para>
 /// </remarks>
 public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepers) : Part
 {
-    private const int Slots = 16;
+    private const int Batches = 16;
     private const int SaleDraw = Loans.FirstProtocolDraw;
     private const int NoBidDraw = SaleDraw + 1;
-    private const int SingleBidDraw = NoBidDraw + Slots;
+    private const int SingleBidDraw = NoBidDraw + Batches;
 
     public sealed record Parameters : PartParameters
     {
@@ -125,19 +128,43 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// </summary>
     public struct Sale
     {
+        /// <summary>Token reserve of the venue.</summary>
         public Vec X;
+
+        /// <summary>Dollar reserve of the venue.</summary>
         public Vec Y;
+
+        /// <summary>One minus the venue's fee.</summary>
         public Vec Gamma;
+
+        /// <summary>Capital that keepers have left.</summary>
         public Vec Capital;
+
+        /// <summary>Tokens sold on the venue in this tick, including sales that precede the auctions.</summary>
         public Vec Sold;
+
+        /// <summary>Tokens that keepers bought in the auctions.</summary>
         public Vec Taken;
+
+        /// <summary>Amount that keepers paid for the tokens.</summary>
         public Vec Paid;
+
+        /// <summary>Keepers' gas cost.</summary>
         public Vec Gas;
+
+        /// <summary>Tokens returned to their owners.</summary>
         public Vec Returned;
+
+        /// <summary>Debt that finished auctions did not raise.</summary>
         public Vec Lost;
+
+        /// <summary>Amount that finished auctions raised in excess of the debt.</summary>
         public Vec Surplus;
+
+        /// <summary>Paths on which keepers can trade.</summary>
         public Mask CanAct;
 
+        /// <summary>Records a purchase by keepers.</summary>
         public void Add(Vec taken, Vec paid, Vec returned, Vec gas)
         {
             Taken += taken;
@@ -150,27 +177,27 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     }
 
     /// <summary>Amount that each batch of auctions still has to raise, including the penalty.</summary>
-    public Lane<Usd> AuctionTab { get; } = Lane.State<Usd>(0, Slots);
+    public Lane<Usd> AuctionTab { get; } = Lane.State<Usd>(0, Batches);
 
     /// <summary>Collateral of each batch.</summary>
-    public Lane<Token> AuctionLot { get; } = Lane.State<Token>(0, Slots);
+    public Lane<Token> AuctionLot { get; } = Lane.State<Token>(0, Batches);
 
     /// <summary>
     /// Debt of each batch less the amount raised. It is negative once part of the penalty is collected.
     /// </summary>
-    public Lane<Usd> AuctionOwed { get; } = Lane.State<Usd>(0, Slots);
+    public Lane<Usd> AuctionOwed { get; } = Lane.State<Usd>(0, Batches);
 
     /// <summary>Starting price of each batch.</summary>
-    public Lane<UsdPerToken> AuctionTop { get; } = Lane.State<UsdPerToken>(0, Slots);
+    public Lane<UsdPerToken> AuctionTop { get; } = Lane.State<UsdPerToken>(0, Batches);
 
     /// <summary>Time since each batch started. For flip auctions, time since bids were last evaluated.</summary>
-    public Lane<Second> AuctionAge { get; } = Lane.State<Second>(0, Slots);
+    public Lane<Second> AuctionAge { get; } = Lane.State<Second>(0, Batches);
 
     /// <summary>Time since each batch of flip auctions started.</summary>
-    public Lane<Second> AuctionDuration { get; } = Lane.State<Second>(0, Slots);
+    public Lane<Second> AuctionDuration { get; } = Lane.State<Second>(0, Batches);
 
     /// <summary>Number of lots in each batch.</summary>
-    public Lane<Count> AuctionCount { get; } = Lane.State<Count>(0, Slots);
+    public Lane<Count> AuctionCount { get; } = Lane.State<Count>(0, Batches);
 
     /// <summary>Collateral in all auctions.</summary>
     [Balance("base")] public Lane<Token> AuctionCollateral { get; } = Lane.State<Token>();
@@ -199,9 +226,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public Vec LossAt(Vec price, int i)
     {
         var loss = Vec.Zero;
-        for (var slot = 0; slot < Slots; slot++)
+        for (var batch = 0; batch < Batches; batch++)
         {
-            loss += Vec.Max(AuctionOwed[slot, i] - AuctionLot[slot, i] * price, 0);
+            loss += Vec.Max(AuctionOwed[batch, i] - AuctionLot[batch, i] * price, 0);
         }
 
         return loss;
@@ -211,10 +238,10 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public Vec PenaltiesAt(Vec price, int i)
     {
         var penalties = Vec.Zero;
-        for (var slot = 0; slot < Slots; slot++)
+        for (var batch = 0; batch < Batches; batch++)
         {
-            var proceeds = Vec.Min(AuctionLot[slot, i] * price, AuctionTab[slot, i]);
-            penalties += Vec.Max(proceeds - AuctionOwed[slot, i], 0);
+            var proceeds = Vec.Min(AuctionLot[batch, i] * price, AuctionTab[batch, i]);
+            penalties += Vec.Max(proceeds - AuctionOwed[batch, i], 0);
         }
 
         return penalties;
@@ -228,8 +255,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
         // A flip auction splits a vault into lots. A clip auction sells it as one lot.
         var isClip = p.Auction == AuctionKind.Clip;
-        var parts = isClip ? context.Positions : context.Seized * (1 / p.LotSize);
-        var lots = Vec.Where(pending, Vec.Max(Vec.Floor(parts + 0.5), 1));
+        var unroundedLots = isClip ? context.Positions : context.Seized * (1 / p.LotSize);
+        var lots = Vec.Where(pending, Vec.Max(Vec.Floor(unroundedLots + 0.5), 1));
         var tab = context.Absorbed * (1 + penalty);
         if (isClip)
         {
@@ -237,26 +264,26 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         }
 
         // The first pass looks for a free batch. If there is none, the second pass adds to the most recent batch.
-        var youngest = new Vec(double.PositiveInfinity);
-        for (var slot = 0; slot < 2 * Slots && pending.Any; slot++)
+        var minAge = new Vec(double.PositiveInfinity);
+        for (var attempt = 0; attempt < 2 * Batches && pending.Any; attempt++)
         {
-            var at = slot % Slots;
-            ref var lot = ref AuctionLot[at, i];
-            ref var top = ref AuctionTop[at, i];
-            ref var age = ref AuctionAge[at, i];
-            ref var run = ref AuctionDuration[at, i];
-            var joins = pending & (slot < Slots ? !(lot > 0) : age <= youngest);
-            youngest = Vec.Min(youngest, age);
+            var batch = attempt % Batches;
+            ref var lot = ref AuctionLot[batch, i];
+            ref var top = ref AuctionTop[batch, i];
+            ref var age = ref AuctionAge[batch, i];
+            ref var duration = ref AuctionDuration[batch, i];
+            var joins = pending & (attempt < Batches ? !(lot > 0) : age <= minAge);
+            minAge = Vec.Min(minAge, age);
             pending &= !joins;
             var combinedLot = lot + Vec.Where(joins, context.Seized);
             var existingShare = Vec.Where(combinedLot > 0, lot / combinedLot);
             top = Vec.Select(joins, top * existingShare + context.Price * p.TopMultiple * (1 - existingShare), top);
             age = Vec.Select(joins, age * existingShare, age);
-            run = Vec.Select(joins, run * existingShare, run);
+            duration = Vec.Select(joins, duration * existingShare, duration);
             lot = combinedLot;
-            AuctionTab[at, i] += Vec.Where(joins, tab);
-            AuctionOwed[at, i] += Vec.Where(joins, context.Absorbed);
-            AuctionCount[at, i] += Vec.Where(joins, lots);
+            AuctionTab[batch, i] += Vec.Where(joins, tab);
+            AuctionOwed[batch, i] += Vec.Where(joins, context.Absorbed);
+            AuctionCount[batch, i] += Vec.Where(joins, lots);
         }
     }
 
@@ -291,11 +318,11 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         Vec tabs = 0;
         Vec lots = 0;
         Vec counts = 0;
-        for (var slot = 0; slot < Slots; slot++)
+        for (var batch = 0; batch < Batches; batch++)
         {
-            tabs += AuctionTab[slot, i];
-            lots += AuctionLot[slot, i];
-            counts += AuctionCount[slot, i];
+            tabs += AuctionTab[batch, i];
+            lots += AuctionLot[batch, i];
+            counts += AuctionCount[batch, i];
         }
 
         InAuction[i] = tabs;
@@ -309,14 +336,14 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     {
         var acts = sale.CanAct & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
         var gas = loans.Liquidators.GasCost(i);
-        for (var slot = 0; slot < Slots; slot++)
+        for (var batch = 0; batch < Batches; batch++)
         {
-            ref var lot = ref AuctionLot[slot, i];
-            ref var tab = ref AuctionTab[slot, i];
-            ref var owed = ref AuctionOwed[slot, i];
-            ref var count = ref AuctionCount[slot, i];
-            ref var age = ref AuctionAge[slot, i];
-            ref var top = ref AuctionTop[slot, i];
+            ref var lot = ref AuctionLot[batch, i];
+            ref var tab = ref AuctionTab[batch, i];
+            ref var owed = ref AuctionOwed[batch, i];
+            ref var count = ref AuctionCount[batch, i];
+            ref var age = ref AuctionAge[batch, i];
+            ref var top = ref AuctionTop[batch, i];
             var open = lot > 0;
             if (open.None)
             {
@@ -337,8 +364,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             var breakEven = price * (1 + keepers.KeeperMargin + keepers.FlashFee) + gas * count / lot;
             var wanted = FixedSpread.SellableAtProfit(breakEven, 1, sale.X, sale.Y, sale.Gamma) - sale.Sold;
             wanted = Vec.Min(wanted, sale.Capital / price);
-            var takes = open & acts & !isOver & (price > 0) & (wanted > 0);
-            if (takes.None)
+            var buys = open & acts & !isOver & (price > 0) & (wanted > 0);
+            if (buys.None)
             {
                 continue;
             }
@@ -346,53 +373,53 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             var tabLeft = tab;
             var lotLeft = lot;
             var (taken, paid) = AuctionRules.Take(ref tabLeft, ref lotLeft, Vec.Max(wanted, 0), price, p.Dust * count);
-            taken = Vec.Where(takes, taken);
-            paid = Vec.Where(takes, paid);
-            var isRaised = takes & !(tabLeft > 0);
-            var ends = takes & (isRaised | !(lotLeft > 0));
-            sale.Add(taken, paid, Vec.Where(isRaised, lotLeft), gas * count * Vec.Where(takes, taken / lot));
+            taken = Vec.Where(buys, taken);
+            paid = Vec.Where(buys, paid);
+            var isRaised = buys & !(tabLeft > 0);
+            var isFinished = buys & (isRaised | !(lotLeft > 0));
+            sale.Add(taken, paid, Vec.Where(isRaised, lotLeft), gas * count * Vec.Where(buys, taken / lot));
             owed -= paid;
-            sale.Lost += Vec.Where(ends, Vec.Max(owed, 0));
-            sale.Surplus += Vec.Where(ends, Vec.Max(-owed, 0));
-            LotsSold[i] += Vec.Where(ends, count);
-            tab = Vec.Select(takes, Vec.Where(!ends, tabLeft), tab);
-            lot = Vec.Select(takes, Vec.Where(!ends, lotLeft), lot);
-            owed = Vec.Where(!ends, owed);
-            count = Vec.Where(!ends, count);
+            sale.Lost += Vec.Where(isFinished, Vec.Max(owed, 0));
+            sale.Surplus += Vec.Where(isFinished, Vec.Max(-owed, 0));
+            LotsSold[i] += Vec.Where(isFinished, count);
+            tab = Vec.Select(buys, Vec.Where(!isFinished, tabLeft), tab);
+            lot = Vec.Select(buys, Vec.Where(!isFinished, lotLeft), lot);
+            owed = Vec.Where(!isFinished, owed);
+            count = Vec.Where(!isFinished, count);
         }
     }
 
     /// <summary>Advances English auctions. Lots whose bidding time has expired go to the highest bidder.</summary>
     private void AdvanceEnglishAuctions(in Tick tick, Loans loans, ref Sale sale, int i)
     {
+        var meanBidders = Vec.Zero;
+        var hasMeanBidders = false;
         // The auction may expire before the bidding time does.
-        var ableBidders = Vec.Zero;
-        var isKnown = false;
         var window = Math.Min(p.BidTime, p.AuctionTime);
-        for (var slot = 0; slot < Slots; slot++)
+        for (var batch = 0; batch < Batches; batch++)
         {
-            ref var age = ref AuctionAge[slot, i];
-            ref var run = ref AuctionDuration[slot, i];
-            var open = AuctionLot[slot, i] > 0;
+            ref var age = ref AuctionAge[batch, i];
+            ref var duration = ref AuctionDuration[batch, i];
+            var open = AuctionLot[batch, i] > 0;
             age = Vec.Where(open, age + Vec.Where(sale.CanAct, tick.Seconds));
-            run += Vec.Where(open, tick.Seconds);
-            var isOver = open & (run - age >= p.AuctionTime);
+            duration += Vec.Where(open, tick.Seconds);
+            var isOver = open & (duration - age >= p.AuctionTime);
             if (isOver.Any)
             {
                 // Keepers restart auctions that expired without a bid.
                 var starts = isOver & sale.CanAct
                     & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
-                sale.Gas += Vec.Where(starts, AuctionCount[slot, i] * loans.Liquidators.GasCost(i));
+                sale.Gas += Vec.Where(starts, AuctionCount[batch, i] * loans.Liquidators.GasCost(i));
                 age = Vec.Where(!starts, age);
-                run = Vec.Where(!starts, run);
+                duration = Vec.Where(!starts, duration);
             }
 
             var due = open & !isOver & sale.CanAct & (age >= window);
             if (due.Any)
             {
-                ableBidders = isKnown ? ableBidders : ComputeMeanBidders(tick, loans.Liquidators, window, i);
-                isKnown = true;
-                Award(tick, loans, ref sale, due, ableBidders, slot, i);
+                meanBidders = hasMeanBidders ? meanBidders : ComputeMeanBidders(tick, loans.Liquidators, window, i);
+                hasMeanBidders = true;
+                Award(tick, loans, ref sale, due, meanBidders, batch, i);
             }
         }
     }
@@ -405,43 +432,44 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             * liquidators.Keepers.ReactionProbability(window, i) * liquidators.GatewayPassShare(i);
     }
 
-    private void Award(in Tick tick, Loans loans, ref Sale sale, Mask due, Vec ableBidders, int slot, int i)
+    /// <summary>Draws the number of bidders for the lots of a batch, and sells the lots that have a bidder.</summary>
+    private void Award(in Tick tick, Loans loans, ref Sale sale, Mask due, Vec meanBidders, int batch, int i)
     {
-        ref var lot = ref AuctionLot[slot, i];
-        ref var tab = ref AuctionTab[slot, i];
-        ref var owed = ref AuctionOwed[slot, i];
-        ref Vec count = ref AuctionCount[slot, i];
-        var n = Vec.Where(due, count);
-        var bidders = ableBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));
+        ref var lot = ref AuctionLot[batch, i];
+        ref var tab = ref AuctionTab[batch, i];
+        ref var owed = ref AuctionOwed[batch, i];
+        ref Vec count = ref AuctionCount[batch, i];
+        var dueLots = Vec.Where(due, count);
+        var bidders = meanBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));
         var pNoBid = LaneMath.Exp(-bidders);
-        var unsold = Counts.Binomial(n, pNoBid, tick.Uniform(NoBidDraw + slot, i));
+        var unsold = Counts.Binomial(dueLots, pNoBid, tick.Uniform(NoBidDraw + batch, i));
         var pSingleBid = Vec.Clamp(bidders * pNoBid / Vec.Max(1 - pNoBid, 1e-300), 0, 1);
-        var free = Counts.Binomial(n - unsold, pSingleBid, tick.Uniform(SingleBidDraw + slot, i));
+        var zeroBidLots = Counts.Binomial(dueLots - unsold, pSingleBid, tick.Uniform(SingleBidDraw + batch, i));
         var lotShare = Vec.Where(due, 1 / count);
-        var freeShare = free * lotShare;
-        var wonShare = (n - unsold - free) * lotShare;
+        var zeroBidShare = zeroBidLots * lotShare;
+        var wonShare = (dueLots - unsold - zeroBidLots) * lotShare;
 
         // Bidders value the lot at the venue's average price for everything sold in this tick.
-        var depth = sale.X + sale.Gamma * (sale.Sold + (freeShare + wonShare) * lot);
-        var value = Vec.Where(
-            depth > 0, sale.Gamma * sale.Y / depth) * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
-        var wonLot = wonShare * lot;
-        var freeLot = freeShare * lot;
-        var (taken, paid) = AuctionRules.Settle(wonShare * tab, wonLot, value, 1 + p.BidStep);
-        sale.Add(taken + freeLot, paid, wonLot - taken, (n - unsold) * loans.Liquidators.GasCost(i));
-        sale.Lost += freeShare * owed + Vec.Max(wonShare * owed - paid, 0);
+        var reserveAfterSale = sale.X + sale.Gamma * (sale.Sold + (zeroBidShare + wonShare) * lot);
+        var averagePrice = Vec.Where(reserveAfterSale > 0, sale.Gamma * sale.Y / reserveAfterSale);
+        var value = averagePrice * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
+        var wonTokens = wonShare * lot;
+        var zeroBidTokens = zeroBidShare * lot;
+        var (taken, paid) = AuctionRules.Settle(wonShare * tab, wonTokens, value, 1 + p.BidStep);
+        sale.Add(taken + zeroBidTokens, paid, wonTokens - taken, (dueLots - unsold) * loans.Liquidators.GasCost(i));
+        sale.Lost += zeroBidShare * owed + Vec.Max(wonShare * owed - paid, 0);
         sale.Surplus += Vec.Max(paid - wonShare * owed, 0);
-        LotsSold[i] += n - unsold;
-        ZeroBidLots[i] += free;
-        ZeroBidCollateral[i] += freeLot * loans.SaleValue(i);
+        LotsSold[i] += dueLots - unsold;
+        ZeroBidLots[i] += zeroBidLots;
+        ZeroBidCollateral[i] += zeroBidTokens * loans.SaleValue(i);
 
-        var ends = due & !(unsold > 0);
-        var unsoldShare = 1 - (freeShare + wonShare);
-        AuctionAge[slot, i] = Vec.Where(!due, AuctionAge[slot, i]);
-        AuctionDuration[slot, i] = Vec.Where(!ends, AuctionDuration[slot, i]);
+        var isFinished = due & !(unsold > 0);
+        var unsoldShare = 1 - (zeroBidShare + wonShare);
+        AuctionAge[batch, i] = Vec.Where(!due, AuctionAge[batch, i]);
+        AuctionDuration[batch, i] = Vec.Where(!isFinished, AuctionDuration[batch, i]);
         count = Vec.Select(due, unsold, count);
-        lot = Vec.Where(!ends, lot * unsoldShare);
-        tab = Vec.Where(!ends, tab * unsoldShare);
-        owed = Vec.Where(!ends, owed * unsoldShare);
+        lot = Vec.Where(!isFinished, lot * unsoldShare);
+        tab = Vec.Where(!isFinished, tab * unsoldShare);
+        owed = Vec.Where(!isFinished, owed * unsoldShare);
     }
 }

@@ -10,21 +10,30 @@ public readonly record struct CohortBalances(Vec Collateral, Vec Debt, Vec Size)
 /// <remarks>
 /// <para>
 /// A cohort has collateral C and debt D. P is the collateral price in units of debt, LT is the liquidation threshold
-/// and f is the cost of a bot's swap:
+/// and f is botCost, the cost of a swap by a bot that manages the position:
 /// </para>
 /// <code>
-/// start       ratios C P / D are log-spaced from minInitialHealthFactor / LT to ratioHigh, with debt weighted by
-///             exp(-decay (ratio / lowest - 1)). Whales are single positions with a common health factor.
-/// health      C P LT / D, and the target ratio is t = targetHealth / LT
-/// defence     below topUpHealthFactor, borrowers add collateral worth t D - C P, or repay D - C P / t, or sell collateral
-///             to repay (t D - C P) / (t - 1/(1 - f))
-/// releverage  above releverageHealthFactor, a bot borrows (C P - t D) / (t - (1 - f))
+/// collateral ratio    C * P / D
+/// health factor       C * P * LT / D
+/// target ratio        t = targetHealth / LT
+/// policy topUp        adds collateral worth t * D - C * P
+/// policy repay        repays D - C * P / t
+/// policy band         sells collateral to repay (t * D - C * P) / (t - 1 / (1 - f))
+/// bot's new loan      (C * P - t * D) / (t - (1 - f))
 /// </code>
+/// <para>
+/// The initial ratios are log-spaced from minInitialHealthFactor / LT to ratioHigh. Whales are single large positions
+/// with a common health factor. Borrowers apply their policy below topUpHealthFactor, and a bot takes a new loan above
+/// releverageHealthFactor.
+/// </para>
 /// <para>
 /// Borrowers monitor their health factor at the oracle price, because the contract liquidates at that price. They trade
 /// collateral at the market price, and abandon a position whose debt exceeds its market value.
 /// </para>
-/// <para>Debts are stored per unit of the debt index, so accruing interest does not update any cohort.</para>
+/// <para>
+/// The debt index is the factor by which debts have grown since the start. Debts are stored divided by it, so accruing
+/// interest does not update any cohort.
+/// </para>
 /// </remarks>
 public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 {
@@ -54,8 +63,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(1.01, 1000)] public Quantity<Number> RatioHigh { get; init; } = new(6);
 
         /// <summary>
-        /// Rate at which debt decays with the collateral ratio CR. A cohort has the weight exp(-decay (CR / lowest CR -
-        /// 1)). A value of 1 gives a mean ratio of about 2.
+        /// Rate at which debt decays with the collateral ratio. A cohort has the weight exp(-ratioDecay * (ratio /
+        /// lowest ratio - 1)). A value of 1 gives a mean ratio of about 2.
         /// </summary>
         [Bounds(0, 20)] public Quantity<Number> RatioDecay { get; init; } = new(1);
 
@@ -117,7 +126,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>Debt of a single position in each cohort. It is only stored if there are whales.</summary>
     public Lane<Usd> CohortSize { get; } = Lane.State<Usd>(0, p.Whales > 0 ? p.Rows : 1);
 
-    /// <summary>Debt index of the cohorts.</summary>
+    /// <summary>Factor by which the cohorts' debts have grown since the start.</summary>
     public Lane<Number> DebtIndex { get; } = Lane.State<Number>(1);
 
     /// <summary>Debt of all cohorts.</summary>
@@ -205,22 +214,24 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * DebtIndex[i], positionSize);
     }
 
-    /// <summary>Moves cohorts below topUpHealthFactor, and bots above releverageHealthFactor, towards
-    /// targetHealth.</summary>
-    public void Defend(in Tick tick, ref BorrowerActions moves, Mask open, Vec included, int i)
+    /// <summary>
+    /// Moves cohorts below topUpHealthFactor, and bots above releverageHealthFactor, towards targetHealth.
+    /// </summary>
+    public void Defend(in Tick tick, ref BorrowerActions actions, Mask isOpen, Vec inclusionProbability, int i)
     {
-        var scaled = moves.Price / DebtIndex[i];
+        var scaledPrice = actions.Price / DebtIndex[i];
 
         // Count the penalties as saved once the price reaches the level at which they would have been charged.
-        var isReached = scaled < RescuedPrice[i];
-        PenaltySaved[i] += Vec.Where(isReached, RescuedPenalty[i]) * moves.DebtUnitPrice;
+        var isReached = scaledPrice < RescuedPrice[i];
+        PenaltySaved[i] += Vec.Where(isReached, RescuedPenalty[i]) * actions.DebtUnitPrice;
         RescuedPenalty[i] = Vec.Where(!isReached, RescuedPenalty[i]);
         RescuedPrice[i] = Vec.Where(!isReached, RescuedPrice[i]);
 
-        var acts = included * (p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1);
+        var reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
+        var actionProbability = inclusionProbability * reactionProbability;
         for (var row = 0; row < Rows; row++)
         {
-            var value = CohortCollateral[row, i] * scaled;
+            var value = CohortCollateral[row, i] * scaledPrice;
             var isWeak = value * rules.Threshold < CohortDebt[row, i] * p.TopUpHealthFactor;
             if (isWeak.None)
             {
@@ -228,95 +239,97 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             }
 
             var (collateral, debt, _) = GetCohort(row, i);
-            var isWorthRescuing = moves.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
-            var canAct = isWeak & open & isWorthRescuing;
+            var isWorthRescuing =
+                actions.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
+            var canAct = isWeak & isOpen & isWorthRescuing;
             if (canAct.Any)
             {
-                RestoreHealth(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                RestoreHealth(ref actions, canAct & (tick.Uniform(FirstDraw + row, i) < actionProbability), row, i);
             }
         }
 
         // A cohort is never both weak and strong, so the two loops can use the same random draw.
         for (var row = Rows - 1; row >= 0 && p.Policy == BorrowerPolicy.Band; row--)
         {
-            var isStrong = CohortCollateral[row, i] * scaled * rules.Threshold > CohortDebt[row,
-                i] * p.ReleverageHealthFactor;
+            var value = CohortCollateral[row, i] * scaledPrice;
+            var isStrong = value * rules.Threshold > CohortDebt[row, i] * p.ReleverageHealthFactor;
             if ((isStrong | !(CohortDebt[row, i] > 0)).None)
             {
                 break;
             }
 
-            var canAct = isStrong & open & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
+            var canAct = isStrong & isOpen & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
             if (canAct.Any)
             {
-                Releverage(ref moves, canAct & (tick.Uniform(FirstDraw + row, i) < acts), row, i);
+                Releverage(ref actions, canAct & (tick.Uniform(FirstDraw + row, i) < actionProbability), row, i);
             }
         }
 
-        Collateral[i] += moves.Pledged - moves.Withdrawn;
-        BorrowersDebt[i] = Vec.Max(BorrowersDebt[i] + (moves.Borrowed + moves.Fees) - moves.Repaid, 0);
-        PenaltySaved[i] -= moves.SwapCost * moves.DebtUnitPrice;
-        Defended[i] = (moves.Repaid + Vec.Where(!(moves.Borrowed > 0), moves.Pledged * moves.MarketPrice))
-            * moves.DebtUnitPrice;
+        Collateral[i] += actions.Pledged - actions.Withdrawn;
+        BorrowersDebt[i] = Vec.Max(BorrowersDebt[i] + (actions.Borrowed + actions.Fees) - actions.Repaid, 0);
+        PenaltySaved[i] -= actions.SwapCost * actions.DebtUnitPrice;
+        Defended[i] = (actions.Repaid + Vec.Where(!(actions.Borrowed > 0), actions.Pledged * actions.MarketPrice))
+            * actions.DebtUnitPrice;
     }
 
-    private void RestoreHealth(ref BorrowerActions moves, Mask acts, int row, int i)
+    private void RestoreHealth(ref BorrowerActions actions, Mask acts, int row, int i)
     {
         ref var collateral = ref CohortCollateral[row, i];
         ref var scaledDebt = ref CohortDebt[row, i];
         var debt = scaledDebt * DebtIndex[i];
-        var value = collateral * moves.Price;
+        var value = collateral * actions.Price;
         var cash = CohortCash[row, i];
-        acts &= p.Policy == BorrowerPolicy.TopUp ? moves.SupplyCapacity > 0 : acts;
+        acts &= p.Policy == BorrowerPolicy.TopUp ? actions.SupplyCapacity > 0 : acts;
         RecordAvoidedPenalty(acts, collateral, scaledDebt, debt, i);
         var target = p.TargetHealth / rules.Threshold;
         switch (p.Policy)
         {
             case BorrowerPolicy.TopUp:
-                var premium = moves.OraclePremium;
+                var premium = actions.OraclePremium;
                 var added = Vec.Where(
-                    acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, moves.SupplyCapacity)));
-                collateral += added / moves.Price;
+                    acts, Vec.Min(target * debt - value, Vec.Min(cash * premium, actions.SupplyCapacity)));
+                collateral += added / actions.Price;
                 CohortCash[row, i] = Vec.Select(added < cash * premium, cash - added / premium, 0);
-                moves.Pledged += added / moves.Price;
-                moves.SupplyCapacity -= added;
+                actions.Pledged += added / actions.Price;
+                actions.SupplyCapacity -= added;
                 break;
             case BorrowerPolicy.Repay:
                 var repaid = Vec.Where(acts, Vec.Min(debt - value * (1 / target), cash));
                 scaledDebt -= repaid / DebtIndex[i];
                 CohortCash[row, i] -= repaid;
-                moves.Repaid += repaid;
+                actions.Repaid += repaid;
                 break;
             default:
-                var saleCost = moves.SaleCostAtOracle(p.BotCost);
-                var swapped = Vec.Where(acts, Vec.Min(FixedSpread.RebalanceDown(value, debt, target, saleCost), debt));
-                var sold = Vec.Min(swapped / (moves.MarketPrice * (1 - p.BotCost)), collateral);
+                var saleCost = actions.SaleCostAtOracle(p.BotCost);
+                var neededRepayment = FixedSpread.RebalanceDown(value, debt, target, saleCost);
+                var swapped = Vec.Where(acts, Vec.Min(neededRepayment, debt));
+                var sold = Vec.Min(swapped / (actions.MarketPrice * (1 - p.BotCost)), collateral);
                 collateral -= sold;
                 scaledDebt = Vec.Max(scaledDebt - swapped / DebtIndex[i], 0);
-                moves.Repaid += swapped;
-                moves.Withdrawn += sold;
-                moves.SwapCost += Vec.Max(sold * moves.MarketPrice - swapped, 0);
+                actions.Repaid += swapped;
+                actions.Withdrawn += sold;
+                actions.SwapCost += Vec.Max(sold * actions.MarketPrice - swapped, 0);
                 break;
         }
     }
 
-    private void Releverage(ref BorrowerActions moves, Mask acts, int row, int i)
+    private void Releverage(ref BorrowerActions actions, Mask acts, int row, int i)
     {
         var debt = CohortDebt[row, i] * DebtIndex[i];
-        var value = CohortCollateral[row, i] * moves.Price;
-        var fee = moves.LoanFee;
-        var wanted = moves.LoanToReach(p.TargetHealth / rules.Threshold, value, debt, p.BotCost);
-        var available = Vec.Min(moves.Cash, moves.SupplyCapacity / moves.OraclePremium);
-        var room = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), available);
-        var borrowed = Vec.Where(acts, Vec.Max(Vec.Min(wanted, room), 0));
-        var bought = borrowed * (1 - p.BotCost) / moves.MarketPrice;
+        var value = CohortCollateral[row, i] * actions.Price;
+        var fee = actions.LoanFee;
+        var wanted = actions.LoanToReach(p.TargetHealth / rules.Threshold, value, debt, p.BotCost);
+        var available = Vec.Min(actions.Cash, actions.SupplyCapacity / actions.OraclePremium);
+        var maxLoan = Vec.Min((value * rules.LoanToValue - debt) / (1 + fee), available);
+        var borrowed = Vec.Where(acts, Vec.Max(Vec.Min(wanted, maxLoan), 0));
+        var bought = borrowed * (1 - p.BotCost) / actions.MarketPrice;
         CohortCollateral[row, i] += bought;
         CohortDebt[row, i] += borrowed * (1 + fee) / DebtIndex[i];
-        moves.Cash -= borrowed;
-        moves.SupplyCapacity -= borrowed * moves.OraclePremium;
-        moves.Borrowed += borrowed;
-        moves.Fees += borrowed * fee;
-        moves.Pledged += bought;
+        actions.Cash -= borrowed;
+        actions.SupplyCapacity -= borrowed * actions.OraclePremium;
+        actions.Borrowed += borrowed;
+        actions.Fees += borrowed * fee;
+        actions.Pledged += bought;
     }
 
     /// <summary>
@@ -399,20 +412,21 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// </summary>
     public void UpdateTriggerPrices(int i)
     {
-        var liquidatable = 1 / rules.Threshold * (1 + 1e-12);
-        Vec first = CohortCollateral[0, i];
-        Trigger[i] = Vec.Where(first > 0, CohortDebt[0, i] / first * liquidatable);
+        // The factors 1 + 1e-12 and 1 - 1e-12 keep rounding errors from delaying a trigger.
+        var liquidationRatio = 1 / rules.Threshold * (1 + 1e-12);
+        Vec weakestCollateral = CohortCollateral[0, i];
+        Trigger[i] = Vec.Where(weakestCollateral > 0, CohortDebt[0, i] / weakestCollateral * liquidationRatio);
         if (p.Policy != BorrowerPolicy.Passive)
         {
-            var acts = DebtPerToken(0, 1, i) * (liquidatable * p.TopUpHealthFactor);
-            Trigger[i] = Vec.Max(Vec.Max(Trigger[i], acts), RescuedPrice[i]);
+            var defencePrice = DebtPerToken(0, 1, i) * (liquidationRatio * p.TopUpHealthFactor);
+            Trigger[i] = Vec.Max(Vec.Max(Trigger[i], defencePrice), RescuedPrice[i]);
         }
 
         if (p.Policy == BorrowerPolicy.Band)
         {
             var strongest = DebtPerToken(Rows - 1, -1, i);
-            var rise = strongest * (p.ReleverageHealthFactor / rules.Threshold * (1 - 1e-12));
-            ReleverageTrigger[i] = Vec.Select(strongest > 0, rise, UnreachablePrice);
+            var releveragePrice = strongest * (p.ReleverageHealthFactor / rules.Threshold * (1 - 1e-12));
+            ReleverageTrigger[i] = Vec.Select(strongest > 0, releveragePrice, UnreachablePrice);
         }
     }
 
@@ -425,8 +439,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         var found = Vec.Zero;
         for (; row >= 0 && row < Rows && !(found > 0).All; row += step)
         {
-            var acts = (CohortCollateral[row, i] > 0) & (CohortCash[row, i] > 0);
-            found = Vec.Select(found > 0, found, Vec.Where(acts, CohortDebt[row, i] / CohortCollateral[row, i]));
+            var canAct = (CohortCollateral[row, i] > 0) & (CohortCash[row, i] > 0);
+            found = Vec.Select(found > 0, found, Vec.Where(canAct, CohortDebt[row, i] / CohortCollateral[row, i]));
         }
 
         return found;

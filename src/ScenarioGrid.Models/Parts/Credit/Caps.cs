@@ -3,8 +3,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Limits on the collateral that a market accepts and on the debt that it allows.</summary>
 /// <remarks>
 /// <code>
-/// supplyRoom = supplyCap supplyCapMultiple / initial price - tokens pledged
-/// lendable   = min(cash, borrowCap borrowCapMultiple - debt)
+/// supplyRoom = supplyCap * supplyCapMultiple / initial price - tokens pledged
+/// lendable   = min(cash, borrowCap * borrowCapMultiple - debt)
 /// </code>
 /// <para>
 /// Both caps are amounts of tokens, so neither a price move nor an oracle error changes the remaining capacity. Source:

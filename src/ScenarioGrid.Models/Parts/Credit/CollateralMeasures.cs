@@ -2,9 +2,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Measures of a lender's collateral at the market price.</summary>
 /// <remarks>
+/// <para>
+/// LTV is the maximum loan-to-value ratio. The purchase price is the lower of the venue's spot price and the market
+/// price:
+/// </para>
 /// <code>
-/// idle        = max(1 - debt / (threshold value), 0)
-/// mispricing  = max(oracle / cost - 1, 0) LTV / (1 - LTV)       cost: the lower of venue spot and market price
+/// idleCollateral     = max(1 - debt / (liquidationThreshold * collateral value), 0)
+/// oraclePremiumRatio = max(oracle price / purchase price - 1, 0) * LTV / (1 - LTV)
 /// </code>
 /// </remarks>
 /// <param name="liquidationThreshold">Share of the collateral value that debt may reach.</param>
@@ -37,7 +41,7 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
     {
         var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);
-        OraclePremiumRatio[i] = Vec.Where(
-            loanToValue > 0, premium * loanToValue / Vec.Max(1 - loanToValue, MinHaircut));
+        var haircut = Vec.Max(1 - loanToValue, MinHaircut);
+        OraclePremiumRatio[i] = Vec.Where(loanToValue > 0, premium * loanToValue / haircut);
     }
 }

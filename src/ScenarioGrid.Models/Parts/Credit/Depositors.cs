@@ -3,17 +3,17 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Deposit flows of a lending pool: ordinary turnover, bank runs and the withdrawal queue.</summary>
 /// <remarks>
 /// <para>
-/// The tick lasts D years. At its start, S is the deposits, Q the queued withdrawals, U the utilisation, r the supply
-/// rate and P the market price. S0 and r0 are initial values. I is the sum of reserve, insurance fund, backstop and
-/// external cover:
+/// The tick lasts dt years. At its start, S is the deposits, Q the queued withdrawals, U the utilisation and r the
+/// supply rate. S0 and r0 are initial values. I is the sum of reserve, insurance fund, backstop and external insurance:
 /// </para>
 /// <code>
-/// loss    = (uncovered bad debt + max(0, collateral shortfall of open loans at P - I)) / S
-/// fear    = loss + lockInLoss max(0, U - lockInUtilisation) / (1 - lockInUtilisation)
-/// left    = (S - Q) (1 - exp(-(depositTurnover + depositRunSpeed fear) D))
-/// joined  = depositTurnover D S0 max(0, r - loss) / r0          new depositors share the loss
-/// paid    = min(Q + left, cash + joined, S - uncovered)         0 while the chain is down
-/// S'      = S + joined - paid,   Q' = Q + left - paid,   cash' = cash + joined - paid
+/// loss       = (uncovered bad debt + max(0, shortfall of open loans at the market price - I)) / S
+/// fear       = loss + lockInLoss * max(0, U - lockInUtilisation) / (1 - lockInUtilisation)
+/// requested  = (S - Q) * (1 - exp(-(depositTurnover + depositRunSpeed * fear) * dt))
+/// deposited  = depositTurnover * dt * S0 * max(0, r - loss) / r0
+/// withdrawn  = min(Q + requested, cash + deposited, S - uncovered bad debt), or 0 while the chain is down
+/// next S     = S + deposited - withdrawn
+/// next Q     = Q + requested - withdrawn
 /// </code>
 /// <para>
 /// Withdrawals are paid at par, so a loss falls on the remaining depositors, which gives them a reason to run.
@@ -84,23 +84,24 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var pool = loans.LoanPool;
         var deposits = pool.Deposits[i];
         Vec lockInStart = p.LockInUtilisation;
-        var rateStart = pool.InitialSupplyRate;
+        var initialRate = pool.InitialSupplyRate;
         var unrealisedLoss = loans.Shortfall(loans.MarketPrice(i) / loans.DebtUnitPrice(i), i) + inventoryLoss;
-        var insured = (pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i]) / loans.DebtUnitPrice(
-            i);
-        var lost = Vec.Max(pool.Uncovered[i] - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
+        var insuredDollars = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
+        var insured = insuredDollars / loans.DebtUnitPrice(i);
+        var uninsuredLoss = Vec.Max(pool.Uncovered[i] - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
-        var loss = Vec.Where(lost > 0, Vec.Min(lost / deposits, 1));
+        var lossShare = Vec.Where(uninsuredLoss > 0, Vec.Min(uninsuredLoss / deposits, 1));
         var lockedIn = Vec.Max(pool.Utilisation[i] - lockInStart, 0) / (1 - lockInStart);
-        var speed = p.DepositTurnover + p.DepositRunSpeed * (loss + p.LockInLoss * lockedIn);
+        var speed = p.DepositTurnover + p.DepositRunSpeed * (lossShare + p.LockInLoss * lockedIn);
         var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * -LaneMath.Expm1(speed * -tick.Years);
         var relativeYield = Vec.Select(
-            rateStart > 0, Vec.Max(pool.SupplyRate[i] - loss, 0) / rateStart, (loss <= 0).ToIndicator());
+            initialRate > 0, Vec.Max(pool.SupplyRate[i] - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
         var isUp = loans.Liquidators.Keepers.IsOpen(i);
         Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
         var requested = pool.QueuedWithdrawals[i] + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - pool.Uncovered[i]), 0);
-        var paid = Withdrawn[i] = Vec.Where(isUp, Vec.Min(requested, payable));
+        var paid = Vec.Where(isUp, Vec.Min(requested, payable));
+        Withdrawn[i] = paid;
         pool.QueuedWithdrawals[i] = requested - paid;
         pool.Cash[i] = Vec.Max(pool.Cash[i] + Deposited[i] - paid, 0);
         pool.Deposits[i] += Deposited[i] - paid;

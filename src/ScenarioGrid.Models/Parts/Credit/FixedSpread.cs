@@ -9,7 +9,8 @@ internal readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask 
 /// <summary>Closed-form expressions for over-collateralised debt and for liquidations that pay a fixed bonus.</summary>
 /// <remarks>
 /// <para>
-/// Source: aave-v3-core, LiquidationLogic.sol. The other formulas follow from it algebraically. b is 1 plus the bonus.
+/// Source: aave-v3-core, LiquidationLogic.sol. The other formulas follow from it algebraically. A bonus factor is 1
+/// plus the liquidation bonus.
 /// </para>
 /// </remarks>
 internal static class FixedSpread
@@ -18,23 +19,24 @@ internal static class FixedSpread
     /// Computes the largest allowed liquidation: closeFactor times the debt, limited by the collateral.
     /// </summary>
     public static LiquidationAmounts ComputeMaxLiquidation(
-        Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonus)
+        Vec collateral, Vec price, Vec debt, Vec closeFactor, Vec bonusFactor)
     {
         var value = collateral * price;
         var maxRepayment = closeFactor * debt;
-        var exhausts = maxRepayment * bonus >= value;
-        var repaid = Vec.Select(exhausts, value / bonus, maxRepayment);
-        return new LiquidationAmounts(repaid, Vec.Select(exhausts, collateral, repaid * bonus / price), exhausts);
+        var exhausts = maxRepayment * bonusFactor >= value;
+        var repaid = Vec.Select(exhausts, value / bonusFactor, maxRepayment);
+        return new LiquidationAmounts(repaid, Vec.Select(exhausts, collateral, repaid * bonusFactor / price), exhausts);
     }
 
     /// <summary>
-    /// Returns a bonus factor that the position's equity can pay: min(b, 1 + slope (CR - 1)), and at least 1.
+    /// Returns a bonus factor that the equity of a position with the given collateral ratio can pay.
     /// </summary>
-    public static Vec DynamicBonus(Vec ratio, double bonus, double slope) =>
-        Vec.Clamp(1 + slope * (ratio - 1), 1, bonus);
+    public static Vec DynamicBonus(Vec ratio, double bonusFactor, double slope) =>
+        Vec.Clamp(1 + slope * (ratio - 1), 1, bonusFactor);
 
     /// <summary>
-    /// Returns the debt to repay from collateral sales to reach ratio r at swap cost f: (r D - C)/(r - 1/(1 - f)).
+    /// Returns the debt to repay from collateral sales, at the given swap cost, to raise a position to a collateral
+    /// ratio.
     /// </summary>
     public static Vec RebalanceDown(Vec collateralValue, Vec debt, double ratio, Vec cost) =>
         (ratio * debt - collateralValue) * (1 / (ratio - 1 / (1 - cost)));
@@ -46,9 +48,9 @@ internal static class FixedSpread
         (collateralValue - ratio * debt) * (1 / (ratio - (1 - cost)));
 
     /// <summary>
-    /// Returns the tokens that can be sold to a constant-product pool before the marginal proceeds fall below the cost:
-    /// (sqrt(g b x y / P) - x)/g.
+    /// Returns the tokens that can be sold to a constant-product pool before the marginal proceeds fall below their
+    /// cost, which is price / bonusFactor. The fee factor is 1 minus the pool's fee.
     /// </summary>
-    public static Vec SellableAtProfit(Vec price, Vec bonus, Vec x, Vec y, Vec gamma) =>
-        (Vec.Sqrt(gamma * bonus * x * y / price) - x) / gamma;
+    public static Vec SellableAtProfit(Vec price, Vec bonusFactor, Vec baseReserve, Vec quoteReserve, Vec feeFactor) =>
+        (Vec.Sqrt(feeFactor * bonusFactor * baseReserve * quoteReserve / price) - baseReserve) / feeFactor;
 }

@@ -8,7 +8,7 @@ public sealed class InsuranceCover : Part
     /// <summary>Compensation paid to the protocol's users in this tick.</summary>
     public Lane<Usd> CoverPaid { get; } = Lane.Inbox<Usd>();
 
-    /// <summary>Remaining insurance cover. Users do not run over a loss that it covers.</summary>
+    /// <summary>Remaining insurance cover. Users do not withdraw in panic because of a loss that is covered.</summary>
     public Lane<Usd> CoverLeft { get; } = Lane.Inbox<Usd>();
 
     /// <summary>

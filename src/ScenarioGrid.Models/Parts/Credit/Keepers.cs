@@ -5,12 +5,14 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Reaction time, block inclusion and gas cost of the keepers that liquidate positions for a reward.</summary>
 /// <remarks>
 /// <code>
-/// reacting = 1 - exp(-time / (latency + delay of the gateway))
-/// included = 1 - (1 - inclusion)^blocks
+/// probability of reacting in time = 1 - exp(-time / (keeperLatency + gatewayDelay))
+/// probability of inclusion        = 1 - (1 - inclusion)^blocks
 /// </code>
 /// </remarks>
 /// <param name="p">Parameters.</param>
-/// <param name="gatewayDelay">Route to the delay of the requests that keepers send through a gateway.</param>
+/// <param name="gatewayDelay">
+/// Slot and output, such as "gateway.delay", that give the delay of keepers' requests on their way to the chain.
+/// </param>
 public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
 {
     public sealed record Parameters : PartParameters

@@ -49,7 +49,7 @@ public struct LiquidationContext
     /// <summary>Debt written off.</summary>
     public Vec BadDebt;
 
-    /// <summary>Liquidatable debt left open.</summary>
+    /// <summary>Debt that is liquidatable but was not liquidated in this tick.</summary>
     public Vec Late;
 
     /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
@@ -68,8 +68,9 @@ public struct LiquidationContext
     public readonly Vec ShareWithinBlockCapacity(in Position position) =>
         Vec.Min(RemainingBlockCapacity * position.Size / position.Debt, 1);
 
-    /// <summary>Returns the paths on which a position would be liquidatable if the oracle showed the market
-    /// price.</summary>
+    /// <summary>
+    /// Returns the paths on which a position would be liquidatable if the oracle showed the market price.
+    /// </summary>
     public readonly Mask IsLiquidatableAtMarket(Vec collateral, Vec debt, double threshold)
     {
         var value = collateral * MarketPrice;

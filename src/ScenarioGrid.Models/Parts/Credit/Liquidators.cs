@@ -24,10 +24,13 @@ public enum KeeperGasPolicy
 
 /// <summary>Keepers that repay debt or buy seized collateral, and then sell the collateral on a venue.</summary>
 /// <remarks>
+/// <para>
+/// Phi is the standard normal distribution function. The sufficient bid share is 1 unless the gas policy is static:
+/// </para>
 /// <code>
-/// probability = reacting included (1 - rejected), which the static gas policy multiplies by
-///               Phi(ln(staticBid mean gas / gas) / bidSpread)
-/// capital'    = keeperCapital - cost of unsold collateral
+/// sufficient bid share  = Phi(ln(staticBid * mean gas price / gas price) / bidSpread)
+/// probability of acting = P(reacts in time) * P(included) * (1 - share rejected) * sufficient bid share
+/// capital left          = keeperCapital - cost of unsold collateral
 /// </code>
 /// <para>
 /// A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself. Money is
@@ -144,16 +147,19 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     public void Settle(int i)
     {
         var fillsNextTick = Sales.Latency[i] < 1.5;
-        var newer = Vec.Where(!fillsNextTick, Sold[i]);
-        var newerCost = Vec.Where(!fillsNextTick, Spent[i]);
-        var due = Sales.Open[i] + (Sold[i] - newer);
-        var dueCost = InFlight[i] + (Spent[i] - newerCost);
-        var share = Sales.Fill[i];
-        KeeperProfit[i] = share * due * Sales.AveragePrice[i] - share * dueCost * DebtCost(i);
-        Unsold[i] = due * (1 - share);
-        Sales.Open[i] = Unsold[i] + newer;
-        InFlight[i] = dueCost * (1 - share) + newerCost;
-        Keepers.GasUsed[i] = Sales.Order[i] = Sold[i] = Spent[i] = 0;
+        var notYetDue = Vec.Where(!fillsNextTick, Sold[i]);
+        var notYetDueCost = Vec.Where(!fillsNextTick, Spent[i]);
+        var due = Sales.Open[i] + (Sold[i] - notYetDue);
+        var dueCost = InFlight[i] + (Spent[i] - notYetDueCost);
+        var filledShare = Sales.Fill[i];
+        KeeperProfit[i] = filledShare * due * Sales.AveragePrice[i] - filledShare * dueCost * DebtCost(i);
+        Unsold[i] = due * (1 - filledShare);
+        Sales.Open[i] = Unsold[i] + notYetDue;
+        InFlight[i] = dueCost * (1 - filledShare) + notYetDueCost;
+        Keepers.GasUsed[i] = 0;
+        Sales.Order[i] = 0;
+        Sold[i] = 0;
+        Spent[i] = 0;
     }
 
     /// <summary>Offers unfilled tokens again, updates the mean gas price and publishes the gas loop gain.</summary>
@@ -162,8 +168,8 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         Sales.Order[i] += Vec.Where(Sales.Latency[i] < 1.5, Unsold[i]);
         if (p.GasPolicy == KeeperGasPolicy.Static)
         {
-            GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * -LaneMath.Expm1(
-                -tick.Seconds / p.GasBidLookback);
+            var weight = -LaneMath.Expm1(-tick.Seconds / p.GasBidLookback);
+            GasMean[i] += (Keepers.GasCost.GasPrice[i] - GasMean[i]) * weight;
         }
 
         if (p.GasPolicy == KeeperGasPolicy.Dynamic || (FeeResponse[i] > 0).None)
@@ -177,31 +183,37 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
     }
 
     /// <summary>Adds the unrealised profit of unsettled sales at a price to keepers' profit.</summary>
-    public void MarkToMarket(Vec price, int i) => KeeperProfit[i] += (Sold[i] + Sales.Open[i]) * price
-        * (1 - Sales.Fee[i]) - (Spent[i] + InFlight[i]) * DebtCost(i);
+    public void MarkToMarket(Vec price, int i)
+    {
+        var proceeds = (Sold[i] + Sales.Open[i]) * price * (1 - Sales.Fee[i]);
+        KeeperProfit[i] += proceeds - (Spent[i] + InFlight[i]) * DebtCost(i);
+    }
 
     /// <summary>
-    /// Returns the constant-product reserves that keepers expect after pending sales have executed. For a venue with a
-    /// liquidity ladder, these are the reserves of a pool with the same depth down to 10 % below the spot price.
+    /// Returns the constant-product reserves that keepers expect after pending sales have executed. If the venue
+    /// reports its depth at several prices (a liquidity ladder), these are the reserves of a pool with the same depth
+    /// down to 10 % below the spot price.
     /// </summary>
     public (Vec Base, Vec Quote) GetExpectedReserves(int i)
     {
-        var cost = DebtCost(i);
-        var x = Sales.Reserve[i];
-        var y = ReserveQuote[i] / cost;
-        var waiting = Unsold[i];
+        var debtCost = DebtCost(i);
+        var baseReserve = Sales.Reserve[i];
+        var quoteReserve = ReserveQuote[i] / debtCost;
+        var unsold = Unsold[i];
         var hasLadder = Sales.HasLadder[i];
-        var pool = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
-        x = Vec.Select(hasLadder, pool, x);
-        y = Vec.Select(hasLadder, pool * Sales.Spot[i] / cost, y);
-        var after = x + waiting * (1 - Sales.Fee[i]);
-        return (Vec.Select(waiting > 0, after, x), Vec.Select(waiting > 0, x * y / after, y));
+        var equivalentReserve = Vec.Max(Sales.EquivalentReserve(i, LiquidityLadder.Bins - 1), 1e-9);
+        baseReserve = Vec.Select(hasLadder, equivalentReserve, baseReserve);
+        quoteReserve = Vec.Select(hasLadder, equivalentReserve * Sales.Spot[i] / debtCost, quoteReserve);
+        var baseAfterSales = baseReserve + unsold * (1 - Sales.Fee[i]);
+        var hasUnsold = unsold > 0;
+        var quoteAfterSales = Vec.Select(hasUnsold, baseReserve * quoteReserve / baseAfterSales, quoteReserve);
+        return (Vec.Select(hasUnsold, baseAfterSales, baseReserve), quoteAfterSales);
     }
 
     /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
     public Vec ActionProbability(in Tick tick, int i) =>
-        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i) * GatewayPassShare(
-            i) * SufficientBidShare(i);
+        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i)
+        * GatewayPassShare(i) * SufficientBidShare(i);
 
     /// <summary>Returns the share of keepers' requests that reach the chain.</summary>
     public Vec GatewayPassShare(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);
@@ -215,15 +227,17 @@ public sealed class Liquidators(Liquidators.Parameters p) : Part
         : Keepers.InclusionProbability(blocks, i);
 
     /// <summary>
-    /// Returns the share of keepers whose gas bid is high enough. For the static policy this is Phi(ln(bid / gas price)
-    /// / spread).
+    /// Returns the share of keepers whose gas bid is high enough.
     /// </summary>
     public Vec SufficientBidShare(int i)
     {
-        var gas = Keepers.GasCost.GasPrice[i];
-        return p.GasPolicy != KeeperGasPolicy.Static || (gas > 0).None
-            ? 1
-            : Vec.Select(gas > 0, Bids.InclusionProbability(LaneMath.Log(p.StaticBid * GasMean[i] / gas), p.BidSpread),
-                1);
+        var gasPrice = Keepers.GasCost.GasPrice[i];
+        if (p.GasPolicy != KeeperGasPolicy.Static || (gasPrice > 0).None)
+        {
+            return 1;
+        }
+
+        var logBidRatio = LaneMath.Log(p.StaticBid * GasMean[i] / gasPrice);
+        return Vec.Select(gasPrice > 0, Bids.InclusionProbability(logBidRatio, p.BidSpread), 1);
     }
 }

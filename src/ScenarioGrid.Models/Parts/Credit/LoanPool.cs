@@ -3,12 +3,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Balance sheet of a lending pool: cash, deposits, interest and the loss waterfall.</summary>
 /// <remarks>
 /// <code>
-/// interest    U = D / (cash + D), kinked rate r(U), index growth n r + n(n-1)/2 r^2 + n(n-1)(n-2)/6 r^3
-/// waterfall   reserve, insurance fund, safety stake and minted tokens, then depositors or holders
-/// tokens      sale proceeds per dollar of initial value = min(move^beta, 1) (1 - impact)
+/// utilisation           = debt / (cash + debt)
+/// backstop token price  = min((collateral price / its initial value)^tokenBeta, 1) * (1 - mintImpact)
 /// </code>
 /// <para>
-/// Amounts are in units of the borrowed token. The variable move is the collateral price divided by its initial value.
+/// Interest rates follow a <see cref="RateCurve"/> of the utilisation. A loss falls on the reserve, the insurance fund,
+/// the backstop tokens (slashed stake, then minted tokens) and finally on depositors or stablecoin holders. Amounts are
+/// in units of the borrowed token.
 /// </para>
 /// </remarks>
 public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double initialDebt) : Part
@@ -127,7 +128,8 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Cash[i] = initialDebt * (1 / p.InitialUtilisation - 1);
         Deposits[i] = rules.Mints ? initialDebt : Cash[i] + initialDebt;
-        Waterfall.Fund[i] = Insurance[i] = p.InitialInsuranceFund;
+        Waterfall.Fund[i] = p.InitialInsuranceFund;
+        Insurance[i] = p.InitialInsuranceFund;
         Utilisation[i] = p.InitialUtilisation;
     }
 

@@ -8,12 +8,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </summary>
 /// <remarks>
 /// <code>
-/// demand      dD/dt = -elasticity (r - external rate) D, with growth limited by the available cash
+/// change in debt per year = -rateElasticity * (borrow rate - externalRate) * debt, limited by the available cash
 /// </code>
 /// <para>
 /// If the slot <c>borrowed</c> names the borrowed token, debts, cash and deposits are measured in units of that token,
-/// scaled so that one unit is initially worth one dollar. P is the collateral price in that unit, so a rise in the
-/// borrowed token triggers liquidations just as a fall in the collateral does. Dollar outputs use the current price.
+/// scaled so that one unit is initially worth one dollar. The collateral is priced in this unit of debt, so a rise in
+/// the borrowed token triggers liquidations just as a fall in the collateral does. Dollar outputs use the current
+/// price.
 /// </para>
 /// </remarks>
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
@@ -22,6 +23,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public const int FirstProtocolDraw = 1000;
 
     private const int KeeperDraw = 0;
+
+    // Values of Position.Number.
+    private const int AttackerNumber = 1;
+    private const int FirstCohortNumber = 2;
 
     public sealed record Parameters : PartParameters
     {
@@ -209,26 +214,34 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Liquidators.GasMean[i] = Liquidators.Keepers.GasCost.GasPrice[i];
         Debt[i] = p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
-        BorrowLimit[i] = CapitalEfficiency[i] = rules.LoanToValue / (1 + LoanFee[i]);
+        BorrowLimit[i] = rules.LoanToValue / (1 + LoanFee[i]);
+        CapitalEfficiency[i] = BorrowLimit[i];
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
 
     /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
-    /// <returns>True if the price has crossed a trigger, or the attacker's loan is liquidatable, on any path.</returns>
+    /// <returns>True if, on any path, a borrower has reason to act or a loan may be liquidatable.</returns>
     public bool Begin(in Tick tick, int i)
     {
         PriceCheck.Update(tick, i);
         Liquidators.Settle(i);
-        BaseIn[i] = BaseOut[i] = AttackBorrowed[i] = 0;
+        BaseIn[i] = 0;
+        BaseOut[i] = 0;
+        AttackBorrowed[i] = 0;
         AttackRequested[i] = AttackDebt[i];
-        Buy[i] = Liquidated[i] = BonusPaid[i] = LateLiquidations[i] = FalseLiquidations[i] = Borrowers.Defended[i] = 0;
+        Buy[i] = 0;
+        Liquidated[i] = 0;
+        BonusPaid[i] = 0;
+        LateLiquidations[i] = 0;
+        FalseLiquidations[i] = 0;
+        Borrowers.Defended[i] = 0;
 
         // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
         var isUp = Liquidators.Keepers.IsOpen(i);
         var borrowed = Borrowers.BorrowersDebt[i];
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
-        var excess = LoanPool.BorrowRate[i] - p.ExternalRate;
-        var change = Vec.Max(-p.RateElasticity * tick.Years * excess * borrowed, -borrowed);
+        var excessRate = LoanPool.BorrowRate[i] - p.ExternalRate;
+        var change = Vec.Max(-p.RateElasticity * tick.Years * excessRate * borrowed, -borrowed);
         change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
         var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
         Borrowers.DebtIndex[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
@@ -242,9 +255,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             LendToAttacker(price, i);
         }
 
-        var scaled = price / Borrowers.DebtIndex[i];
-        return ((scaled < Borrowers.Trigger[i]) | (scaled > Borrowers.ReleverageTrigger[i])
-            | (AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i])).Any;
+        var scaledPrice = price / Borrowers.DebtIndex[i];
+        var isTriggered = (scaledPrice < Borrowers.Trigger[i]) | (scaledPrice > Borrowers.ReleverageTrigger[i]);
+        var isAttackerLiquidatable = AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i];
+        return (isTriggered | isAttackerLiquidatable).Any;
     }
 
     /// <summary>Returns the amount that can be lent now.</summary>
@@ -256,8 +270,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         BaseIn[i] = Vec.Max(AttackCollateral[i], 0);
         AttackerCollateral[i] += BaseIn[i];
         var debtPerUnitLent = 1 + LoanFee[i];
-        var room = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
-        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(room, Lendable(i)));
+        var maxLoan = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
+        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, Lendable(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;
         AttackBorrowed[i] = lent * DebtUnitPrice(i);
@@ -269,21 +283,21 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     private void Defend(in Tick tick, int i)
     {
         var keepers = Liquidators.Keepers;
-        var moves = new BorrowerActions
+        var actions = new BorrowerActions
         {
             Price = Price(i), DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
             SupplyCapacity = Caps.SupplyRoom[i] * Price(i), MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
         };
-        Borrowers.Defend(tick, ref moves, IsOpen(i), keepers.InclusionProbability(keepers.Blocks[i], i), i);
+        Borrowers.Defend(tick, ref actions, IsOpen(i), keepers.InclusionProbability(keepers.Blocks[i], i), i);
 
         // Loans that use all the cash can exceed it by a rounding error.
-        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (moves.Repaid - moves.Borrowed), 0);
-        LoanPool.UsdIn[i] += moves.Repaid;
-        LoanPool.UsdOut[i] += moves.Borrowed;
-        BaseIn[i] += moves.Pledged;
-        BaseOut[i] += moves.Withdrawn;
-        Liquidators.Sales.Order[i] += moves.Withdrawn;
-        Buy[i] += moves.Borrowed * Liquidators.DebtCost(i);
+        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (actions.Repaid - actions.Borrowed), 0);
+        LoanPool.UsdIn[i] += actions.Repaid;
+        LoanPool.UsdOut[i] += actions.Borrowed;
+        BaseIn[i] += actions.Pledged;
+        BaseOut[i] += actions.Withdrawn;
+        Liquidators.Sales.Order[i] += actions.Withdrawn;
+        Buy[i] += actions.Borrowed * Liquidators.DebtCost(i);
 
         // Liquidation stops at the first cohort that is healthy on all paths, so the cohorts must be sorted.
         Borrowers.Sort(i);
@@ -318,7 +332,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <returns>False if no liquidatable position remains.</returns>
     public bool MoveToNextLiquidatable(ref Position position, ref LiquidationContext context, int i)
     {
-        if (position.Number == 1)
+        if (position.Number == AttackerNumber)
         {
             AttackerCollateral[i] = position.Collateral;
             AttackerDebt[i] = position.Debt;
@@ -326,14 +340,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             context.SeizedFromAttackers = context.Seized;
             context.ClosedAttackerDebt = context.ClosedDebt;
         }
-        else if (position.Number > 1)
+        else if (position.Number >= FirstCohortNumber)
         {
-            ref var collateral = ref Borrowers.CohortCollateral[position.Number - 2, i];
-            ref var debt = ref Borrowers.CohortDebt[position.Number - 2, i];
+            ref var collateral = ref Borrowers.CohortCollateral[position.Number - FirstCohortNumber, i];
+            ref var debt = ref Borrowers.CohortDebt[position.Number - FirstCohortNumber, i];
             var owed = debt * Borrowers.DebtIndex[i];
-            var isReportingFalseData = position.IsLiquidatable & !context.IsLiquidatableAtMarket(
-                collateral, owed, rules.Threshold);
-            FalseLiquidations[i] += Vec.Where(isReportingFalseData, owed - position.Debt) * DebtUnitPrice(i);
+            var isFalseLiquidation =
+                position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isFalseLiquidation, owed - position.Debt) * DebtUnitPrice(i);
             var isUnchanged = Vec.Equal(position.Collateral, collateral);
             debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
             collateral = position.Collateral;
@@ -342,9 +356,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         do
         {
             position.Number++;
-            var balances = position.Number == 1
+            var balances = position.Number == AttackerNumber
                 ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], p.Borrowers.PositionSize)
-                : Borrowers.GetCohort(position.Number - 2, i);
+                : Borrowers.GetCohort(position.Number - FirstCohortNumber, i);
             position.Collateral = balances.Collateral;
             position.Debt = balances.Debt;
             position.Size = balances.Size;
@@ -353,7 +367,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
                 | (value < position.Debt * context.RecoveryRatio);
             position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
         }
-        while (position.IsLiquidatable.None && position.Number == 1);
+        while (position.IsLiquidatable.None && position.Number == AttackerNumber);
 
         if (position.IsLiquidatable.None)
         {
@@ -420,7 +434,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
-        BorrowLimit[i] = CapitalEfficiency[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
+        BorrowLimit[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
+        CapitalEfficiency[i] = BorrowLimit[i];
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
@@ -447,11 +462,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var value = SaleValue(i);
         var salePrice = value / debtUnitPrice;
         AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
-        var marked = Shortfall(salePrice, i) + inventoryLoss;
-        UnrealisedBadDebt[i] = marked * debtUnitPrice;
+        var unrealisedLoss = Shortfall(salePrice, i) + inventoryLoss;
+        UnrealisedBadDebt[i] = unrealisedLoss * debtUnitPrice;
         LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
-        LoanPool.AllocateLoss(marked, debtUnitPrice, MarketPrice(i) / InitialPrice[i], i);
+        LoanPool.AllocateLoss(unrealisedLoss, debtUnitPrice, MarketPrice(i) / InitialPrice[i], i);
         Liquidators.MarkToMarket(value, i);
     }
 }

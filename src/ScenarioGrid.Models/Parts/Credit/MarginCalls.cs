@@ -5,8 +5,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <para>The exchange calls for margin at the oracle price P. An owner pays only for a position that has equity at the
 /// market price, and only if the cash is enough to make it solvent at P:</para>
 /// <code>
-/// called  equity &lt; callMargin |size| P
-/// paid    min(initialMargin |size| P - equity, cash)
+/// called if   equity &lt; callMargin * |size| * P
+/// owner pays  min(initialMargin * |size| * P - equity, cash)
 /// </code>
 /// </remarks>
 /// <param name="rows">Total number of long and short cohorts.</param>

@@ -13,31 +13,31 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="SlopeHigh">Rise from the kink to 1.</param>
 public readonly record struct RateCurve(double Base, double Kink, double Slope, double SlopeHigh)
 {
-    private readonly double _low = Slope / Kink;
-    private readonly double _high = SlopeHigh / (1 - Kink);
+    private readonly double _slopeBelowKink = Slope / Kink;
+    private readonly double _slopeAboveKink = SlopeHigh / (1 - Kink);
 
     /// <summary>Creates a rate that does not depend on utilisation, such as a stability fee.</summary>
     public static RateCurve Flat(double rate) => new(rate, 0.5, 0, 0);
 
     /// <summary>
-    /// Creates Comet's curve, base + low min(U, K) + high max(U - K, 0), with slopes per unit of utilisation.
+    /// Creates the curve of Compound v3 (Comet), whose slopes below and above the kink are per unit of utilisation.
     /// </summary>
     public static RateCurve Comet(double rateBase, double kink, double low, double high) =>
         new(rateBase, kink, low * kink, high * (1 - kink));
 
     /// <summary>Returns the rate at a utilisation between 0 and 1.</summary>
     public Vec At(Vec utilisation) =>
-        Base + Vec.Min(utilisation, Kink) * _low + Vec.Max(utilisation - Kink, 0) * _high;
+        Base + Vec.Min(utilisation, Kink) * _slopeBelowKink + Vec.Max(utilisation - Kink, 0) * _slopeAboveKink;
 
     /// <summary>
-    /// Returns the relative growth of a debt over n seconds at the rate r per second: n r + n(n-1)/2 r^2 +
-    /// n(n-1)(n-2)/6 r^3.
+    /// Returns the relative growth of a debt at an annual rate that is compounded every second. Like Aave, it uses the
+    /// first three terms of the binomial expansion.
     /// </summary>
     public static Vec Growth(Vec rate, double seconds)
     {
-        var second = seconds * Math.Max(seconds - 1, 0) / 2;
-        var third = second * Math.Max(seconds - 2, 0) / 3;
-        var r = rate * (1 / Tick.SecondsPerYear);
-        return r * (seconds + r * (second + r * third));
+        var quadraticCoefficient = seconds * Math.Max(seconds - 1, 0) / 2;
+        var cubicCoefficient = quadraticCoefficient * Math.Max(seconds - 2, 0) / 3;
+        var ratePerSecond = rate * (1 / Tick.SecondsPerYear);
+        return ratePerSecond * (seconds + ratePerSecond * (quadraticCoefficient + ratePerSecond * cubicCoefficient));
     }
 }

@@ -3,9 +3,9 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>Strategic default: a collateralised loan that an attacker takes out and never repays.</summary>
 /// <remarks>
 /// <code>
-/// posted    = tokens, limited by the lender's supply cap
-/// requested = min(borrowLimit oracle posted - owed, lendable)      granted after one tick, received after two
+/// loan requested = min(borrowLimit * oracle price * tokens posted - amount owed, lendable)
 /// </code>
+/// <para>The lender grants the loan one tick after the request, and the attacker receives it one tick later.</para>
 /// </remarks>
 public sealed class StrategicDefault : Part
 {
@@ -57,8 +57,8 @@ public sealed class StrategicDefault : Part
         LenderPorts.AttackCollateral[i] = isActive ? tokens : 0;
         LenderPorts.Posted[i] += LenderPorts.AttackCollateral[i];
         PreviousRequest[i] = LenderPorts.AttackDebt[i];
-        var room = LoanPerToken(i) * LenderPorts.Posted[i] - Owed[i] - PreviousRequest[i];
-        LenderPorts.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(room, Lendable(i)), 0) : 0;
+        var maxLoan = LoanPerToken(i) * LenderPorts.Posted[i] - Owed[i] - PreviousRequest[i];
+        LenderPorts.AttackDebt[i] = isActive ? Vec.Max(Vec.Min(maxLoan, Lendable(i)), 0) : 0;
         return LenderPorts.AttackCollateral[i];
     }
 }

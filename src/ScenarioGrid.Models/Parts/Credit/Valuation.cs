@@ -7,12 +7,14 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <para>Only contract logic may use the oracle price. Measures and the decisions of simulated agents use this part, so
 /// that they stay correct when the oracle is wrong.</para>
 /// <code>
-/// market      price of the named market, else oracle price exp(-error)
-/// sale value  spot price of the venue, or the market price while the venue is down or empty
+/// market price  price of the connected market, or oracle price * exp(-oracleError) if there is none
+/// sale value    spot price of the venue, or the market price while the venue is down or empty
 /// </code>
 /// </remarks>
-/// <param name="marketRoute">Route to the price of the token's market. It takes precedence over the oracle's own
-/// reference, because an oracle may track the wrong asset.</param>
+/// <param name="marketRoute">
+/// Slots and output that give the price on the token's market. This price takes precedence over the one that the oracle
+/// tracks, because an oracle may track the wrong asset.
+/// </param>
 /// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
 public sealed class Valuation(string marketRoute = "router/market.price", bool acceptsMarket = false) : Part
 {
@@ -26,9 +28,11 @@ public sealed class Valuation(string marketRoute = "router/market.price", bool a
     /// <summary>Returns the market price in dollars per token.</summary>
     public Vec MarketPrice(Vec oraclePrice, int i)
     {
-        var named = NamedMarketPrice[i];
-        var isNamed = named > 0;
-        return isNamed.All ? named : Vec.Select(isNamed, named, oraclePrice * LaneMath.Exp(-OracleError[i]));
+        var connectedPrice = NamedMarketPrice[i];
+        var isConnected = connectedPrice > 0;
+        return isConnected.All
+            ? connectedPrice
+            : Vec.Select(isConnected, connectedPrice, oraclePrice * LaneMath.Exp(-OracleError[i]));
     }
 
     /// <summary>Returns the dollars per token that a forced seller can expect at a venue.</summary>

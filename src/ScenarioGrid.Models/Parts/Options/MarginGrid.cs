@@ -15,10 +15,16 @@ internal readonly record struct VolatilityMove(double Up, double Down, double Mi
 
 /// <summary>Scenario-based margin: the worst loss of a portfolio over a grid of price and volatility moves.</summary>
 /// <remarks>
+/// <para>
+/// Volatility shocks are scaled by the days to expiry. Up, Down and MinVolatility are those of
+/// <see cref="VolatilityMove"/>:
+/// </para>
 /// <code>
-/// profit_k = sum_e (v_ek - v_e)      v_ek: value of the holdings of expiry e in scenario k, v_e: their mark value
-/// sigma_k  = max(sigma (1 + up m), floor) or sigma (1 - down m),   m = (30 / days)^0.3 below 30 days, ^0.13 above
-/// margin   = max_k -weight_k profit_k
+/// scale            = (30 / days)^0.3 below 30 days, and (30 / days)^0.13 above
+/// volatility up    = max(volatility * (1 + Up * scale) + Added, MinVolatility)
+/// volatility down  = volatility * (1 - Down * scale) - Added
+/// loss             = mark value of the portfolio - its value in the scenario
+/// margin           = maximum over all scenarios of Weight * loss
 /// </code>
 /// <para>
 /// Sources: Deribit, "Portfolio Margin" (support pages); CME SPAN, as described in L. McMillan, "Options as a Strategic
@@ -41,21 +47,30 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     /// Creates 16 scenarios modelled on CME SPAN. The price moves in thirds of the range, with volatility up and down
     /// by ten points. Two extreme moves of twice the range have a weight of one third.
     /// </summary>
-    public static MarginGrid Create16(double range, double shock = 0.5) => new(
-    [
-        .. Enumerable.Range(-3, 7).SelectMany(k => new[] { 1, -1 }.Select(v => new StressPoint(range * k / 3, v))),
-        new(-2 * range, 0, 0.33), new(2 * range, 0, 0.33),
-    ], new(0, 0, Added: 0.2 * shock));
+    public static MarginGrid Create16(double range, double shock = 0.5)
+    {
+        StressPoint[] scenarios =
+        [
+            .. CreateRegularPoints(range, stepsPerSide: 3, volatilityDirections: [1, -1]),
+            new(Move: -2 * range, Volatility: 0, Weight: 0.33),
+            new(Move: 2 * range, Volatility: 0, Weight: 0.33),
+        ];
+        return new(scenarios, new VolatilityMove(Up: 0, Down: 0, Added: 0.2 * shock));
+    }
 
     /// <summary>
     /// Creates 35 scenarios modelled on Deribit. The price moves in quarters of the range, with volatility up,
     /// unchanged and down. Extreme moves have the weight range / move (assumed).
     /// </summary>
-    public static MarginGrid Create35(double range, double shock = 0.5) => new(
-    [
-        .. Enumerable.Range(-4, 9).SelectMany(k => new[] { 1, 0, -1 }.Select(v => new StressPoint(range * k / 4, v))),
-        .. CreateExtremePoints(range, -0.66, -0.33, 0.5, 1, 2, 3, 4, 5),
-    ], new(shock, 0.5 * shock, 0.5));
+    public static MarginGrid Create35(double range, double shock = 0.5)
+    {
+        StressPoint[] scenarios =
+        [
+            .. CreateRegularPoints(range, stepsPerSide: 4, volatilityDirections: [1, 0, -1]),
+            .. CreateExtremePoints(range, moves: [-0.66, -0.33, 0.5, 1, 2, 3, 4, 5]),
+        ];
+        return new(scenarios, new VolatilityMove(Up: shock, Down: 0.5 * shock, MinVolatility: 0.5));
+    }
 
     /// <summary>Precomputes the volatility shifts for each expiry. They are the same on all paths.</summary>
     public void Begin(OptionBook book)
@@ -64,14 +79,14 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         {
             var years = book.YearsToExpiry(e);
             var days = Math.Max(book.YearsToExpiry(e) * 365, 1);
-            var root = Math.Sqrt(years);
+            var sqrtYears = Math.Sqrt(years);
             var scale = LaneMath.Pow(30 / days, days < 30 ? 0.3 : 0.13);
             for (var s = 0; s < points.Length; s++)
             {
                 _shifts[s * MaxExpiries + e] = points[s].Volatility switch
                 {
-                    1 => new StdDevShift(1 + move.Up * scale, move.Added * root, move.MinVolatility * root),
-                    -1 => new StdDevShift(Math.Max(1 - move.Down * scale, 0), -move.Added * root, 0),
+                    1 => new StdDevShift(1 + move.Up * scale, move.Added * sqrtYears, move.MinVolatility * sqrtYears),
+                    -1 => new StdDevShift(Math.Max(1 - move.Down * scale, 0), -move.Added * sqrtYears, 0),
                     _ => new StdDevShift(1, 0, 0),
                 };
             }
@@ -90,24 +105,24 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         worst.Clear();
         for (var s = 0; s < points.Length; s++)
         {
-            for (var k = 0; k < worst.Length; k++)
+            for (var portfolio = 0; portfolio < worst.Length; portfolio++)
             {
-                profit[k] = tokens[k] * price * points[s].Move;
+                profit[portfolio] = tokens[portfolio] * price * points[s].Move;
             }
 
             for (var e = 0; e < book.Expiries; e++)
             {
                 value.Clear();
                 AddExpiryValue(book, i, price, options, s, e, value, profit);
-                for (var k = 0; k < worst.Length; k++)
+                for (var portfolio = 0; portfolio < worst.Length; portfolio++)
                 {
-                    profit[k] += value[k];
+                    profit[portfolio] += value[portfolio];
                 }
             }
 
-            for (var k = 0; k < worst.Length; k++)
+            for (var portfolio = 0; portfolio < worst.Length; portfolio++)
             {
-                worst[k] = Vec.Max(worst[k], -points[s].Weight * profit[k]);
+                worst[portfolio] = Vec.Max(worst[portfolio], -points[s].Weight * profit[portfolio]);
             }
         }
     }
@@ -119,23 +134,29 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     private void AddExpiryValue(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
         Span<Vec> value, Span<Vec> profit)
     {
-        var moved = price * (1 + points[scenario].Move);
+        var movedPrice = price * (1 + points[scenario].Move);
         var (multiple, added, floor) = _shifts[scenario * MaxExpiries + expiry];
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
             var stdDev = Vec.Max(book.StdDev[c, i] * multiple + added, Math.Max(floor, 1e-6));
-            var scenarioValue = book.ValueAt(c, i, moved, _logMoves[scenario], stdDev);
-            for (var k = 0; k < value.Length; k++)
+            var scenarioValue = book.ValueAt(c, i, movedPrice, _logMoves[scenario], stdDev);
+            for (var portfolio = 0; portfolio < value.Length; portfolio++)
             {
-                value[k] += options[k][c] * scenarioValue;
-                profit[k] -= options[k][c] * book.Mark[c, i];
+                value[portfolio] += options[portfolio][c] * scenarioValue;
+                profit[portfolio] -= options[portfolio][c] * book.Mark[c, i];
             }
         }
     }
 
-    private static IEnumerable<StressPoint> CreateExtremePoints(double weight, params double[] moves) =>
-        moves.Select(x => new StressPoint(x, 1, Math.Min(weight / Math.Abs(x), 1)));
+    private static IEnumerable<StressPoint> CreateRegularPoints(
+        double range, int stepsPerSide, int[] volatilityDirections) =>
+        from step in Enumerable.Range(-stepsPerSide, 2 * stepsPerSide + 1)
+        from direction in volatilityDirections
+        select new StressPoint(range * step / stepsPerSide, direction);
 
-    /// <summary>Shift of the standard deviation to expiry: max(stdDev Multiple + Added, Floor).</summary>
+    private static IEnumerable<StressPoint> CreateExtremePoints(double range, double[] moves) =>
+        moves.Select(size => new StressPoint(size, Volatility: 1, Weight: Math.Min(range / Math.Abs(size), 1)));
+
+    /// <summary>Shift of the standard deviation to expiry: max(stdDev * Multiple + Added, Floor).</summary>
     private readonly record struct StdDevShift(double Multiple, double Added, double Floor);
 }

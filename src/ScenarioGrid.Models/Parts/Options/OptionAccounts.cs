@@ -34,20 +34,23 @@ public sealed record OptionAccountParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// Traders of the same type hold the same positions and differ only in their collateral. P is the oracle price, and
+/// Traders of the same kind hold the same positions and differ only in their collateral. P is the oracle price, and
 /// share is the part of an account that has not been liquidated:
 /// </para>
 /// <code>
-/// equity        balance + share (sum_c o_c mark_c + q P + collateral held in tokens P)
-/// loss          paid by the fund's tokens, then its cash, then pro rata by all accounts or by profitable ones
-/// deleveraging  profitable perpetuals pay from their gains, and are closed to match the positions taken over
+/// equity = balance + share * (mark value of the options + perpetuals * P + token collateral * P)
 /// </code>
 /// <para>
-/// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at market-price values, and
-/// the measures also use those values.
+/// A loss is paid by the insurance fund's tokens, then by its cash, then pro rata by all accounts. With
+/// auto-deleveraging, profitable perpetuals pay from their gains before the other accounts do, and are closed to match
+/// the positions taken over.
+/// </para>
+/// <para>
+/// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at the market price, which
+/// the measures also use.
 /// </para>
 /// </remarks>
-public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int levels) : Part
+public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
 {
     /// <summary>Loss waterfall: the insurance fund's tokens pay first, then its cash.</summary>
     public Waterfall Waterfall { get; } = new();
@@ -63,13 +66,13 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Lane<Token> TokensPerInitialDollar { get; } = Lane.State<Token>();
 
     /// <summary>Cash balance of each account.</summary>
-    [Balance("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * levels);
+    [Balance("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * accountsPerKind);
 
     /// <summary>Initial token collateral of each account.</summary>
-    public Lane<Token> Tokens { get; } = Lane.State<Token>(0, traders.Kinds * levels);
+    public Lane<Token> Tokens { get; } = Lane.State<Token>(0, traders.Kinds * accountsPerKind);
 
     /// <summary>Share of its initial positions and tokens that each account still holds.</summary>
-    public Lane<Fraction> Share { get; } = Lane.State<Fraction>(1, traders.Kinds * levels);
+    public Lane<Fraction> Share { get; } = Lane.State<Fraction>(1, traders.Kinds * accountsPerKind);
 
     /// <summary>
     /// Cash balance of the external counterparties, which take the other side of perpetuals and take over liquidated
@@ -81,19 +84,20 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Lane<Token> FundTokens { get; } = Lane.State<Token>();
 
     /// <summary>
-    /// Perpetual position of a full-size account of each trader type, including the market makers' hedge.
+    /// Perpetual position of an unliquidated account of each kind of trader, including the market makers' hedge.
     /// </summary>
     public Lane<Number> Perpetuals { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>
-    /// Value of each trader type's options at the oracle price, before scaling by <see cref="TokensPerInitialDollar"/>.
+    /// Value of the options of each kind of trader at the oracle price, before scaling by
+    /// <see cref="TokensPerInitialDollar"/>.
     /// </summary>
     public Lane<Number> OptionValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Value of each trader type's options at the market price.</summary>
+    /// <summary>Value of the options of each kind of trader at the market price.</summary>
     public Lane<Number> OptionMarketValue { get; } = Lane.State<Number>(0, traders.Kinds);
 
-    /// <summary>Delta of each trader type's options at the market price, in tokens.</summary>
+    /// <summary>Delta of the options of each kind of trader at the market price, in tokens.</summary>
     public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
 
     /// <summary>Value of the insurance fund's cash and tokens.</summary>
@@ -132,7 +136,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public void Open(int i, int account, Vec collateral)
     {
         Tokens[account, i] = p.TokenCollateral * collateral * TokensPerInitialDollar[i];
-        Balance[account, i] = (1 - p.TokenCollateral) * collateral - PositionValue(i, account / levels);
+        Balance[account, i] = (1 - p.TokenCollateral) * collateral - PositionValue(i, account / accountsPerKind);
         Share[account, i] = 1;
     }
 
@@ -144,10 +148,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             if (book.Ends(e))
             {
                 book.Settle(i, e, OraclePrice[i]);
-                Pay(i, book, e, 1);
+                TransferOptionValue(i, book, e, sign: 1);
                 book.List(i, e, OraclePrice[i]);
                 book.Value(i, e, OraclePrice[i]);
-                Pay(i, book, e, -1);
+                TransferOptionValue(i, book, e, sign: -1);
             }
         }
 
@@ -164,20 +168,26 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// <summary>Returns the equity of an account at the market price.</summary>
     public Vec MarketEquity(int i, int account)
     {
-        var kind = account / levels;
+        var kind = account / accountsPerKind;
         var price = MarketPrice(i);
         var positions = TokensPerInitialDollar[i] * (OptionMarketValue[kind, i] + Perpetuals[kind, i] * price);
         return Balance[account, i] + Share[account, i] * (positions + Tokens[account, i] * price);
     }
 
     /// <summary>Returns the equity of an account at the oracle price.</summary>
-    public Vec Equity(int i, int account) => Balance[account, i]
-        + Share[account, i] * (PositionValue(i, account / levels) + Tokens[account, i] * OraclePrice[i]);
+    public Vec Equity(int i, int account)
+    {
+        var holdings = PositionValue(i, account / accountsPerKind) + Tokens[account, i] * OraclePrice[i];
+        return Balance[account, i] + Share[account, i] * holdings;
+    }
 
     /// <summary>Returns the delta of an account in tokens.</summary>
-    public Vec Delta(int i, int account) => Share[account, i]
-        * (TokensPerInitialDollar[i] * (OptionDelta[account / levels, i] + Perpetuals[account / levels, i])
-            + Tokens[account, i]);
+    public Vec Delta(int i, int account)
+    {
+        var kind = account / accountsPerKind;
+        var positionDelta = TokensPerInitialDollar[i] * (OptionDelta[kind, i] + Perpetuals[kind, i]);
+        return Share[account, i] * (positionDelta + Tokens[account, i]);
+    }
 
     /// <summary>
     /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
@@ -187,16 +197,16 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     public Vec AllocateLoss(int i, Vec loss, Vec liquidatedValue)
     {
         Waterfall.BadDebt[i] += loss;
-        var tokens = FundTokens[i] * MarketPrice(i);
-        var remaining = tokens;
+        var fundTokenValue = FundTokens[i] * MarketPrice(i);
+        var remaining = fundTokenValue;
         var initialLoss = loss;
-        Vec matched = 0;
-        Waterfall.AllocateLoss(ref loss, ref remaining, 1, i);
-        CounterpartyBalance[i] -= tokens - remaining;
-        FundTokens[i] = Vec.Max(FundTokens[i] - (tokens - remaining) / MarketPrice(i), 0);
+        Vec offsetTokens = 0;
+        Waterfall.AllocateLoss(ref loss, ref remaining, dollarsPerUnit: 1, i);
+        CounterpartyBalance[i] -= fundTokenValue - remaining;
+        FundTokens[i] = Vec.Max(FundTokens[i] - (fundTokenValue - remaining) / MarketPrice(i), 0);
         if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
         {
-            matched = Deleverage(i, Vec.Where(loss > 0, loss / initialLoss) * liquidatedValue, ref loss);
+            offsetTokens = Deleverage(i, Vec.Where(loss > 0, loss / initialLoss) * liquidatedValue, ref loss);
         }
 
         Span<Vec> equities = stackalloc Vec[Balance.Rows];
@@ -207,7 +217,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
         SocialisedLoss[i] += Collect(i, equities, ref loss);
         CounterpartyBalance[i] -= loss;
-        return matched;
+        return offsetTokens;
     }
 
     /// <summary>
@@ -217,33 +227,33 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     private Vec Deleverage(int i, Vec value, ref Vec loss)
     {
         Span<Vec> gains = stackalloc Vec[Balance.Rows];
-        var move = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
-        var open = Vec.Zero;
+        var priceReturn = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
+        var profitableSize = Vec.Zero;
         for (var a = 0; a < gains.Length; a++)
         {
-            var held = Share[a, i] * Perpetuals[a / levels, i];
-            gains[a] = Vec.Max(Vec.Min(held * move, Equity(i, a)), 0);
-            open += Vec.Where(held * move > 0, held);
+            var held = Share[a, i] * Perpetuals[a / accountsPerKind, i];
+            gains[a] = Vec.Max(Vec.Min(held * priceReturn, Equity(i, a)), 0);
+            profitableSize += Vec.Where(held * priceReturn > 0, held);
         }
 
         AdlLoss[i] += Collect(i, gains, ref loss);
-        var total = Vec.Abs(open) * TokensPerInitialDollar[i] * OraclePrice[i];
-        var share = Vec.Where(total > 0, Vec.Min(value / total, 1));
+        var profitableValue = Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * OraclePrice[i];
+        var share = Vec.Where(profitableValue > 0, Vec.Min(value / profitableValue, 1));
         for (var a = 0; a < gains.Length; a++)
         {
-            var held = Share[a, i] * Perpetuals[a / levels, i];
-            var paid = Vec.Where(held * move > 0, share * held) * TokensPerInitialDollar[i] * OraclePrice[i];
+            var held = Share[a, i] * Perpetuals[a / accountsPerKind, i];
+            var paid = Vec.Where(held * priceReturn > 0, share * held) * TokensPerInitialDollar[i] * OraclePrice[i];
             Balance[a, i] += paid;
             CounterpartyBalance[i] -= paid;
         }
 
         for (var k = 0; k < traders.Kinds; k++)
         {
-            Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * move > 0, share);
+            Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * priceReturn > 0, share);
         }
 
-        AdlNotional[i] += share * Vec.Abs(open) * TokensPerInitialDollar[i] * MarketPrice(i);
-        return -share * open * TokensPerInitialDollar[i];
+        AdlNotional[i] += share * Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * MarketPrice(i);
+        return -share * profitableSize * TokensPerInitialDollar[i];
     }
 
     /// <summary>
@@ -262,24 +272,27 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         return paid;
     }
 
-    /// <summary>Returns the value of the positions of a full-size account.</summary>
+    /// <summary>Returns the value of the positions of an unliquidated account.</summary>
     private Vec PositionValue(int i, int kind) =>
         TokensPerInitialDollar[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
 
-    private void Pay(int i, OptionBook book, int expiry, double sign)
+    /// <summary>
+    /// Credits (sign 1) or debits (sign -1) each account with the mark value of its options of one expiry.
+    /// </summary>
+    private void TransferOptionValue(int i, OptionBook book, int expiry, double sign)
     {
-        for (var a = 0; a < traders.Options.Length * levels; a++)
+        for (var a = 0; a < traders.Options.Length * accountsPerKind; a++)
         {
-            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * traders.Sum(
-                a / levels, book, book.Mark, i, expiry, expiry + 1);
+            var optionValue = traders.Sum(a / accountsPerKind, book, book.Mark, i, expiry, expiry + 1);
+            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * optionValue;
             Balance[a, i] += paid;
             CounterpartyBalance[i] -= paid;
         }
     }
 
     /// <summary>
-    /// Values the options of every trader type at the market price and at the oracle price. The book is left marked at
-    /// the oracle price.
+    /// Values the options of every kind of trader at the market price and at the oracle price. The book is left marked
+    /// at the oracle price.
     /// </summary>
     private void Revalue(int i, OptionBook book)
     {

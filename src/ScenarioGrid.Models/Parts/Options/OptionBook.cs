@@ -37,18 +37,22 @@ public sealed record OptionBookParameters : PartParameters, IConstrainedParamete
 
 /// <summary>Cash-settled options, listed around the price on each path and relisted when they expire or roll.</summary>
 /// <remarks>
+/// <para>The offset of a strike runs from -(strikes - 1) / 2 to (strikes - 1) / 2 in steps of 1:</para>
 /// <code>
-/// strike = P exp(z spacing sqrt(tenor / 30 d)),   z = -(n-1)/2 ... (n-1)/2              P: price at listing
-/// mark   = Black-76 on the smile. The final mark is the payoff at expiry, or the buy-back price at a roll.
+/// strike = price at listing * exp(offset * strikeSpacing * sqrt(tenor / 30 days))
+/// mark   = Black-76 price at the implied volatility of the strike
 /// </code>
-/// <para>The interest rate is zero, so the forward equals the spot price.</para>
+/// <para>
+/// The final mark is the payoff at expiry, or the buy-back price at a roll. The interest rate is zero, so the forward
+/// equals the spot price.
+/// </para>
 /// </remarks>
 public sealed class OptionBook(OptionBookParameters p) : Part
 {
-    private const double Month = 30 * 86_400;
+    private const double SecondsPerMonth = 30 * 86_400;
 
-    private readonly double[] _years = new double[(int)p.Expiries];
-    private readonly bool[] _ends = new bool[(int)p.Expiries];
+    private readonly double[] _yearsToExpiry = new double[(int)p.Expiries];
+    private readonly bool[] _endsInThisTick = new bool[(int)p.Expiries];
     private double _tickSeconds;
 
     /// <summary>Implied volatility.</summary>
@@ -88,10 +92,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     public double StrikeOffset(int contract) => contract % Strikes - (Strikes - 1) / 2.0;
 
     /// <summary>Returns the time to an expiry in years, measured at the end of the tick.</summary>
-    public double YearsToExpiry(int expiry) => _years[expiry];
+    public double YearsToExpiry(int expiry) => _yearsToExpiry[expiry];
 
     /// <summary>Returns true if the contracts of an expiry expire or roll in this tick.</summary>
-    public bool Ends(int expiry) => _ends[expiry];
+    public bool Ends(int expiry) => _endsInThisTick[expiry];
 
     /// <summary>Updates the time to each expiry, which is the same on all paths.</summary>
     public void Begin(in Tick tick)
@@ -100,10 +104,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         for (var e = 0; e < Expiries; e++)
         {
             var holdingPeriod = TenorSeconds(e) - p.RollTime;
-            var end = (tick.Index + 1) * tick.Seconds;
-            _ends[e] = tick.CompletesInterval(holdingPeriod);
-            _years[e] = Math.Max(
-                Math.Floor(end / holdingPeriod) * holdingPeriod + TenorSeconds(e) - end, 1) / Tick.SecondsPerYear;
+            var now = (tick.Index + 1) * tick.Seconds;
+            _endsInThisTick[e] = tick.CompletesInterval(holdingPeriod);
+            var listedAt = Math.Floor(now / holdingPeriod) * holdingPeriod;
+            _yearsToExpiry[e] = Math.Max(listedAt + TenorSeconds(e) - now, 1) / Tick.SecondsPerYear;
         }
     }
 
@@ -113,7 +117,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         _tickSeconds = tick.Seconds;
         for (var e = 0; e < Expiries; e++)
         {
-            _years[e] = TenorSeconds(e) / Tick.SecondsPerYear;
+            _yearsToExpiry[e] = TenorSeconds(e) / Tick.SecondsPerYear;
             List(i, e, price);
             Value(i, e, price);
         }
@@ -124,13 +128,13 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     {
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            Strike[c, i] = price * LaneMath.Exp(
-                StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / Month));
+            var logDistance = StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / SecondsPerMonth);
+            Strike[c, i] = price * LaneMath.Exp(logDistance);
         }
     }
 
     /// <summary>Values the contracts of an expiry on the smile.</summary>
-    public void Value(int i, int expiry, Vec price) => Value(i, expiry, price, _years[expiry]);
+    public void Value(int i, int expiry, Vec price) => Value(i, expiry, price, _yearsToExpiry[expiry]);
 
     /// <summary>Values every expiry at a price of the underlying.</summary>
     public void ValueAll(int i, Vec price)
@@ -168,7 +172,8 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         var slice = Smile.At(i, years);
         for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
         {
-            var logMoneyness = LogMoneyness[c, i] = LaneMath.Log(price / Strike[c, i]);
+            var logMoneyness = LaneMath.Log(price / Strike[c, i]);
+            LogMoneyness[c, i] = logMoneyness;
             StdDev[c, i] = Vec.Sqrt(slice.Variance(-logMoneyness));
             Mark[c, i] = Black76.Price(
                 price, Strike[c, i], logMoneyness, StdDev[c, i], CallPutSign(c), out Delta[c, i]);

@@ -19,7 +19,10 @@ public enum MarginModel
     /// <summary>The worst of 35 scenarios, modelled on those of Deribit.</summary>
     Grid35,
 
-    /// <summary>Derive's portfolio margin (PMRM2): 33 scenarios, basis risk and contingencies.</summary>
+    /// <summary>
+    /// Portfolio margin of the exchange Derive (its contract PMRM2): 33 scenarios, plus charges for basis risk and for
+    /// risks that the scenarios miss.
+    /// </summary>
     Derive,
 }
 
@@ -72,13 +75,18 @@ public readonly ref struct MarginPositions(
 
 /// <summary>Initial and maintenance margin of portfolios of options and perpetuals.</summary>
 /// <remarks>
+/// <para>Perpetuals and short options count at their notional value:</para>
 /// <code>
-/// standard   option margin from <see cref="StandardMargin"/> + 10 % P per perpetual (maintenance 6.5 %)
-/// grid       initial     = worst loss + 0.5 % P per short option + 2 % P per perpetual
-///            maintenance = 0.8 worst loss + 0.3 % P per short option + 1.5 % P per perpetual
-/// derive     <see cref="DeriveMargin"/>, without interest, with trusted feeds and a settlement coin at its peg
-///            token collateral moves in the scenarios and has a haircut of 2 % (maintenance 1.5 %)
+/// standard initial      = option margin from <see cref="StandardMargin"/> + 10 % * perpetuals
+/// standard maintenance  = option margin from <see cref="StandardMargin"/> + 6.5 % * perpetuals
+/// grid initial          = worst loss + 0.5 % * short options + 2 % * perpetuals
+/// grid maintenance      = 0.8 * worst loss + 0.3 % * short options + 1.5 % * perpetuals
 /// </code>
+/// <para>
+/// The model derive uses <see cref="DeriveMargin"/>, assuming no interest, fully trusted price feeds and a settlement
+/// currency at its peg. Token collateral moves with the price in its scenarios and has a haircut of 2 % (maintenance
+/// 1.5 %).
+/// </para>
 /// <para>Accounts without options have the standard margin under every model. Under derive their token collateral has
 /// the haircut of Derive's standard margin, 25 % (maintenance 20 %). The other models apply no haircut.</para>
 /// <para>Source: Derive (standard margin and PMRM2); for grids <see cref="MarginGrid"/>.</para>
@@ -128,9 +136,12 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// reward for the whole account covers their costs. The share is limited by chain capacity and by the amount that
     /// restores the margin plus the buffer.
     /// </summary>
-    public Vec GetLiquidationShare(int i, Vec equity, Vec margin, Vec reward, Vec size) => Vec.Where(
-        (equity < margin) & (reward >= CostShare[i] * size),
-        Vec.Min(Reach[i], ShareToRestoreMargin((1 + p.LiquidationBuffer) * margin - equity, equity - reward)));
+    public Vec GetLiquidationShare(int i, Vec equity, Vec margin, Vec reward, Vec size)
+    {
+        var isWorthLiquidating = (equity < margin) & (reward >= CostShare[i] * size);
+        var deficit = (1 + p.LiquidationBuffer) * margin - equity;
+        return Vec.Where(isWorthLiquidating, Vec.Min(Reach[i], ShareToRestoreMargin(deficit, equity - reward)));
+    }
 
     /// <summary>
     /// Returns the share of an account that must be sold to remove a margin deficit: deficit / (deficit + proceeds),
@@ -217,10 +228,12 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         derive.Compute(new DeriveMarket(price, expiries, options), positions.Options, accounts, initial, maintenance);
     }
 
-    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions) =>
-        (
-        worstLoss + (0.02 * perpetuals + 0.005 * shortOptions),
-        0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions));
+    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions)
+    {
+        var initial = worstLoss + (0.02 * perpetuals + 0.005 * shortOptions);
+        var maintenance = 0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions);
+        return (initial, maintenance);
+    }
 
     private (Vec Initial, Vec Maintenance) ComputeStandardMargins(
         OptionBook book, int i, Vec price, Vec perpetuals, double[]? options)

@@ -64,23 +64,28 @@ public sealed class OptionTraders
             _ => 0,
         };
 
-        var puts = Allocate(0.4, c => NearMoneyWeight(c, -1));
-        var calls = Allocate(0.3, c => NearMoneyWeight(c, 1));
-        var covered = Allocate(-0.15, c => NearMoneyWeight(c, 1));
-        var spreads = Allocate(0.15, PutSpreadWeight);
-        double[] makers = [.. puts.Select((x, c) => -x - calls[c] - covered[c] - spreads[c])];
+        var puts = Allocate(share: 0.4, c => NearMoneyWeight(c, sign: -1));
+        var calls = Allocate(share: 0.3, c => NearMoneyWeight(c, sign: 1));
+        var coveredCalls = Allocate(share: -0.15, c => NearMoneyWeight(c, sign: 1));
+        var spreads = Allocate(share: 0.15, PutSpreadWeight);
+        double[] makers = [.. puts.Select((put, c) => -put - calls[c] - coveredCalls[c] - spreads[c])];
 
         // Market makers come first, and kinds without options last. The makers hold the net of all other positions.
-        double[][] shares = [makers, puts, calls, spreads, covered];
-        var options = p.OpenInterest * p.OptionShare / shares.Sum(held => held.Sum(x => Math.Max(x, 0))) / p.Levels;
-        Options = [.. shares.Select(held => held.Select(x => x * options).ToArray())];
+        double[][] shares = [makers, puts, calls, spreads, coveredCalls];
+        var totalLongShare = shares.Sum(held => held.Sum(share => Math.Max(share, 0)));
+        var optionSize = p.OpenInterest * p.OptionShare / totalLongShare / p.Levels;
+        Options = [.. shares.Select(held => held.Select(share => share * optionSize).ToArray())];
         var perpSize = p.OpenInterest * (1 - p.OptionShare) / p.Levels;
-        var callCover = 0.15 * options;
+        var callCover = 0.15 * optionSize;
+
+        // The five kinds with options are followed by long and short perpetual traders. Isolated margin adds separate
+        // accounts for the market makers' hedge and for the long position that covers the written calls.
         Perpetuals = isIsolated
             ? [0, 0, 0, 0, 0, perpSize, -perpSize, 0, callCover]
             : [0, 0, 0, 0, callCover, perpSize, -perpSize];
         Hedger = isIsolated ? Perpetuals.Length - 2 : 0;
-        _sizes = [.. Perpetuals.Select((x, k) => Math.Abs(x) + (k < Options.Length ? Options[k].Sum(Math.Abs) : 0))];
+        _sizes = [.. Perpetuals.Select((perpetual, kind) =>
+            Math.Abs(perpetual) + (kind < Options.Length ? Options[kind].Sum(Math.Abs) : 0))];
     }
 
     /// <summary>Option positions of each kind of trader that holds options.</summary>

@@ -1,17 +1,23 @@
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>
-/// SSVI implied volatility surface, read from a surface component. Eight parameters determine the volatility at every
-/// expiry and strike.
+/// Implied volatility surface in the SSVI form (surface stochastic volatility inspired), read from a surface component.
+/// Eight parameters determine the volatility at every expiry and strike.
 /// </summary>
 /// <remarks>
+/// <para>
+/// T is the time to expiry in years and x is ln(strike / forward). w(x) is the total implied variance, and w0 its value
+/// at the money:
+/// </para>
 /// <code>
-/// w0(T) = later T + (now - later) A(k, T) + added A(n, T),   A(k, T) = (1 - exp(-k T)) / k    variance at the money
-/// phi   = curvature / (w0^decay (1 + w0)^(1 - decay))
-/// w(x)  = w0/2 (1 + skew phi x + sqrt((phi x + skew)^2 + 1 - skew^2)),     x = ln(strike / forward)
+/// A(k)  = (1 - exp(-k * T)) / k
+/// w0    = longRunVariance * T + (currentVariance - longRunVariance) * A(reversionSpeed) + shockVariance * A(fading)
+/// phi   = curvature / (w0^decay * (1 + w0)^(1 - decay))
+/// w(x)  = w0 / 2 * (1 + skew * phi * x + sqrt((phi * x + skew)^2 + 1 - skew^2))
 /// </code>
-/// <para>Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces", Quantitative Finance 14
-/// (2014).</para>
+/// <para>
+/// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces", Quantitative Finance 14 (2014).
+/// </para>
 /// </remarks>
 /// <param name="slot">Slot that names the surface.</param>
 public sealed class Smile(string slot = "surface") : Part
@@ -22,13 +28,13 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>Long-run annual variance.</summary>
     public Lane<PerYear> LongRunVariance { get; } = Lane.Input<PerYear>(slot + ".longRunVariance");
 
-    /// <summary>Speed k at which the variance reverts to its long-run level.</summary>
+    /// <summary>Speed at which the variance reverts to its long-run level.</summary>
     public Lane<PerYear> ReversionSpeed { get; } = Lane.Input<PerYear>(slot + ".varianceReversionSpeed");
 
     /// <summary>Annual variance added by a shock.</summary>
     public Lane<PerYear> ShockVariance { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
 
-    /// <summary>Speed n at which market makers expect the shock to fade.</summary>
+    /// <summary>Speed at which market makers expect the shock to fade.</summary>
     public Lane<PerYear> Fading { get; } = Lane.Input<PerYear>(slot + ".shockFading");
 
     /// <summary>Skew of the smile.</summary>
@@ -45,16 +51,19 @@ public sealed class Smile(string slot = "surface") : Part
     {
         var variance = AtTheMoney(
             CurrentVariance[i], LongRunVariance[i], ReversionSpeed[i], ShockVariance[i], Fading[i], years);
-        var phi = Curvature[i] * LaneMath.Exp(
-            -Decay[i] * LaneMath.Log(variance) - (1 - Decay[i]) * LaneMath.Log1p(variance));
+        var logScale = -Decay[i] * LaneMath.Log(variance) - (1 - Decay[i]) * LaneMath.Log1p(variance);
+        var phi = Curvature[i] * LaneMath.Exp(logScale);
         return new SmileSlice(variance, phi, Skew[i]);
     }
 
     /// <summary>Returns the total at-the-money variance up to an expiry.</summary>
-    public static Vec AtTheMoney(Vec now, Vec later, Vec speed, Vec added, Vec fading, double years) =>
-        later * years + (now - later) * IntegratedDecay(speed, years) + added * IntegratedDecay(fading, years);
+    public static Vec AtTheMoney(
+        Vec currentVariance, Vec longRunVariance, Vec reversionSpeed, Vec shockVariance, Vec fading, double years) =>
+        longRunVariance * years
+        + (currentVariance - longRunVariance) * IntegratedDecay(reversionSpeed, years)
+        + shockVariance * IntegratedDecay(fading, years);
 
-    /// <summary>Returns the integral of exp(-k t) up to T: (1 - exp(-k T)) / k.</summary>
+    /// <summary>Returns the integral of exp(-speed * t) over t from 0 to the given number of years.</summary>
     private static Vec IntegratedDecay(Vec speed, double years) => LaneMath.Expm1(speed * -years) / -speed;
 }
 

@@ -5,17 +5,18 @@ namespace ScenarioGrid.Models.Parts.Options;
 /// maximum loss.
 /// </summary>
 /// <remarks>
+/// <para>P is the price of the underlying:</para>
 /// <code>
-/// long option    its mark value
-/// short option   initial = max(initialRate - o, minInitialRate) P,   o: out-of-the-money amount divided by P
-///                maintenance = maintenanceRate P, and for a put at least maintenanceRate times its value
-///                a put's initial margin plus value is at least 1.05 times its maintenance margin plus value
-/// expiry         at most value + max over x of the payout owed at price x + unpairedScale P (net short calls)
-///                x: 0 and every strike
+/// long option                its mark value
+/// short option, initial      max(initialRate * P - out-of-the-money amount, minInitialRate * P)
+/// short call, maintenance    maintenanceRate * P
+/// short put, maintenance     maintenanceRate * max(P, mark value)
+/// short put, initial         at least 1.05 * maintenance margin + 0.05 * mark value
+/// cap per expiry             mark value + largest payout owed + unpaired scale * P * unpaired short calls
 /// </code>
 /// <para>
-/// The margin is the equity required in addition to the cost of closing the positions. Source: Derive, standard manager
-/// (v2-core).
+/// A short call is unpaired if no long call of the same expiry offsets it. The margin is the equity required in
+/// addition to the cost of closing the positions. Source: the standard margin of the exchange Derive (v2-core).
 /// </para>
 /// </remarks>
 /// <param name="InitialRate">Initial margin of a short at-the-money option, as a share of P.</param>
@@ -43,21 +44,21 @@ internal sealed record StandardMargin(
         var netCalls = 0.0;
         for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
         {
-            var (shortInitial, shortMaintenance) = ComputeShortMargin(
-                book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
-            var size = Math.Max(held[c], 0) * book.Mark[c, i];
-            var sold = Math.Max(-held[c], 0);
-            initial += size + sold * shortInitial;
-            maintenance += size + sold * shortMaintenance;
+            var (shortInitial, shortMaintenance) =
+                ComputeShortMargin(book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
+            var longValue = Math.Max(held[c], 0) * book.Mark[c, i];
+            var shortSize = Math.Max(-held[c], 0);
+            initial += longValue + shortSize * shortInitial;
+            maintenance += longValue + shortSize * shortMaintenance;
             value += held[c] * book.Mark[c, i];
             netCalls += book.CallPutSign(c) > 0 ? held[c] : 0;
         }
 
         if (offsetsSpreads)
         {
-            var worst = value + MaxPayoutOwed(book, i, held, expiry);
-            initial = Vec.Min(initial, worst + UnpairedInitialScale * Math.Max(-netCalls, 0) * price);
-            maintenance = Vec.Min(maintenance, worst + UnpairedMaintenanceScale * Math.Max(-netCalls, 0) * price);
+            var maxLoss = value + MaxPayoutOwed(book, i, held, expiry);
+            initial = Vec.Min(initial, maxLoss + UnpairedInitialScale * Math.Max(-netCalls, 0) * price);
+            maintenance = Vec.Min(maintenance, maxLoss + UnpairedMaintenanceScale * Math.Max(-netCalls, 0) * price);
         }
 
         return (initial, maintenance);
@@ -80,13 +81,13 @@ internal sealed record StandardMargin(
         var start = expiry * book.Strikes;
         var end = (expiry + 1) * book.Strikes;
         Vec maxOwed = double.NegativeInfinity;
-        for (var at = start - 1; at < end; at++)
+        for (var contract = start - 1; contract < end; contract++)
         {
-            var x = at < start ? Vec.Zero : book.Strike[at, i];
+            var price = contract < start ? Vec.Zero : book.Strike[contract, i];
             var owed = Vec.Zero;
             for (var c = start; c < end; c++)
             {
-                owed -= held[c] * Vec.Max(book.CallPutSign(c) * (x - book.Strike[c, i]), 0);
+                owed -= held[c] * Vec.Max(book.CallPutSign(c) * (price - book.Strike[c, i]), 0);
             }
 
             maxOwed = Vec.Max(maxOwed, owed);

@@ -35,8 +35,10 @@ public class AccountsTests
     public void No_position_is_deleveraged_while_the_fund_can_pay() =>
         Gen.Select(Gen.Double[0.5, 0.95], Gen.Double[0, 40e6]).Sample((jump, fund) =>
         {
-            var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) }).Step(100).Step(
-                100 * jump, ticks: 5);
+            var rig = new MarginRig(Plain with { InitialInsuranceFund = new(fund) });
+            rig.Step(100).Step(100 * jump, ticks: 5);
+
+            // The longs hold one million tokens and are bankrupt below a price of 90.
             var owed = Math.Max(90e6 - 100e6 * jump, 0);
             var paid = Math.Min(owed, fund);
             Assert.Equal(paid, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
@@ -79,7 +81,7 @@ public class AccountsTests
     [InlineData(112, 220, -20)]
     public void The_profit_of_one_side_equals_the_loss_of_the_other(double price, double longEquity, double shortEquity)
     {
-        var accounts = Open(price, 1000);
+        var accounts = Open(price, values: [1000]);
         Assert.Equal((longEquity, shortEquity), (Equity(accounts, 0), Equity(accounts, 1)));
     }
 
@@ -89,8 +91,8 @@ public class AccountsTests
     [Fact]
     public void The_nearest_liquidation_is_the_closer_of_the_two_sides()
     {
-        var accounts = Open(100, 1000);
-        accounts.PublishMeasures(0.05, 1000, 0);
+        var accounts = Open(price: 100, values: [1000]);
+        accounts.PublishMeasures(maintenance: 0.05, openInterest: 1000, i: 0);
         Assert.Equal(110 / 1.05 / 100 - 1, accounts.NearestLiquidation.Span[0], 1e-12);
         Assert.Equal((0, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
@@ -98,11 +100,11 @@ public class AccountsTests
     [Fact]
     public void Takers_receive_positions_at_the_fill_price_and_the_owner_pays_the_fee()
     {
-        var accounts = Open(90, 1000);
-        accounts.TransferToTakers(0, 5, 450, 2, 0);
+        var accounts = Open(price: 90, values: [1000]);
+        accounts.TransferToTakers(row: 0, closed: 5, quote: 450, fee: 2, i: 0);
         Assert.Equal((5, -452), (accounts.CohortSize.Row(0)[0], accounts.CohortBalance.Row(0)[0]));
         Assert.Equal((5, -450), (accounts.TakerSize.Span[0], accounts.TakerBalance.Span[0]));
-        accounts.PublishMeasures(0.05, 1000, 0);
+        accounts.PublishMeasures(maintenance: 0.05, openInterest: 1000, i: 0);
         Assert.Equal((0.5, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
 
@@ -114,15 +116,17 @@ public class AccountsTests
     [InlineData(130, 175, 525, 0)]
     [InlineData(530, 100, 300, 100)]
     public void Profitable_traders_lose_the_same_share_of_their_profits_and_never_their_margin(
-        double loss, double first, double second, double unpaid)
+        double loss, double firstEquity, double secondEquity, double unpaid)
     {
-        var accounts = Open(90, 1000, 3000);
+        var accounts = Open(price: 90, values: [1000, 3000]);
         accounts.Waterfall.Fund.Span.Fill(10);
         Vec reserve = 20;
         accounts.AllocateLoss(loss, ref reserve, 0);
-        Assert.Equal((first, second), (Equity(accounts, 2), Equity(accounts, 3)));
-        Assert.Equal((loss, 30, 800 - first - second, unpaid), (accounts.Waterfall.BadDebt.Span[0],
-            accounts.Waterfall.InsuranceDraw.Span[0], accounts.SocialisedLoss.Span[0], accounts.UnpaidLoss.Span[0]));
+        Assert.Equal((firstEquity, secondEquity), (Equity(accounts, 2), Equity(accounts, 3)));
+        Assert.Equal(loss, accounts.Waterfall.BadDebt.Span[0]);
+        Assert.Equal(30, accounts.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(800 - firstEquity - secondEquity, accounts.SocialisedLoss.Span[0]);
+        Assert.Equal(unpaid, accounts.UnpaidLoss.Span[0]);
         Assert.Equal(-unpaid, accounts.TakerBalance.Span[0]);
     }
 
@@ -135,9 +139,9 @@ public class AccountsTests
     [InlineData(6, 0.4)]
     public void Bankrupt_positions_are_closed_at_their_bankruptcy_price(double ordered, double share)
     {
-        var accounts = Open(85, 1000);
+        var accounts = Open(price: 85, values: [1000]);
         accounts.Ordered.Row(1).Fill(ordered);
-        accounts.Deleverage(0, [10], 0);
+        accounts.Deleverage(firstRow: 0, bankruptSizes: [10], i: 0);
         Assert.Equal(10 * (1 - share), accounts.CohortSize.Row(0)[0], 1e-12);
         Assert.Equal(-10 * (1 - share), accounts.CohortSize.Row(1)[0], 1e-12);
         Assert.Equal(-50 * (1 - share), Equity(accounts, 0), 1e-9);
@@ -150,7 +154,7 @@ public class AccountsTests
     [Fact]
     public void The_final_deficit_of_open_positions_goes_through_the_loss_waterfall()
     {
-        var accounts = Open(80, 1000);
+        var accounts = Open(price: 80, values: [1000]);
         Vec reserve = 30;
         accounts.MarkToMarket(80, ref reserve, 0);
         Assert.Equal((0, 230, 0), (Equity(accounts, 0), Equity(accounts, 1), reserve[0]));
@@ -158,7 +162,7 @@ public class AccountsTests
     }
 
     /// <summary>Opens longs and shorts of the given values at 100 with 10 % margin, then moves the price.</summary>
-    private static Accounts Open(double price, params double[] values)
+    private static Accounts Open(double price, double[] values)
     {
         var accounts = new Accounts(values.Length);
         var harness = accounts.CreateHarness().Set(accounts.OraclePrice, 100);

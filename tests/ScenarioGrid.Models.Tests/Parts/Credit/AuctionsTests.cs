@@ -5,6 +5,10 @@ using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
+/// <summary>
+/// Tests of Maker's English (flip) and Dutch (clip) auctions. A lot is the collateral on sale, and its tab is the debt
+/// plus a penalty of 13 %.
+/// </summary>
 public class AuctionsTests
 {
     [Theory]
@@ -12,14 +16,14 @@ public class AuctionsTests
     [InlineData(AuctionKind.Clip)]
     public void Liquidated_debt_is_recovered_or_lost_or_still_in_auction(AuctionKind auction) =>
         Gen.Select(Gen.Double[0.2, 1.2], Gen.Double[0.05, 0.5], Gen.Double[0.5, 8], Gen.Double[6.0, 9])
-            .Sample((depth, frequency, bidders, pool) =>
+            .Sample((depth, frequency, bidders, logPool) =>
             {
                 var lending = new MakerLending(Flip.With(new { Auction = auction, Bidders = bidders }));
-                var rig = new LendingRig(lending, poolQuote: Math.Pow(10, pool));
+                var rig = new LendingRig(lending, poolQuote: Math.Pow(10, logPool));
                 for (var tick = 0; tick < 60; tick++)
                 {
-                    StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, 40), tick);
-                    var owed = Enumerable.Range(0, 16).Sum(a => lending.Auctions.AuctionOwed.AllRows[a * 8 + 1]);
+                    StepWithDisturbances(rig, new LendingCase(new(), depth, frequency, GasPrice: 40), tick);
+                    var owed = Enumerable.Range(0, 16).Sum(batch => lending.Auctions.AuctionOwed.Row(batch)[1]);
                     var raised = lending.Recovered.Span[1] - lending.Surplus.Span[1];
                     var total = raised + lending.Loans.LoanPool.BadDebtRealised.Span[1] + owed;
                     Assert.Equal(
@@ -40,9 +44,9 @@ public class AuctionsTests
 
         Assert.True(rig.TotalLiquidated[0] > 0);
         Assert.Equal(rig.TotalLiquidated[0] * 1.13, lending.Recovered.Span[0], 1e-6 * rig.TotalLiquidated[0]);
-        Assert.Equal((0.0, 0.0, 0.0), (lending.Loans.LoanPool.Waterfall.BadDebt.Span[0],
-            lending.Auctions.ZeroBidShare.Span[0],
-            lending.Auctions.AuctionsOpen.Span[0]));
+        Assert.Equal(0, lending.Loans.LoanPool.Waterfall.BadDebt.Span[0]);
+        Assert.Equal(0, lending.Auctions.ZeroBidShare.Span[0]);
+        Assert.Equal(0, lending.Auctions.AuctionsOpen.Span[0]);
         Assert.True(lending.Returned.Span[0] > 0);
     }
 
@@ -98,10 +102,11 @@ public class AuctionsTests
             costs.Add(lending.Loans.Liquidators.Spent.Span[0]);
         }
 
-        var first = costs.FindIndex(1, c => c > 0);
+        // A restart uses 350,000 gas at 20 gwei, and the gas token is worth 200 dollars.
+        var firstRestart = costs.FindIndex(1, c => c > 0);
         var gas = lending.Auctions.AuctionsOpen.Span[0] * 350_000 * 20e-9 * 200;
-        Assert.Equal(gas, costs[first], 1e-6 * gas);
-        Assert.Equal(first + 19, costs.FindIndex(first + 1, c => c > 0));
+        Assert.Equal(gas, costs[firstRestart], 1e-6 * gas);
+        Assert.Equal(firstRestart + 19, costs.FindIndex(firstRestart + 1, c => c > 0));
     }
 
     [Fact]
@@ -150,9 +155,9 @@ public class AuctionsTests
         }
 
         var sold = lending.Auctions.LotsSold.Span.ToArray().Sum();
-        var free = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
+        var zeroBidLots = lending.Auctions.ZeroBidLots.Span.ToArray().Sum();
         var expected = SoleBidder.Share(2.5);
-        Assert.Equal(expected, free / sold, 4 * Math.Sqrt(expected * (1 - expected) / sold));
+        Assert.Equal(expected, zeroBidLots / sold, 4 * Math.Sqrt(expected * (1 - expected) / sold));
     }
 
     [Fact]
@@ -167,7 +172,8 @@ public class AuctionsTests
             rig.Step(_ => 180);
         }
 
-        // 1.2 * 0.99^n first falls below 0.997 / 1.0015 at n = 19. The tick of the liquidation adds one.
+        // The price starts at 1.2 times the market and falls by 1 % per tick. After 19 ticks it is below the keepers'
+        // break-even of 0.997 / 1.0015 (venue fee, margin and flash-loan fee). The tick of the liquidation adds one.
         Assert.Equal(20, ticks);
     }
 
@@ -194,23 +200,24 @@ public class AuctionsTests
     public void New_lots_join_the_most_recent_batch_once_all_batches_are_in_use()
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
-        for (var slot = 0; slot < 16; slot++)
+        for (var batch = 0; batch < 16; batch++)
         {
-            auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13,
-                0);
-            auctions.AuctionAge.Row(slot).Fill(slot == 9 ? 30 : 60);
+            var seizure = new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 };
+            auctions.StartAuctions(loans, seizure, penalty: 0.13, i: 0);
+            auctions.AuctionAge.Row(batch).Fill(batch == 9 ? 30 : 60);
         }
 
-        auctions.StartAuctions(loans, new LiquidationContext { Seized = 300, Absorbed = 45e3, Price = 100 }, 0.13, 0);
-        for (var slot = 0; slot < 16; slot++)
+        var extraSeizure = new LiquidationContext { Seized = 300, Absorbed = 45e3, Price = 100 };
+        auctions.StartAuctions(loans, extraSeizure, penalty: 0.13, i: 0);
+        for (var batch = 0; batch < 16; batch++)
         {
-            var times = slot == 9 ? 4 : 1;
-            Assert.Equal(100 * times, auctions.AuctionLot.Row(slot)[0]);
-            Assert.Equal(2 * times, auctions.AuctionCount.Row(slot)[0]);
-            Assert.Equal(15e3 * times, auctions.AuctionOwed.Row(slot)[0]);
-            Assert.Equal(16_950 * times, auctions.AuctionTab.Row(slot)[0], 1e-9);
-            Assert.Equal(slot == 9 ? 7.5 : 60, auctions.AuctionAge.Row(slot)[0]);
-            Assert.Equal(slot == 9 ? 150 : 240, auctions.AuctionTop.Row(slot)[0], 1e-9);
+            var sizeFactor = batch == 9 ? 4 : 1;
+            Assert.Equal(100 * sizeFactor, auctions.AuctionLot.Row(batch)[0]);
+            Assert.Equal(2 * sizeFactor, auctions.AuctionCount.Row(batch)[0]);
+            Assert.Equal(15e3 * sizeFactor, auctions.AuctionOwed.Row(batch)[0]);
+            Assert.Equal(16_950 * sizeFactor, auctions.AuctionTab.Row(batch)[0], 1e-9);
+            Assert.Equal(batch == 9 ? 7.5 : 60, auctions.AuctionAge.Row(batch)[0]);
+            Assert.Equal(batch == 9 ? 150 : 240, auctions.AuctionTop.Row(batch)[0], 1e-9);
         }
 
         Assert.Equal(1900, auctions.AuctionCollateral.Span[0]);
@@ -221,8 +228,8 @@ public class AuctionsTests
     public void The_keeper_that_starts_a_dutch_auction_is_paid_from_the_reserve()
     {
         var (auctions, loans) = Start(AuctionKind.Clip);
-        auctions.StartAuctions(
-            loans, new LiquidationContext { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 }, 0.13, 0);
+        var seizure = new LiquidationContext { Seized = 700, Absorbed = 100e3, Positions = 3, Price = 200 };
+        auctions.StartAuctions(loans, seizure, penalty: 0.13, i: 0);
         Assert.Equal(1013, loans.Liquidators.KeeperProfit.Span[0], 1e-9);
         Assert.Equal(-1013, loans.LoanPool.Reserve.Span[0], 1e-9);
     }
@@ -234,14 +241,16 @@ public class AuctionsTests
     public void The_loss_on_open_auctions_is_their_debt_in_excess_of_their_value(double price, double loss)
     {
         var (auctions, loans) = Start(AuctionKind.Flip);
-        auctions.StartAuctions(loans, new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 }, 0.13, 0);
+        var seizure = new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 };
+        auctions.StartAuctions(loans, seizure, penalty: 0.13, i: 0);
         Assert.Equal(loss, auctions.LossAt(price, 0)[0]);
     }
 
     private static (Auctions Auctions, Loans Loans) Start(AuctionKind kind)
     {
         var auctions = new Auctions(new() { Auction = kind }, new());
-        var loans = new Loans(new(), new(0.6, 0.6, 0.13, RateCurve.Flat(0)));
+        var rules = new LoanRules(Threshold: 0.6, LoanToValue: 0.6, PenaltyPerDebt: 0.13, RateCurve.Flat(0));
+        var loans = new Loans(new(), rules);
         auctions.CreateHarness();
         loans.CreateHarness();
         return (auctions, loans);

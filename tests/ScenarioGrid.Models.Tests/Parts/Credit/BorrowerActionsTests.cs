@@ -17,9 +17,9 @@ public class BorrowerActionsTests
     public void An_owner_defends_a_position_that_has_market_value_and_can_be_saved(
         BorrowerPolicy policy, double oraclePrice, double marketPrice, bool expected)
     {
-        var moves = new BorrowerActions { Price = oraclePrice, MarketPrice = marketPrice };
+        var actions = new BorrowerActions { Price = oraclePrice, MarketPrice = marketPrice };
 
-        Assert.Equal(expected, moves.IsWorthRescuing(policy, collateral: 1, debt: 100, cash: 30, swapCost: 0).All);
+        Assert.Equal(expected, actions.IsWorthRescuing(policy, collateral: 1, debt: 100, cash: 30, swapCost: 0).All);
     }
 
     [Theory]
@@ -30,13 +30,14 @@ public class BorrowerActionsTests
     {
         const double OraclePrice = 100;
         const double SwapCost = 0.003;
-        var moves = new BorrowerActions { Price = OraclePrice, MarketPrice = marketPrice };
+        var actions = new BorrowerActions { Price = OraclePrice, MarketPrice = marketPrice };
 
-        var loan = moves.LoanToReach(1.5, 1000, 200, SwapCost)[0];
+        var loan = actions.LoanToReach(ratio: 1.5, oracleValue: 1000, debt: 200, SwapCost)[0];
         var valueBought = loan * (1 - SwapCost) / marketPrice * OraclePrice;
         Assert.Equal(1.5, (1000 + valueBought) / (200 + loan), 1e-12);
 
-        var repaid = FixedSpread.RebalanceDown(1000, 800, 1.5, moves.SaleCostAtOracle(SwapCost))[0];
+        var saleCost = actions.SaleCostAtOracle(SwapCost);
+        var repaid = FixedSpread.RebalanceDown(collateralValue: 1000, debt: 800, ratio: 1.5, saleCost)[0];
         var valueSold = repaid / (marketPrice * (1 - SwapCost)) * OraclePrice;
         Assert.Equal(1.5, (1000 - valueSold) / (800 - repaid), 1e-12);
     }

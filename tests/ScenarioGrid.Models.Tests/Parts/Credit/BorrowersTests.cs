@@ -7,12 +7,13 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
 public class BorrowersTests
 {
-    private static readonly CdpLending.Parameters Fixed = Unconstrained.With(new
+    private static readonly CdpLending.Parameters InterestFree = Unconstrained.With(new
     {
         RateSlope = 0, RateSlopeHigh = 0, CloseFactor = 0.5, MinInitialHealthFactor = 1.001,
     });
 
-    private static readonly LoanRules Rules = new(0.8, 0.75, 0.05, RateCurve.Flat(0));
+    private static readonly LoanRules Rules =
+        new(Threshold: 0.8, LoanToValue: 0.75, PenaltyPerDebt: 0.05, RateCurve.Flat(0));
 
     [Theory]
     [InlineData(BorrowerPolicy.TopUp)]
@@ -20,7 +21,7 @@ public class BorrowersTests
     [InlineData(BorrowerPolicy.Band)]
     public void Borrowers_with_enough_cash_restore_their_target_health(BorrowerPolicy policy)
     {
-        var parameters = Fixed.With(new
+        var parameters = InterestFree.With(new
         {
             Policy = policy, ResponsiveShare = 1, BorrowerCash = 2, ReactionDelay = 0,
         });
@@ -29,16 +30,18 @@ public class BorrowersTests
         var before = Health(rig);
         rig.Step(_ => 200);
         var after = Health(rig);
-        Assert.Contains(before, x => x < 1.05);
-        Assert.DoesNotContain(after, x => x < 1.05);
-        Assert.Equal(before.Count(x => x < 1.05), after.Count(x => Math.Abs(x - 1.25) < 1e-9));
+
+        // Borrowers act below a health factor of 1.05 and restore it to 1.25.
+        Assert.Contains(before, health => health < 1.05);
+        Assert.DoesNotContain(after, health => health < 1.05);
+        Assert.Equal(before.Count(health => health < 1.05), after.Count(health => Math.Abs(health - 1.25) < 1e-9));
         Assert.Equal(0, rig.TotalLiquidated[0]);
     }
 
     [Fact]
     public void A_bot_borrows_more_after_a_large_price_rise()
     {
-        var parameters = Fixed.With(new
+        var parameters = InterestFree.With(new
         {
             Policy = BorrowerPolicy.Band, ResponsiveShare = 1, ReactionDelay = 0, ReleverageHealthFactor = 6,
             InitialUtilisation = 0.1,
@@ -48,14 +51,14 @@ public class BorrowersTests
         rig.Step(_ => 300);
         rig.Step(_ => 300);
         Assert.True(rig.Lending.Buy.Span[0] > 0);
-        Assert.All(Health(rig), x => Assert.True(x <= 6));
+        Assert.All(Health(rig), health => Assert.True(health <= 6));
     }
 
     [Fact]
     public void Passive_or_unresponsive_borrowers_do_nothing()
     {
-        foreach (var parameters in new[] { Fixed,
-            Fixed.With(new { Policy = BorrowerPolicy.TopUp, ResponsiveShare = 0 }) })
+        var unresponsive = InterestFree.With(new { Policy = BorrowerPolicy.TopUp, ResponsiveShare = 0 });
+        foreach (var parameters in new[] { InterestFree, unresponsive })
         {
             var rig = new LendingRig(parameters);
             rig.Step(_ => 200);
@@ -66,23 +69,23 @@ public class BorrowersTests
     [Fact]
     public void Penalties_count_as_saved_when_the_price_reaches_the_original_liquidation_price()
     {
-        var attentive = Unconstrained.With(new
+        var responsive = Unconstrained.With(new
         {
             Policy = BorrowerPolicy.TopUp, ResponsiveShare = 1, BorrowerCash = 2, ReactionDelay = 0,
             CloseFactor = 0.5, MinInitialHealthFactor = 1.01,
         });
-        var rig = new LendingRig(attentive);
+        var rig = new LendingRig(responsive);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Step(_ => 200);
         rig.Step(_ => 200);
-        var acted = rig.Lending.Borrowers.RescuedPenalty.Span[0];
-        Assert.True(acted > 0);
+        var avoidablePenalty = rig.Lending.Borrowers.RescuedPenalty.Span[0];
+        Assert.True(avoidablePenalty > 0);
         Assert.Equal(0, rig.Lending.Borrowers.PenaltySaved.Span[0]);
         rig.Step(_ => 185);
         rig.Step(_ => 185);
 
         // A liquidation would have charged 5 % on half of the debt.
-        Assert.True(rig.Lending.Borrowers.PenaltySaved.Span[0] >= acted);
+        Assert.True(rig.Lending.Borrowers.PenaltySaved.Span[0] >= avoidablePenalty);
         Assert.Equal(0, rig.TotalLiquidated[0]);
     }
 
@@ -91,17 +94,17 @@ public class BorrowersTests
     {
         var p = Unconstrained.With(new { Whales = 2, WhaleShare = 0.4, WhaleHealth = 1.01, CloseFactor = 1 });
         LendingRig whales = new(p, poolQuote: 1e12);
-        LendingRig many = new(p.With(new { Whales = 0 }), poolQuote: 1e12);
+        LendingRig noWhales = new(p.With(new { Whales = 0 }), poolQuote: 1e12);
         var rows = Positions(whales.Lending);
         Assert.Equal(66, rows.Length);
         Assert.Equal(100e6, rows.Sum(q => q.Debt), 1e-3);
         Assert.Equal(2, rows.Count(q => Math.Abs(q.Debt - 20e6) < 1e-3));
         whales.Step(_ => 197);
         whales.Step(_ => 197);
-        many.Step(_ => 197);
-        many.Step(_ => 197);
+        noWhales.Step(_ => 197);
+        noWhales.Step(_ => 197);
         Assert.Equal(40e6, whales.TotalLiquidated[0], 100.0);
-        Assert.Equal(0, many.TotalLiquidated[0]);
+        Assert.Equal(0, noWhales.TotalLiquidated[0]);
 
         // Keepers pay the flash-loan fee and two transactions of 350k gas at 20 gwei and 200 dollars.
         Assert.Equal(
@@ -162,7 +165,7 @@ public class BorrowersTests
         BorrowerPolicy policy, double cash, double price)
     {
         var parameters = new Borrowers.Parameters { Cohorts = new(2), Policy = policy, TopUpHealthFactor = new(1.05) };
-        var borrowers = StartTwoCohorts(parameters, 800, 780);
+        var borrowers = StartTwoCohorts(parameters, firstDebt: 800, secondDebt: 780);
         borrowers.CohortCash.Row(0).Fill(cash);
         borrowers.CohortCash.Row(1).Fill(1);
         borrowers.UpdateTriggerPrices(0);
@@ -177,29 +180,33 @@ public class BorrowersTests
     public void The_shortfall_is_the_debt_with_interest_in_excess_of_the_collateral_value(
         double price, double shortfall)
     {
-        var borrowers = StartTwoCohorts(new() { Cohorts = new(2) }, 800, 600);
+        var borrowers = StartTwoCohorts(new() { Cohorts = new(2) }, firstDebt: 800, secondDebt: 600);
         borrowers.DebtIndex.Span.Fill(1.1);
         Assert.Equal(shortfall, borrowers.AddShortfall(5, price, 0)[0], 1e-9);
     }
 
-    private static double[] Health(LendingRig rig) =>
-        [.. Positions(rig.Lending).Select(x
-            => FixedSpreadFormulas.Health(x.Collateral, rig.Lending.OraclePrice.Span[1], 0.83, x.Debt))];
+    private static double[] Health(LendingRig rig)
+    {
+        const double LiquidationThreshold = 0.83;
+        var price = rig.Lending.OraclePrice.Span[1];
+        return [.. Positions(rig.Lending)
+            .Select(cohort => FixedSpreadFormulas.Health(cohort.Collateral, price, LiquidationThreshold, cohort.Debt))];
+    }
 
     /// <summary>Creates two cohorts with ten tokens each.</summary>
-    private static Borrowers StartTwoCohorts(Borrowers.Parameters p, double first, double second)
+    private static Borrowers StartTwoCohorts(Borrowers.Parameters p, double firstDebt, double secondDebt)
     {
         var borrowers = Start(p);
         borrowers.CohortCollateral.AllRows.Fill(10);
-        borrowers.CohortDebt.Row(0).Fill(first);
-        borrowers.CohortDebt.Row(1).Fill(second);
+        borrowers.CohortDebt.Row(0).Fill(firstDebt);
+        borrowers.CohortDebt.Row(1).Fill(secondDebt);
         return borrowers;
     }
 
     private static Borrowers Start(Borrowers.Parameters p)
     {
         var borrowers = new Borrowers(p, Rules);
-        borrowers.Start(borrowers.CreateHarness().Tick, 200, 0);
+        borrowers.Start(borrowers.CreateHarness().Tick, price: 200, i: 0);
         return borrowers;
     }
 

@@ -19,6 +19,8 @@ public class CollateralMeasuresTests
 
         Assert.Equal(0.5, measures.CollateralValue.Span[0] / valueBefore, 0.01);
         Assert.True(measures.IdleCollateral.Span[0] < idleBefore);
-        Assert.Equal(0.805 / 0.195, measures.OraclePremiumRatio.Span[0], 1e-9);
+
+        // The oracle premium is 100 %, and the maximum loan-to-value ratio is 80.5 %.
+        Assert.Equal(0.805 / (1 - 0.805), measures.OraclePremiumRatio.Span[0], 1e-9);
     }
 }

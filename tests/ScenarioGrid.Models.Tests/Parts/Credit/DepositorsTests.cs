@@ -22,13 +22,13 @@ public class DepositorsTests
     [Fact]
     public void Dollars_and_claims_stay_in_balance_while_depositors_run() =>
         Gen.Select(Cases, Gen.Double[0, 100], Gen.Double[0, 20_000], Gen.Double[0, 0.2], Gen.Double[0, 0.99]).Sample(
-            (c, turnover, speed, fear, from) =>
+            (c, turnover, speed, lockInLoss, lockInUtilisation) =>
             {
                 var rig = new LendingRig(
                     c.Parameters.With(new
                     {
-                        DepositTurnover = turnover, DepositRunSpeed = speed, LockInLoss = fear,
-                        LockInUtilisation = from,
+                        DepositTurnover = turnover, DepositRunSpeed = speed, LockInLoss = lockInLoss,
+                        LockInUtilisation = lockInUtilisation,
                     }),
                     count: 41);
                 var lending = (CdpLending)rig.Lender;
@@ -36,18 +36,14 @@ public class DepositorsTests
                 {
                     var usd = Usd(lending.Loans);
                     StepWithDisturbances(rig, c, tick);
-                    var entered = lending.Loans.LoanPool.UsdIn.Span[1] + lending.Depositors.Deposited.Span[1];
-                    var left = lending.Loans.LoanPool.UsdOut.Span[1] + lending.Depositors.Withdrawn.Span[1];
-                    Assert.Equal(Usd(lending.Loans) - usd, entered - left, 1e-9 * (usd + entered));
-                    var assets = lending.Loans.LoanPool.Cash.Span[1] + lending.Loans.Debt.Span[1]
-                        + lending.Loans.LoanPool.Uncovered.Span[1];
-                    Assert.Equal(assets, lending.Loans.LoanPool.Deposits.Span[1]
-                        + lending.Loans.LoanPool.Reserve.Span[1], 1e-9 * assets);
-                    Assert.InRange(
-                        lending.Loans.LoanPool.QueuedWithdrawals.Span[1], 0, lending.Loans.LoanPool.Deposits.Span[1]
-                        * (1 + 1e-12));
-                    Assert.True(lending.Loans.LoanPool.Cash.Span[1] >= 0 && lending.Loans.LoanPool.Haircut.Span[1] <= 1
-                        + 1e-9);
+                    var pool = lending.Loans.LoanPool;
+                    var inflow = pool.UsdIn.Span[1] + lending.Depositors.Deposited.Span[1];
+                    var outflow = pool.UsdOut.Span[1] + lending.Depositors.Withdrawn.Span[1];
+                    Assert.Equal(Usd(lending.Loans) - usd, inflow - outflow, 1e-9 * (usd + inflow));
+                    var assets = pool.Cash.Span[1] + lending.Loans.Debt.Span[1] + pool.Uncovered.Span[1];
+                    Assert.Equal(assets, pool.Deposits.Span[1] + pool.Reserve.Span[1], 1e-9 * assets);
+                    Assert.InRange(pool.QueuedWithdrawals.Span[1], 0, pool.Deposits.Span[1] * (1 + 1e-12));
+                    Assert.True(pool.Cash.Span[1] >= 0 && pool.Haircut.Span[1] <= 1 + 1e-9);
                 }
             }, iter: 60);
 
@@ -66,32 +62,34 @@ public class DepositorsTests
     });
 
     // Withdrawals are paid at par, so the loss per deposit grows while the total loss stays constant. The outflow is
-    // therefore constant: dS/dt = -speed uncovered.
+    // therefore constant, and equals the run speed times the uncovered loss.
     [Fact]
     public void A_known_loss_drains_deposits_at_the_speed_of_the_run()
     {
         const double Loss = 0.01;
-        var lending = Run(FixedDebt, 24, (lending, _) => SetLoss(lending, Loss));
+        var lending = Run(FixedDebt, hours: 24, (lending, _) => SetLoss(lending, Loss));
         Assert.Equal(RunSpeed * Loss / 365, Value(lending.Depositors.DepositFlight), 0.01 * RunSpeed * Loss / 365);
         Assert.Equal(0, Value(lending.Depositors.WithdrawalQueue));
     }
 
-    // Anchor lost 16 % of its deposits (14 to 11.77 billion) in the two days before its coin reached 0.9857. No
-    // parameter is fitted. The speed is the default for a pegged token, and the loss is assumed to grow linearly.
+    // The Terra protocol Anchor lost 16 % of its deposits (14 to 11.77 billion) in the two days before its stablecoin
+    // fell by 1.43 %. No parameter is fitted. The speed is the default for a pegged token, and the loss is assumed to
+    // grow linearly.
     [Fact]
     public void A_loss_like_that_of_Anchor_causes_a_similar_outflow()
     {
-        var lending = Run(FixedDebt, 48, (lending, tick) => SetLoss(lending, 0.0143 * tick / 48));
+        var lending = Run(FixedDebt, hours: 48, (lending, tick) => SetLoss(lending, 0.0143 * tick / 48));
         Assert.InRange(Value(lending.Depositors.DepositFlight), 0.08, 0.32);
     }
 
     [Fact]
     public void Withdrawals_are_queued_until_borrowers_repay()
     {
-        var tight = FixedDebt.With(new { InitialUtilisation = 0.95, RateElasticity = 100, ExternalRate = 0.04 });
+        var highUtilisation =
+            FixedDebt.With(new { InitialUtilisation = 0.95, RateElasticity = 100, ExternalRate = 0.04 });
         double queue = 0;
         double rate = 0;
-        var lending = Run(tight, 72, (lending, tick) =>
+        var lending = Run(highUtilisation, hours: 72, (lending, tick) =>
         {
             SetLoss(lending, tick < 24 ? 0.02 : 0);
             if (tick == 25)
@@ -101,7 +99,7 @@ public class DepositorsTests
                 Assert.Equal(1, Value(lending.Loans.LoanPool.WithdrawalsBlocked));
             }
         });
-        Assert.True(queue > 0.1 * tight.Loans.Borrowers.Debt, $"the queue is {queue}");
+        Assert.True(queue > 0.1 * highUtilisation.Loans.Borrowers.Debt, $"the queue is {queue}");
 
         // Aave's curve peaks at 79 %. Borrowers repay at that rate, and the cash goes to the queue.
         Assert.Equal(0.79, rate, 0.01);
@@ -113,7 +111,7 @@ public class DepositorsTests
     public void Deposits_equal_withdrawals_in_a_calm_market()
     {
         var p = FixedDebt.With(new { DepositRunSpeed = 0, DepositTurnover = 12 });
-        var lending = Run(p, 24 * 30, (_, _) => { });
+        var lending = Run(p, hours: 24 * 30, (_, _) => { });
         Assert.Equal(0, Value(lending.Depositors.DepositFlight), 0.002);
         Assert.True(Value(lending.Depositors.Withdrawn) > 0);
     }
@@ -122,8 +120,8 @@ public class DepositorsTests
     public void After_a_run_the_supply_rate_brings_depositors_back()
     {
         var p = FixedDebt.With(new { DepositTurnover = 12 });
-        var after = Run(p, 24, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
-        var later = Run(p, 24 * 30, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
+        var after = Run(p, hours: 24, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
+        var later = Run(p, hours: 24 * 30, (lending, tick) => SetLoss(lending, tick < 24 ? 0.02 : 0));
         Assert.True(Value(after.Depositors.DepositFlight) > 0.2);
         Assert.True(Value(later.Depositors.DepositFlight) < 0.5 * Value(after.Depositors.DepositFlight));
     }
@@ -131,9 +129,12 @@ public class DepositorsTests
     [Fact]
     public void High_utilisation_causes_a_run_before_any_loss()
     {
-        double Flight(double utilisation) => Value(Run(
-            FixedDebt.With(new { InitialUtilisation = utilisation, LockInLoss = 0.02 }), 24, (_, _) => { })
-            .Depositors.DepositFlight);
+        double Flight(double utilisation)
+        {
+            var p = FixedDebt.With(new { InitialUtilisation = utilisation, LockInLoss = 0.02 });
+            return Value(Run(p, hours: 24, (_, _) => { }).Depositors.DepositFlight);
+        }
+
         Assert.Equal(0, Flight(0.85), 1e-12);
         Assert.True(Flight(0.95) > 0.01);
     }
@@ -141,8 +142,8 @@ public class DepositorsTests
     [Fact]
     public void Depositors_run_on_unrealised_bad_debt_before_any_liquidation()
     {
-        var lending = Run(FixedDebt, 24, (lending, _) => lending.Loans.Liquidators.Keepers.Inclusion.Span.Clear(),
-            price: 70);
+        var lending = Run(
+            FixedDebt, hours: 24, (lending, _) => lending.Loans.Liquidators.Keepers.Inclusion.Span.Clear(), price: 70);
         Assert.Equal(0, Value(lending.Loans.LoanPool.BadDebtRealised));
         Assert.True(Value(lending.Depositors.DepositFlight) > 0.2,
             $"the withdrawn share is {Value(lending.Depositors.DepositFlight)}");
@@ -151,7 +152,7 @@ public class DepositorsTests
     [Fact]
     public void No_withdrawal_is_paid_while_the_chain_is_down()
     {
-        var lending = Run(FixedDebt, 24, (lending, _) =>
+        var lending = Run(FixedDebt, hours: 24, (lending, _) =>
         {
             SetLoss(lending, 0.01);
             lending.Loans.Liquidators.Keepers.ChainIsUp.Span.Clear();
@@ -163,17 +164,17 @@ public class DepositorsTests
     private static double Value(Lane lane) => lane.Span[0];
 
     /// <summary>Sets the known bad debt as a share of the initial deposits.</summary>
-    private static void SetLoss(CdpLending lending, double share)
-        => lending.Loans.LoanPool.Uncovered.Span.Fill(share * 200e6);
+    private static void SetLoss(CdpLending lending, double share) =>
+        lending.Loans.LoanPool.Uncovered.Span.Fill(share * 200e6);
 
     private static CdpLending Run(
-        CdpLending.Parameters p, int hours, Action<CdpLending, int> before, double price = 200)
+        CdpLending.Parameters p, int hours, Action<CdpLending, int> beforeTick, double price = 200)
     {
         var rig = new LendingRig(p, seconds: Day / 24);
         var lending = (CdpLending)rig.Lender;
         for (var hour = 0; hour < hours; hour++)
         {
-            before(lending, hour);
+            beforeTick(lending, hour);
             rig.Step(_ => price);
         }
 

@@ -2,7 +2,8 @@ using ScenarioGrid.Models.Tests.Margin;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
-/// <summary>A million long tokens were opened at 100 with 10M USD of margin. They are liquidatable below 94.74.
+/// <summary>
+/// A million long tokens were opened at 100 with 10M USD of margin. They are liquidatable below 94.74.
 /// </summary>
 public class ForcedClosuresTests
 {
@@ -10,7 +11,7 @@ public class ForcedClosuresTests
     [InlineData(100, true)]
     [InlineData(94, false)]
     public void A_liquidation_is_false_when_the_position_is_healthy_at_the_market_price(
-        double marketPrice, bool isReportingFalseData)
+        double marketPrice, bool isFalseLiquidation)
     {
         var rig = new MarginRig(MarginRig.Plain);
         rig.Set(rig.ClearingHouse.Accounts.Valuation.NamedMarketPrice, marketPrice);
@@ -21,7 +22,7 @@ public class ForcedClosuresTests
         var tokens = rig.ClearingHouse.Liquidated.Span[0] / 94;
         var fee = 0.01 * 94;
         Assert.True(tokens > 900_000);
-        Assert.Equal(isReportingFalseData ? tokens * marketPrice : 0, closures.FalseLiquidations.Span[0], 1e-3);
+        Assert.Equal(isFalseLiquidation ? tokens * marketPrice : 0, closures.FalseLiquidations.Span[0], 1e-3);
         Assert.Equal(tokens * (marketPrice - 94 + fee), closures.LiquidationLoss.Span[0], 1e-3);
     }
 

@@ -38,7 +38,7 @@ public class InsuranceCoverTests
     [InlineData(0, 11)]
     [InlineData(50e6, 6)]
     [InlineData(100e6, 1)]
-    public void Insurance_cover_reduces_a_run_on_a_bridge(double cover, double times)
+    public void Insurance_cover_reduces_a_run_on_a_bridge(double cover, double outflowMultiple)
     {
         var bridge = new MultisigBridge(new()
         {
@@ -53,7 +53,9 @@ public class InsuranceCoverTests
         harness.Set(escrow.ChainIsUp, 1).Set(escrow.Price, 1).Start();
         escrow.KnownBacking.Span.Fill(2.0 / 3);
         harness.Set(escrow.InsuranceCover.CoverLeft, cover).Step();
-        Assert.Equal(times, escrow.Outgoing.Span[0] / 360_000, 0.1);
+
+        // The normal outflow is 100 per second, or 360,000 per tick.
+        Assert.Equal(outflowMultiple, escrow.Outgoing.Span[0] / 360_000, 0.1);
     }
 
     /// <summary>
@@ -62,17 +64,18 @@ public class InsuranceCoverTests
     [Fact]
     public void A_lender_credits_cover_to_depositors_and_keeps_the_excess_in_its_reserve()
     {
-        var pool = new LoanPool(new() { InitialInsuranceFund = new(900), InitialUtilisation = new(0.7) },
-            new LoanRules(0.8, 0.75, 0.05, RateCurve.Flat(0)), 7000);
+        var rules = new LoanRules(Threshold: 0.8, LoanToValue: 0.75, PenaltyPerDebt: 0.05, RateCurve.Flat(0));
+        var pool = new LoanPool(
+            new() { InitialInsuranceFund = new(900), InitialUtilisation = new(0.7) }, rules, initialDebt: 7000);
         pool.CreateHarness();
         pool.Start(0);
-        pool.AllocateLoss(1000, 1, 1, 0);
+        pool.AllocateLoss(loss: 1000, debtUnitPrice: 1, priceRatio: 1, i: 0);
         var cash = pool.Cash.Span[0];
         foreach (var (shortfall, reserve) in new[] { (40.0, 0.0), (0, 20) })
         {
             pool.InsuranceCover.CoverPaid.Span.Fill(60);
-            pool.BeginTick(10, 1, 0);
-            pool.PublishCover(1, 1, 0);
+            pool.BeginTick(lent: 10, debtUnitPrice: 1, i: 0);
+            pool.PublishCover(debtUnitPrice: 1, priceRatio: 1, i: 0);
             Assert.Equal((shortfall, reserve), (pool.InsuranceCover.Shortfall.Span[0], pool.Reserve.Span[0]));
             Assert.Equal((60, 10), (pool.UsdIn.Span[0], pool.UsdOut.Span[0]));
         }

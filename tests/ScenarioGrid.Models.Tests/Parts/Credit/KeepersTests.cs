@@ -10,13 +10,14 @@ public class KeepersTests
     public void Keepers_act_with_the_probability_given_by_latency_and_block_inclusion()
     {
         const int Paths = 4096;
-        var rig = new LendingRig(
-            Unconstrained.With(new { KeeperLatency = 600, Cohorts = 2, MinInitialHealthFactor = 1.001 }), paths: Paths,
-                seconds: 12);
+        var parameters = Unconstrained.With(new { KeeperLatency = 600, Cohorts = 2, MinInitialHealthFactor = 1.001 });
+        var rig = new LendingRig(parameters, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 2);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
+
+        // Keepers must react within the tick of 12 s and be included in at least one of its two blocks.
         var probability = (1 - Math.Exp(-12 / 600.0)) * (1 - 0.7 * 0.7);
         var share = rig.TotalLiquidated.Count(x => x > 0) / (double)Paths;
         var tolerance = 4 * Math.Sqrt(probability / Paths);

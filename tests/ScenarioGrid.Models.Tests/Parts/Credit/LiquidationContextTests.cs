@@ -13,9 +13,11 @@ public class LiquidationContextTests
     [InlineData(6, 1)]
     [InlineData(85, 1)]
     [InlineData(0, 0)]
-    public void Liquidations_are_limited_by_block_capacity(double slots, double share) =>
-        Assert.Equal(
-            share, new LiquidationContext { RemainingBlockCapacity = slots }.ShareWithinBlockCapacity(SixPositions)[0]);
+    public void Liquidations_are_limited_by_block_capacity(double capacity, double share)
+    {
+        var context = new LiquidationContext { RemainingBlockCapacity = capacity };
+        Assert.Equal(share, context.ShareWithinBlockCapacity(SixPositions)[0]);
+    }
 
     [Fact]
     public void Seized_positions_use_gas_and_block_space_and_the_rest_count_as_late()
@@ -33,14 +35,14 @@ public class LiquidationContextTests
     public void Seizing_conserves_balances_and_a_full_seizure_leaves_exactly_zero() =>
         Gen.Select(Gen.Double[0, 1], Gen.Double[1e-3, 1e9], Gen.Double[1e-3, 1e9]).Sample((share, owed, pledged) =>
         {
-            foreach (var part in new[] { share, 1 })
+            foreach (var seizedShare in new[] { share, 1 })
             {
                 var context = new LiquidationContext { RemainingBlockCapacity = 1e9 };
                 var position = new Position { Collateral = pledged, Debt = owed, Size = 50 };
-                var (debt, tokens) = context.Seize(ref position, part);
+                var (debt, tokens) = context.Seize(ref position, seizedShare);
                 Assert.Equal(owed, (debt + position.Debt)[0], 1e-12 * owed);
                 Assert.Equal(pledged, (tokens + position.Collateral)[0], 1e-12 * pledged);
-                Assert.True(part < 1 || (position.Debt[0], position.Collateral[0]) == (0, 0));
+                Assert.True(seizedShare < 1 || (position.Debt[0], position.Collateral[0]) == (0, 0));
             }
         });
 

@@ -19,8 +19,8 @@ public class LiquidatorsTests
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 
-        // Bids are three times 20 gwei with a spread of 1, against a price of 120. One tick of 12 s barely moves the
-        // monthly mean.
+        // Bids are three times 20 gwei with a log spread of 1, against a price of 120. The share that is high enough is
+        // the normal distribution function at ln(60 / 120). One tick of 12 s barely moves the monthly mean.
         var probability = 0.2441083;
         Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths,
             probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
@@ -66,10 +66,11 @@ public class LiquidatorsTests
         Assert.Equal(0, rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0]);
         rig.Step(_ => 100);
         rig.Step(_ => 100);
-        var loan = rig.Lending.BorrowLimit.Span[0];
-        var above = rig.Lending.OraclePrice.Span[0] / rig.Lending.Liquidators.Sales.Spot.Span[0] - 1;
-        Assert.Equal(above * loan / (1 - loan), rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0], 1e-9);
-        Assert.True(above > 0.5 && rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0] > 1);
+        var loanToValue = rig.Lending.BorrowLimit.Span[0];
+        var premium = rig.Lending.OraclePrice.Span[0] / rig.Lending.Liquidators.Sales.Spot.Span[0] - 1;
+        var expectedRatio = premium * loanToValue / (1 - loanToValue);
+        Assert.Equal(expectedRatio, rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0], 1e-9);
+        Assert.True(premium > 0.5 && rig.Lending.CollateralMeasures.OraclePremiumRatio.Span[0] > 1);
     }
 
     [Fact]
@@ -83,6 +84,8 @@ public class LiquidatorsTests
         rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
+
+        // Keepers must react within 12 s despite a mean delay of 30 s, and 60 % of their requests get through.
         var probability = (1 - Math.Exp(-12 / 30.0)) * 0.6;
         Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths,
             probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
@@ -114,10 +117,10 @@ public class LiquidatorsTests
     [Theory]
     [InlineData(0.97, 1)]
     [InlineData(1, 0)]
-    public void Liquidations_caused_by_an_oracle_error_count_as_false(double oracle, double share)
+    public void Liquidations_caused_by_an_oracle_error_count_as_false(double oracleToMarketRatio, double share)
     {
         var rig = new LendingRig(Unconstrained.With(new { MinInitialHealthFactor = 1.001 }), poolQuote: 1e12);
-        rig.Set(rig.Lending.Valuation.OracleError, Math.Log(oracle));
+        rig.Set(rig.Lending.Valuation.OracleError, Math.Log(oracleToMarketRatio));
         rig.Step(_ => 194);
         rig.Step(_ => 194);
         Assert.True(rig.TotalLiquidated[0] > 1e6);

@@ -11,14 +11,15 @@ public class LoanPoolBackstopTests
     };
 
     /// <summary>
-    /// When the collateral falls to a quarter, the tokens fall to an eighth. They never sell above their initial price.
+    /// When the collateral falls to a quarter, the tokens fall to an eighth. They never rise above their initial price,
+    /// and sell for 10 % less because of the price impact.
     /// </summary>
     [Theory]
     [InlineData(0.25, 0.1125)]
     [InlineData(1, 0.9)]
     [InlineData(4, 0.9)]
-    public void Tokens_fall_further_than_the_collateral_and_do_not_rise_with_it(double move, double price) =>
-        Assert.Equal(price, Start(Backed).TokenPrice(move)[0], 1e-12);
+    public void Tokens_fall_further_than_the_collateral_and_do_not_rise_with_it(double priceRatio, double price) =>
+        Assert.Equal(price, Start(Backed).TokenPrice(priceRatio)[0], 1e-12);
 
     /// <summary>
     /// At 0.5 dollars per token, the stake raises 1.5M of the required 2M, and a million minted tokens raise the rest.
@@ -45,6 +46,8 @@ public class LoanPoolBackstopTests
         {
             var backstop = Start(Backed);
             var (byStake, byMint) = backstop.SellTokens(needed, price, 0);
+
+            // The slashable stake of 3M and the mintable 4M add up to 7M.
             var sold = 7e6 - backstop.Stake.Span[0] - backstop.MintLeft.Span[0];
             Assert.Equal(Math.Min(needed, 7e6 * price), (byStake + byMint)[0], 1e-6);
             Assert.Equal((byStake + byMint)[0], sold * price, 1e-6);
@@ -56,7 +59,8 @@ public class LoanPoolBackstopTests
 
     private static LoanPool Start(LoanPool.Parameters p)
     {
-        var pool = new LoanPool(p, new(0.8, 0.75, 0.05, RateCurve.Flat(0)), 100e6);
+        var rules = new LoanRules(Threshold: 0.8, LoanToValue: 0.75, PenaltyPerDebt: 0.05, RateCurve.Flat(0));
+        var pool = new LoanPool(p, rules, initialDebt: 100e6);
         pool.CreateHarness();
         return pool;
     }

@@ -8,24 +8,25 @@ namespace ScenarioGrid.Models.Tests.Parts.Credit;
 public class LoanPoolTests
 {
     /// <summary>An interest rate of 0.1 % per second.</summary>
-    private static readonly RateCurve Thousandth = RateCurve.Flat(Tick.SecondsPerYear / 1000);
+    private static readonly RateCurve FlatRate = RateCurve.Flat(Tick.SecondsPerYear / 1000);
 
-    private static readonly LoanRules Rules = new(0.8, 0.75, 0.05, Thousandth);
+    private static readonly LoanRules Rules =
+        new(Threshold: 0.8, LoanToValue: 0.75, PenaltyPerDebt: 0.05, FlatRate);
 
     [Fact]
     public void Losses_fall_on_reserve_and_fund_before_depositors()
     {
-        LendingRig bare = new(Unconstrained, count: 3);
+        LendingRig uninsured = new(Unconstrained, count: 3);
         LendingRig insured = new(Unconstrained.With(new { InitialInsuranceFund = 1e6 }), count: 3);
         for (var tick = 0; tick < 3; tick++)
         {
-            bare.Step(_ => 100);
+            uninsured.Step(_ => 100);
             insured.Step(_ => 100);
         }
 
-        Assert.Equal(bare.Lending.LoanPool.Waterfall.BadDebt.Span[0],
+        Assert.Equal(uninsured.Lending.LoanPool.Waterfall.BadDebt.Span[0],
             insured.Lending.LoanPool.Waterfall.BadDebt.Span[0], 1.0);
-        var saved = (bare.Lending.LoanPool.Haircut.Span[0] - insured.Lending.LoanPool.Haircut.Span[0])
+        var saved = (uninsured.Lending.LoanPool.Haircut.Span[0] - insured.Lending.LoanPool.Haircut.Span[0])
             * insured.Lending.LoanPool.Deposits.Span[0];
         Assert.Equal(1e6, saved, 10.0);
     }
@@ -33,7 +34,7 @@ public class LoanPoolTests
     [Fact]
     public void Losses_fall_on_fund_stake_and_minted_tokens_before_depositors()
     {
-        var bare = Crash(Unconstrained);
+        var uninsured = Crash(Unconstrained);
         var backed = Crash(Unconstrained.With(new
         {
             InitialInsuranceFund = 1e6, SafetyStake = 10e6, SafetyShare = 0.3, MintCapacity = 4e6, TokenBeta = 1,
@@ -43,7 +44,7 @@ public class LoanPoolTests
         // At half the price, the stake raises 0.3 * 10M * 0.5 * 0.9 and minting raises 4M * 0.5 * 0.9.
         Assert.Equal(1e6 + 1.35e6, backed.LoanPool.Waterfall.InsuranceDraw.Span[0], 20_000.0);
         Assert.Equal(1.8e6, backed.LoanPool.Minted.Span[0], 20_000.0);
-        Assert.Equal(4.15e6, bare.LoanPool.Uncovered.Span[0] - backed.LoanPool.Uncovered.Span[0], 40_000.0);
+        Assert.Equal(4.15e6, uninsured.LoanPool.Uncovered.Span[0] - backed.LoanPool.Uncovered.Span[0], 40_000.0);
         Assert.Equal(0, backed.LoanPool.Backstop.Span[0], 1.0);
 
         static Loans Crash(CdpLending.Parameters p)
@@ -80,11 +81,12 @@ public class LoanPoolTests
         }
 
         // Over a day, the cubic binomial approximation differs from the exponential by less than 1e-9.
-        Assert.Equal(Math.Exp(0.05) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.Debt.Span[0], 1e-8
-            * Unconstrained.Loans.Borrowers.Debt);
-        Assert.Equal(
-            0.1 * (Math.Exp(0.05) - 1) * Unconstrained.Loans.Borrowers.Debt, rig.Lending.LoanPool.Reserve.Span[0], 1e-8
-            * Unconstrained.Loans.Borrowers.Debt);
+        double initialDebt = Unconstrained.Loans.Borrowers.Debt;
+        Assert.Equal(Math.Exp(0.05) * initialDebt, rig.Lending.Debt.Span[0], 1e-8 * initialDebt);
+
+        // The reserve keeps 10 % of the interest.
+        var reserve = rig.Lending.LoanPool.Reserve.Span[0];
+        Assert.Equal(0.1 * (Math.Exp(0.05) - 1) * initialDebt, reserve, 1e-8 * initialDebt);
     }
 
     /// <summary>
@@ -111,7 +113,7 @@ public class LoanPoolTests
         {
             ReserveFactor = 0.25, Supply = hasCurve ? RateCurve.Flat(Tick.SecondsPerYear / 2000) : null,
         });
-        Assert.Equal(0.001, pool.Accrue(700, 1, 0)[0], 1e-15);
+        Assert.Equal(0.001, pool.Accrue(debt: 700, seconds: 1, i: 0)[0], 1e-15);
         Assert.Equal(deposits, pool.Deposits.Span[0] - 1000, 1e-9);
         Assert.Equal(reserve, pool.Reserve.Span[0], 1e-12);
     }
@@ -124,15 +126,15 @@ public class LoanPoolTests
     public void A_loss_beyond_the_available_funds_stays_uncovered()
     {
         var pool = Start(Rules);
-        pool.AllocateLoss(1000, 1, 1, 0);
-        pool.PublishCover(1, 1, 0);
-        Assert.Equal((145, 27, 828), (pool.Waterfall.InsuranceDraw.Span[0], pool.Minted.Span[0],
-            pool.Uncovered.Span[0]));
+        pool.AllocateLoss(loss: 1000, debtUnitPrice: 1, priceRatio: 1, i: 0);
+        pool.PublishCover(debtUnitPrice: 1, priceRatio: 1, i: 0);
+        Assert.Equal(145, pool.Waterfall.InsuranceDraw.Span[0]);
+        Assert.Equal(27, pool.Minted.Span[0]);
+        Assert.Equal(828, pool.Uncovered.Span[0]);
         Assert.Equal(300 + 145 + 27, pool.Cash.Span[0], 1e-12);
         Assert.Equal(72, pool.UsdIn.Span[0], 1e-12);
         Assert.Equal(0.828, pool.Haircut.Span[0], 1e-12);
-        Assert.Equal((0, 0, 0), (pool.IsCovered.Span[0], pool.Insurance.Span[0],
-            pool.Backstop.Span[0]));
+        Assert.Equal((0, 0, 0), (pool.IsCovered.Span[0], pool.Insurance.Span[0], pool.Backstop.Span[0]));
     }
 
     private static LoanPool Start(LoanRules rules)
@@ -143,7 +145,7 @@ public class LoanPoolTests
                 InitialInsuranceFund = new(100), InitialUtilisation = new(0.7),
                 SafetyStake = new(50), SafetyShare = new(1), MintCapacity = new(30), MintImpact = new(0.1),
             },
-            rules, 700);
+            rules, initialDebt: 700);
         pool.CreateHarness();
         pool.Start(0);
         return pool;

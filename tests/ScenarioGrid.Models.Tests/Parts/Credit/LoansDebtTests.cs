@@ -12,16 +12,16 @@ public class LoansDebtTests
     [InlineData("compound-lending")]
     public void A_rise_in_the_borrowed_token_has_the_same_effect_as_a_fall_in_the_collateral(string kind)
     {
-        var squeezed = Run(kind, 1.7, 200);
-        var fallen = Run(kind, 1, 200 / 1.7);
-        Assert.True(fallen.LiquidatedShare.Span[0] > 0.2);
-        Assert.Equal(fallen.LiquidatedShare.Span[0], squeezed.LiquidatedShare.Span[0], 1e-6);
-        Assert.True(fallen.LoanPool.Waterfall.BadDebt.Span[0] > 1e6);
-        Assert.Equal(1.7 * fallen.LoanPool.Waterfall.BadDebt.Span[0], squeezed.LoanPool.Waterfall.BadDebt.Span[0], 1e-5
-            * fallen.LoanPool.Waterfall.BadDebt.Span[0]);
-        Assert.Equal(1.7 * fallen.Debt.Span[0], squeezed.Debt.Span[0], 1e3);
-        Assert.Equal(1.7 * fallen.CollateralMeasures.CollateralValue.Span[0],
-            squeezed.CollateralMeasures.CollateralValue.Span[0], 1e3);
+        var debtRose = Run(kind, debtPrice: 1.7, price: 200);
+        var collateralFell = Run(kind, debtPrice: 1, price: 200 / 1.7);
+        Assert.True(collateralFell.LiquidatedShare.Span[0] > 0.2);
+        Assert.Equal(collateralFell.LiquidatedShare.Span[0], debtRose.LiquidatedShare.Span[0], 1e-6);
+        var badDebt = collateralFell.LoanPool.Waterfall.BadDebt.Span[0];
+        Assert.True(badDebt > 1e6);
+        Assert.Equal(1.7 * badDebt, debtRose.LoanPool.Waterfall.BadDebt.Span[0], 1e-5 * badDebt);
+        Assert.Equal(1.7 * collateralFell.Debt.Span[0], debtRose.Debt.Span[0], 1e3);
+        Assert.Equal(1.7 * collateralFell.CollateralMeasures.CollateralValue.Span[0],
+            debtRose.CollateralMeasures.CollateralValue.Span[0], 1e3);
     }
 
     [Theory]
@@ -29,8 +29,8 @@ public class LoansDebtTests
     [InlineData("compound-lending")]
     public void Dollar_amounts_do_not_depend_on_the_initial_price_of_the_borrowed_token(string kind)
     {
-        var dollars = Run(Backed(kind), 1, 110, 1);
-        var ether = Run(Backed(kind), 2000, 110, 2000);
+        var dollars = Run(CreateWithBackstop(kind), debtPrice: 1, price: 110, initialDebtPrice: 1);
+        var ether = Run(CreateWithBackstop(kind), debtPrice: 2000, price: 110, initialDebtPrice: 2000);
         foreach (var measure in new Func<Loans, Lane>[]
         {
             l => l.Debt,
@@ -57,12 +57,15 @@ public class LoansDebtTests
     [InlineData("maker-lending")]
     [InlineData("liquity-lending")]
     public void A_protocol_values_its_own_stablecoin_at_one_dollar_regardless_of_the_market(string kind) =>
-        Assert.Equal(0, Run(kind, 1.7, 200).LiquidatedShare.Span[0]);
+        Assert.Equal(0, Run(kind, debtPrice: 1.7, price: 200).LiquidatedShare.Span[0]);
 
-    private static Loans Run(string kind, double debtPrice, double price) => Run(
-        LoansTests.Create(kind, BorrowerPolicy.Passive, latency: 0, capital: 1e11), debtPrice, price, 1);
+    private static Loans Run(string kind, double debtPrice, double price)
+    {
+        var lender = LoansTests.Create(kind, BorrowerPolicy.Passive, latency: 0, capital: 1e11);
+        return Run(lender, debtPrice, price, initialDebtPrice: 1);
+    }
 
-    private static Component Backed(string kind)
+    private static Component CreateWithBackstop(string kind)
     {
         return kind == "cdp-lending"
             ? new CdpLending(Set(new CdpLending.Parameters()))
@@ -75,12 +78,12 @@ public class LoansDebtTests
             }));
     }
 
-    private static Loans Run(Component lender, double debtPrice, double price, double debtPriceStart)
+    private static Loans Run(Component lender, double debtPrice, double price, double initialDebtPrice)
     {
         var rig = new LendingRig(lender, poolQuote: 1e14, gasPrice: 0, count: 20);
         var lending = rig.Lending;
         rig.Set(lending.Liquidators.Keepers.Inclusion, 1);
-        rig.Set(lending.Liquidators.DebtPrice, debtPriceStart);
+        rig.Set(lending.Liquidators.DebtPrice, initialDebtPrice);
         rig.Start();
         rig.Set(lending.Liquidators.DebtPrice, debtPrice);
         for (var tick = 0; tick < 20; tick++)

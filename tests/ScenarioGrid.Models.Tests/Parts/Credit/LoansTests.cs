@@ -20,7 +20,7 @@ public class LoansTests
         BalanceChecker tokens = new(rig.Lender, "base", 8);
         for (var tick = 0; tick < 90; tick++)
         {
-            StepWithDisturbances(rig, Wave(0.9), tick);
+            StepWithDisturbances(rig, OscillatingMarket(depth: 0.9), tick);
             usd.Check();
             tokens.Check();
         }
@@ -35,7 +35,7 @@ public class LoansTests
         var rig = new LendingRig(Create(kind), count: 91);
         for (var tick = 0; tick < 90; tick++)
         {
-            StepWithDisturbances(rig, Wave(0.9), tick);
+            StepWithDisturbances(rig, OscillatingMarket(depth: 0.9), tick);
             var positions = Positions(rig.Lending);
             Assert.All(positions, q => Assert.True(q.Collateral >= 0 && q.Debt >= 0));
             Assert.Equal(positions.Sum(q => q.Debt) * rig.Lending.Borrowers.DebtIndex.Span[1],
@@ -54,16 +54,17 @@ public class LoansTests
         for (var tick = 0; tick < 60; tick++)
         {
             var before = Positions(lending);
-            StepWithDisturbances(rig, Wave(0.6), tick);
-            if (rig.Lender is LiquityLending liquity && liquity.Redistributed.Span[1]
-                + liquity.RecoveryMode.Span[1] > 0)
+            StepWithDisturbances(rig, OscillatingMarket(depth: 0.6), tick);
+            if (rig.Lender is LiquityLending liquity
+                && liquity.Redistributed.Span[1] + liquity.RecoveryMode.Span[1] > 0)
             {
                 return;
             }
 
-            var scaled = lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * GetThreshold(kind);
+            var maxDebtPerToken =
+                lending.OraclePrice.Span[1] / lending.Borrowers.DebtIndex.Span[1] * GetThreshold(kind);
             var after = Positions(lending).Select(q => q.Collateral).ToHashSet();
-            Assert.All(before.Where(q => q.Collateral * scaled > q.Debt * (1 + 1e-12)),
+            Assert.All(before.Where(q => q.Collateral * maxDebtPerToken > q.Debt * (1 + 1e-12)),
                 q => Assert.Contains(q.Collateral, after));
         }
     }
@@ -114,8 +115,8 @@ public class LoansTests
     [MemberData(nameof(Kinds))]
     public void Doubling_the_unit_of_money_doubles_every_amount_exactly(string kind)
     {
-        LendingRig single = new(Create(kind, debt: 100e6), 200, 20e6, count: 60);
-        LendingRig twice = new(Create(kind, debt: 200e6, scale: 2), 400, 40e6, count: 60);
+        LendingRig single = new(Create(kind, debt: 100e6), price: 200, poolQuote: 20e6, count: 60);
+        LendingRig twice = new(Create(kind, debt: 200e6, scale: 2), price: 400, poolQuote: 40e6, count: 60);
         for (var tick = 0; tick < 60; tick++)
         {
             var price = 200 - 2.0 * tick;
@@ -166,7 +167,7 @@ public class LoansTests
             (rig.Lending.LoanPool.Waterfall.BadDebt.Span[0], rig.Lending.Debt.Span[3], rig.KeeperProfit));
     }
 
-    private static LendingCase Wave(double depth) => new(new(), depth, 0.15, 40);
+    private static LendingCase OscillatingMarket(double depth) => new(new(), depth, Frequency: 0.15, GasPrice: 40);
 
     private static double GetThreshold(string kind) => kind switch
     {
@@ -177,7 +178,8 @@ public class LoansTests
     };
 
     /// <summary>
-    /// Creates a market of a kind with its default loan book. The scale multiplies its fixed dollar amounts.
+    /// Creates a market of a kind with its default loan book. The scale multiplies its fixed dollar amounts. The kind
+    /// "maker-flip" stands for maker-lending with English auctions.
     /// </summary>
     internal static Component Create(
         string kind, BorrowerPolicy policy = BorrowerPolicy.TopUp, double debt = 100e6, double scale = 1,

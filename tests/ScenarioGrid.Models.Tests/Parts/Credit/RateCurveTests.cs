@@ -2,54 +2,58 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 
+/// <summary>
+/// Tests of the interest rate curves of Aave and Compound v3 (Comet). Reference cases are in
+/// src/ScenarioGrid.Models/References/lending.txt.
+/// </summary>
 public class RateCurveTests
 {
     /// <summary>Aave v3 rateStrategyStableOne.</summary>
-    private static readonly RateCurve StableOne = new(0, 0.9, 0.04, 0.6);
+    private static readonly RateCurve StableOne = new(Base: 0, Kink: 0.9, Slope: 0.04, SlopeHigh: 0.6);
 
     /// <summary>Aave v3 rateStrategyStableTwo.</summary>
-    private static readonly RateCurve StableTwo = new(0, 0.8, 0.04, 0.75);
+    private static readonly RateCurve StableTwo = new(Base: 0, Kink: 0.8, Slope: 0.04, SlopeHigh: 0.75);
 
     /// <summary>Aave v3 rateStrategyVolatileOne.</summary>
-    private static readonly RateCurve VolatileOne = new(0, 0.45, 0.07, 3);
+    private static readonly RateCurve VolatileOne = new(Base: 0, Kink: 0.45, Slope: 0.07, SlopeHigh: 3);
 
-    // C1: reserve factor 10 %.
     [Fact]
     public void Aave_stablecoin_rates_are_as_published()
     {
         double[] utilisations = [0.8, 0.9, 1];
-        double[] rates = [.. utilisations.Select(u => StableTwo.At(u)[0])];
-        ReferenceCases.Check("C1",
-            [.. rates, .. utilisations.Select(u
-                => new LoanRules(0.8, 0.75, 0, StableTwo) { ReserveFactor = 0.1 }.SupplyRateAt(
-                    u, StableTwo.At(u))[0])]);
+        var rules = new LoanRules(Threshold: 0.8, LoanToValue: 0.75, PenaltyPerDebt: 0, StableTwo)
+        {
+            ReserveFactor = 0.1,
+        };
+        var borrowRates = utilisations.Select(u => StableTwo.At(u)[0]);
+        var supplyRates = utilisations.Select(u => rules.SupplyRateAt(u, StableTwo.At(u))[0]);
+        ReferenceCases.Check("C1", [.. borrowRates, .. supplyRates]);
     }
 
-    // C2.
     [Fact]
     public void Aave_volatile_rates_are_as_computed() =>
         ReferenceCases.Check("C2", VolatileOne.At(0.7)[0], VolatileOne.At(0.95)[0]);
 
-    // C3: the cubic binomial approximation over the seconds of one year.
+    // Aave compounds every second, using the first three terms of the binomial expansion.
     [Fact]
     public void A_year_compounds_as_the_cubic_binomial() => ReferenceCases.Check("C3",
         [.. new[] { 0.05, 0.20, 0.79 }.Select(r => 1 + RateCurve.Growth(r, Tick.SecondsPerYear)[0])]);
 
-    // C4: the parameters of Comet's test are unverified: supply 0/.04/.4, borrow .01/.05/.3, kink .8.
+    // The curve parameters are those of Comet's own tests (unverified).
     [Fact]
     public void Comet_test_rates_are_as_published()
     {
-        var supply = RateCurve.Comet(0, 0.8, 0.04, 0.4);
-        var borrow = RateCurve.Comet(0.01, 0.8, 0.05, 0.3);
+        var supply = RateCurve.Comet(rateBase: 0, kink: 0.8, low: 0.04, high: 0.4);
+        var borrow = RateCurve.Comet(rateBase: 0.01, kink: 0.8, low: 0.05, high: 0.3);
         ReferenceCases.Check("C4", supply.At(0.1)[0], supply.At(0.9)[0], borrow.At(0.1)[0], borrow.At(0.9)[0]);
     }
 
-    // C5: the rate curves of Compound v3 USDC on mainnet.
+    // These are the rate curves of Compound v3 USDC on mainnet.
     [Fact]
     public void Comet_dollar_rates_are_as_configured()
     {
-        var borrow = RateCurve.Comet(0.015, 0.8, 0.035, 0.25);
-        var supply = RateCurve.Comet(0, 0.8, 0.0325, 0.4);
+        var borrow = RateCurve.Comet(rateBase: 0.015, kink: 0.8, low: 0.035, high: 0.25);
+        var supply = RateCurve.Comet(rateBase: 0, kink: 0.8, low: 0.0325, high: 0.4);
         ReferenceCases.Check("C5", borrow.At(0.85)[0], borrow.At(0.95)[0], supply.At(0.85)[0], supply.At(0.95)[0]);
     }
 
@@ -76,8 +80,8 @@ public class RateCurveTests
         {
             var low = Math.Min(a, b);
             var high = Math.Max(a, b);
-            Assert.True(new RateCurve(0.01, kink, 0.04, 0.75).At(low)[0]
-                <= new RateCurve(0.01, kink, 0.04, 0.75).At(high)[0] + 1e-15);
+            var curve = new RateCurve(Base: 0.01, kink, Slope: 0.04, SlopeHigh: 0.75);
+            Assert.True(curve.At(low)[0] <= curve.At(high)[0] + 1e-15);
         });
 
     [Fact]

@@ -13,9 +13,9 @@ public class StrategicDefaultTests
             .Set(loan.LenderPorts.SupplyRoom, 50);
         Assert.Equal((8, 50), (loan.LoanPerToken(0)[0], loan.RemainingSupplyCapacity(0)[0]));
 
-        loan.Post(0, 50, isActive: true);
+        loan.Post(i: 0, tokens: 50, isActive: true);
         Assert.Equal((50, 400), (loan.LenderPorts.AttackCollateral.Span[0], loan.LenderPorts.AttackDebt.Span[0]));
-        loan.Post(0, 0, isActive: true);
+        loan.Post(i: 0, tokens: 0, isActive: true);
         Assert.Equal((0, 0, 50),
             (loan.LenderPorts.AttackCollateral.Span[0], loan.LenderPorts.AttackDebt.Span[0],
                 loan.LenderPorts.Posted.Span[0]));
@@ -30,9 +30,9 @@ public class StrategicDefaultTests
     public void Nothing_is_posted_after_the_attack_ends()
     {
         var loan = new StrategicDefault();
-        loan.CreateHarness().Set(loan.OraclePrice, 10).Set(loan.LenderPorts.BorrowLimit, 0.8).Set(
-            loan.LenderPorts.Lendable, 1000);
-        loan.Post(0, 50, isActive: false);
+        loan.CreateHarness().Set(loan.OraclePrice, 10).Set(loan.LenderPorts.BorrowLimit, 0.8)
+            .Set(loan.LenderPorts.Lendable, 1000);
+        loan.Post(i: 0, tokens: 50, isActive: false);
         Assert.Equal((0, 0), (loan.LenderPorts.AttackCollateral.Span[0], loan.LenderPorts.AttackDebt.Span[0]));
     }
 }

@@ -5,6 +5,9 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 
 public class MarginGridTests
 {
+    private const double Call = 1;
+    private const double Put = -1;
+
     /// <summary>Square root of the straddle's time to expiry, which is 30 days.</summary>
     private static readonly double SqrtYears = Math.Sqrt(30 / 365.0);
 
@@ -15,22 +18,23 @@ public class MarginGridTests
     /// </summary>
     [Fact]
     public void Extreme_moves_set_the_margin_of_a_short_call_portfolio() => Assert.Equal(2488.9399127545,
-        Margin(MarginGrid.Create35(0.16), ShortCalls, 14, 2000), 1e-6);
+        Margin(MarginGrid.Create35(range: 0.16), ShortCalls, days: 14, price: 2000), 1e-6);
 
     /// <summary>
-    /// Aevo's grid moves the price by 10 and 20 %, and the volatility up by 50 and down by 25 points.
+    /// The grid of the exchange Aevo moves the price by 10 and 20 %, and the volatility up by 50 and down by 25 points.
     /// </summary>
     [Fact]
     public void A_grid_supports_absolute_volatility_shifts()
     {
-        StressPoint[] up = [.. new[] { -0.2, -0.1, 0, 0.1, 0.2 }.Select(x => new StressPoint(x, 1))];
-        Assert.Equal(2126.4501622119, Margin(new(up, new(0, 0, Added: 0.5)), ShortCalls, 14, 2000), 1e-6);
+        StressPoint[] up = [.. new[] { -0.2, -0.1, 0, 0.1, 0.2 }.Select(move => new StressPoint(move, Volatility: 1))];
+        var grid = new MarginGrid(up, new VolatilityMove(Up: 0, Down: 0, Added: 0.5));
+        Assert.Equal(2126.4501622119, Margin(grid, ShortCalls, days: 14, price: 2000), 1e-6);
     }
 
-    /// <summary>SPAN with a range of 15 %. Its extreme moves have a weight of one third.</summary>
+    /// <summary>CME's SPAN margin with a range of 15 %. Its extreme moves have a weight of one third.</summary>
     [Fact]
     public void The_SPAN_margin_is_set_by_the_edge_of_its_price_range() =>
-        Assert.Equal(1087.64750496, Margin(MarginGrid.Create16(0.15), ShortCalls, 14, 2000), 1e-6);
+        Assert.Equal(1087.64750496, Margin(MarginGrid.Create16(range: 0.15), ShortCalls, days: 14, price: 2000), 1e-6);
 
     /// <summary>
     /// Deribit's grids of 10 %, 12.5 % and 16 % without extreme moves, on a 30-day straddle at a volatility of 70 %.
@@ -42,9 +46,12 @@ public class MarginGridTests
     [InlineData(0.16, 11.6)]
     public void A_short_straddle_needs_about_a_tenth_of_its_notional_as_margin(double range, double percent)
     {
-        (double, double, double, double)[] straddle = [(1, 100, 0.7, -1), (-1, 100, 0.7, -1)];
-        var near = MarginGrid.Create35(range).Points.Take(27).ToArray();
-        Assert.Equal(percent, Margin(new(near, new(0.5, 0.25, 0.5)), straddle, 30, 100, isHedged: true), 0.1);
+        (double, double, double, double)[] straddle = [(Call, 100, 0.7, -1), (Put, 100, 0.7, -1)];
+
+        // The regular scenarios are 9 price moves times 3 volatility moves.
+        var regular = MarginGrid.Create35(range).Points.Take(27).ToArray();
+        var grid = new MarginGrid(regular, new VolatilityMove(Up: 0.5, Down: 0.25, MinVolatility: 0.5));
+        Assert.Equal(percent, Margin(grid, straddle, days: 30, price: 100, isHedged: true), 0.1);
     }
 
     /// <summary>
@@ -69,15 +76,15 @@ public class MarginGridTests
     }
 
     /// <summary>Positions as call or put sign, strike, volatility and amount.</summary>
-    private static (double, double, double, double)[] ShortCalls => [(1, 2200, 0.7, -10), (-1, 1800, 0.75, 5)];
+    private static (double, double, double, double)[] ShortCalls => [(Call, 2200, 0.7, -10), (Put, 1800, 0.75, 5)];
 
     private static double Margin(MarginGrid grid, (double Sign, double Strike, double Volatility, double Amount)[] held,
         double days, double price, bool isHedged = false)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2), Tenor = new(days * 86_400) });
         var smile = book.Smile;
-        var harness = book.CreateHarness().Set(smile.CurrentVariance, 1).Set(smile.LongRunVariance, 1).Set(
-            smile.ReversionSpeed, 1).Set(smile.Fading, 1);
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 1).Set(smile.LongRunVariance, 1)
+            .Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
         book.Open(harness.Tick, 0, price);
         var amounts = new double[2];
         Vec tokens = isHedged ? 0 : 2;

@@ -7,18 +7,20 @@ namespace ScenarioGrid.Models.Tests.Parts.Options;
 /// </summary>
 public class OptionAccountsTests
 {
-    private const double Start = 2000;
-    private const double Now = 1500;
+    private const double InitialPrice = 2000;
+    private const double FallenPrice = 1500;
     private const double Collateral = 50e6;
 
     [Fact]
     public void The_initial_equity_of_each_account_equals_its_collateral()
     {
         var accounts = Open(new() { TokenCollateral = new(0.5) }).Accounts;
-        accounts.OraclePrice[0] = Start;
+        accounts.OraclePrice[0] = InitialPrice;
         Assert.All(Equity(accounts), equity => Assert.Equal(Collateral, equity, 1e-3));
-        accounts.OraclePrice[0] = Now;
+        accounts.OraclePrice[0] = FallenPrice;
         accounts.PublishFund(0);
+
+        // Half of the fund of 5M is in tokens, which have lost a quarter.
         Assert.Equal(0.875 * 5e6, accounts.InsuranceFund[0][0], 1e-6);
     }
 
@@ -28,7 +30,7 @@ public class OptionAccountsTests
         var accounts = Open(new()).Accounts;
         var before = Equity(accounts);
         var total = TotalEquity(accounts);
-        Assert.Equal(0, accounts.AllocateLoss(0, 25e6, 100e6)[0]);
+        Assert.Equal(0, accounts.AllocateLoss(i: 0, loss: 25e6, liquidatedValue: 100e6)[0]);
         Assert.Equal((20e6, 0), (accounts.SocialisedLoss[0][0], accounts.AdlLoss[0][0]));
         var haircuts = Equity(accounts).Zip(before, (now, then) => 1 - now / then).ToArray();
         Assert.All(haircuts, haircut => Assert.Equal(haircuts[0], haircut, 1e-9));
@@ -46,13 +48,15 @@ public class OptionAccountsTests
         var accounts = exchange.Accounts;
         var traders = exchange.Traders;
         var total = TotalEquity(accounts);
-        var hedge = accounts.Perpetuals[0, 0][0];
-        var shorts = 2 * (hedge + traders.Perpetuals[6]) * accounts.TokensPerInitialDollar[0][0];
-        var tokens = accounts.AllocateLoss(0, 25e6, 100e6)[0];
+        const int MarketMakers = 0;
+        const int ShortTraders = 6;
+        var hedge = accounts.Perpetuals[MarketMakers, 0][0];
+        var shorts = 2 * (hedge + traders.Perpetuals[ShortTraders]) * accounts.TokensPerInitialDollar[0][0];
+        var tokens = accounts.AllocateLoss(i: 0, loss: 25e6, liquidatedValue: 100e6)[0];
         Assert.Equal((20e6, 0), (accounts.AdlLoss[0][0], accounts.SocialisedLoss[0][0]));
         Assert.Equal(80e6, accounts.AdlNotional[0][0], 1e-3);
-        Assert.Equal(80e6 / Now, tokens, 1e-6);
-        Assert.Equal(hedge * (1 + tokens / shorts), accounts.Perpetuals[0, 0][0], 1e-3);
+        Assert.Equal(80e6 / FallenPrice, tokens, 1e-6);
+        Assert.Equal(hedge * (1 + tokens / shorts), accounts.Perpetuals[MarketMakers, 0][0], 1e-3);
         Assert.Equal(total - 20e6, TotalEquity(accounts), 1e-3);
     }
 
@@ -60,7 +64,7 @@ public class OptionAccountsTests
     public void A_loss_beyond_the_gains_of_profitable_perpetuals_is_socialised()
     {
         var accounts = Open(new() { Shortfall = ShortfallRule.Deleveraged }).Accounts;
-        accounts.AllocateLoss(0, 105e6, 1000e6);
+        accounts.AllocateLoss(i: 0, loss: 105e6, liquidatedValue: 1000e6);
         Assert.Equal(100e6, accounts.AdlLoss[0][0] + accounts.SocialisedLoss[0][0], 1e-3);
         Assert.InRange(accounts.AdlLoss[0][0], 30e6, 70e6);
     }
@@ -78,24 +82,24 @@ public class OptionAccountsTests
         var exchange = new Exchange(p);
         var accounts = exchange.Accounts;
         var smile = exchange.Book.Smile;
-        var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, Start);
-        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1).Set(
-            smile.Fading, 365);
+        var harness = new Harness(exchange, seconds: 60, count: 1000).Set(accounts.OraclePrice, InitialPrice);
+        harness.Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(smile.ReversionSpeed, 1)
+            .Set(smile.Fading, 365);
         harness.Set(smile.Curvature, 0.65).Set(smile.Skew, -0.37).Set(smile.Decay, 0.09);
-        exchange.Book.Open(harness.Tick, 0, Start);
+        exchange.Book.Open(harness.Tick, 0, InitialPrice);
         accounts.Start(0, exchange.Book);
         for (var a = 0; a < accounts.Balance.Rows; a++)
         {
             accounts.Open(0, a, Collateral);
         }
 
-        harness.Set(accounts.OraclePrice, Now);
+        harness.Set(accounts.OraclePrice, FallenPrice);
         return exchange;
     }
 
     private sealed class Exchange : Component
     {
-        public Exchange(OptionAccountParameters p) => Accounts = new(p, Traders, levels: 2);
+        public Exchange(OptionAccountParameters p) => Accounts = new(p, Traders, accountsPerKind: 2);
 
         public OptionTraders Traders { get; } = new(new(), new() { Levels = new(2) }, isIsolated: false);
 

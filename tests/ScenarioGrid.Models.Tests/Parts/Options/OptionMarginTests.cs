@@ -2,6 +2,10 @@ using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 
+/// <summary>
+/// Tests at a price of 1000. Each kind of trader holds a pair [puts, calls] of one-week options, and a number of
+/// perpetuals.
+/// </summary>
 public class OptionMarginTests
 {
     /// <summary>
@@ -11,7 +15,10 @@ public class OptionMarginTests
     [Fact]
     public void Standard_margin_is_the_sum_of_the_margins_of_the_legs()
     {
-        var (initial, maintenance) = ComputeMargins(MarginModel.Cross, [[-2, 0], [0, 3]], [1, 0], out var mark);
+        var (initial, maintenance) =
+            ComputeMargins(MarginModel.Cross, options: [[-2, 0], [0, 3]], perpetuals: [1, 0], out var mark);
+
+        // The put's strike is half a step of 0.08 below the price, scaled from 30 to 7 days.
         var strike = 1000 * Math.Exp(-0.04 * Math.Sqrt(7 / 30.0));
         Assert.Equal(2 * (150 - (1000 - strike)) + 100, initial[0], 1e-9);
         Assert.Equal(2 * 90 + 65, maintenance[0], 1e-9);
@@ -39,15 +46,21 @@ public class OptionMarginTests
     public void The_Derive_model_matches_an_independent_implementation(double puts, double calls, double perpetuals)
     {
         const double Week = 7 * 86_400;
-        var tails = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }.Select(x => (x, 0.1386 / Math.Abs(x - 1))).ToArray();
+
+        // Derive's extreme scenarios, as price multiples and weights.
+        var extremes = new[] { 0.34, 0.67, 1.5, 2, 3, 4, 5, 6 }
+            .Select(multiple => (multiple, 0.1386 / Math.Abs(multiple - 1)))
+            .ToArray();
         var spacing = Math.Exp(0.04 * Math.Sqrt(7 / 30.0));
         HeldOption[] held = [new(puts, 1000 / spacing, -1, 0.8), new(calls, 1000 * spacing, 1, 0.8)];
-        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, tails).Compute(
+        var expected = new PortfolioMarginRules(0.5, 0.3, 0.4, extremes).Compute(
             1000, 1000, Week, 0, held, perpetuals, 1000);
 
         var (initial, maintenance) = ComputeMargins(MarginModel.Derive, [[puts, calls]], [perpetuals], out _);
 
         var shorts = Math.Max(-puts, 0) + Math.Max(-calls, 0);
+
+        // Derive adds 0.5 % of the price per short option and 2 % per perpetual.
         Assert.Equal(-expected.Worst + 5 * shorts + 20 * Math.Abs(perpetuals), initial[0], 1e-7);
         Assert.Equal(expected.Maintenance - expected.Initial, initial[0] - maintenance[0], 1e-7);
     }
@@ -61,7 +74,7 @@ public class OptionMarginTests
     }
 
     [Fact]
-    public void The_split_cost_applies_only_to_market_makers()
+    public void The_margin_for_a_book_split_across_accounts_applies_only_to_market_makers()
     {
         var (one, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _);
         var (split, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _, split: 2);
@@ -73,9 +86,14 @@ public class OptionMarginTests
     {
         var margin = new OptionMargin(new());
         margin.CreateHarness().Set(margin.Reach, 0.7).Set(margin.CostShare, 0.01);
-        double Taken(double equity, double reward) => margin.GetLiquidationShare(0, equity, 100, reward, 1000)[0];
-        Assert.Equal((0.7, 0, 0), (Taken(0, 10), Taken(0, 9.9), Taken(100, 10)));
-        Assert.Equal(25 / (25 + 80.0), Taken(90, 10), 1e-12);
+        double LiquidatedShare(double equity, double reward) =>
+            margin.GetLiquidationShare(i: 0, equity, margin: 100, reward, size: 1000)[0];
+        Assert.Equal(0.7, LiquidatedShare(equity: 0, reward: 10));
+        Assert.Equal(0, LiquidatedShare(equity: 0, reward: 9.9));
+        Assert.Equal(0, LiquidatedShare(equity: 100, reward: 10));
+
+        // The margin of 100 plus its buffer of 15 % leaves a deficit of 25, and selling everything raises 80.
+        Assert.Equal(25 / (25 + 80.0), LiquidatedShare(equity: 90, reward: 10), 1e-12);
     }
 
     /// <summary>
@@ -97,18 +115,18 @@ public class OptionMarginTests
     }
 
     private static (double[] Initial, double[] Maintenance) ComputeMargins(
-        MarginModel model, double[][] options, double[] tokens, out double callMark, double split = 1)
+        MarginModel model, double[][] options, double[] perpetuals, out double callMark, double split = 1)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2) });
         var smile = book.Smile;
-        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64).Set(
-            smile.ReversionSpeed, 1).Set(smile.Fading, 1);
-        book.Open(harness.Tick, 0, 1000);
+        var harness = book.CreateHarness().Set(smile.CurrentVariance, 0.64).Set(smile.LongRunVariance, 0.64)
+            .Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
+        book.Open(harness.Tick, i: 0, price: 1000);
         callMark = book.Mark[1, 0][0];
         var margin = new OptionMargin(new() { MarginModel = model });
         margin.CreateHarness().Set(margin.SplitMarginMultiple, split);
         margin.Begin(book);
-        Vec[] held = [.. tokens.Select(t => (Vec)t)];
+        Vec[] held = [.. perpetuals.Select(t => (Vec)t)];
         var initial = new Vec[held.Length];
         var maintenance = new Vec[held.Length];
         margin.ComputeMargins(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial,

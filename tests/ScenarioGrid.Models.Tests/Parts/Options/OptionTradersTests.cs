@@ -21,6 +21,8 @@ public class OptionTradersTests
 
         var options = traders.Options.Sum(held => held.Where(x => x > 0).Sum());
         Assert.Equal(p.OpenInterest * p.OptionShare, options * p.Levels, 1);
+
+        // Kind 5 is the long perpetual traders.
         Assert.Equal(p.OpenInterest * (1 - p.OptionShare), traders.Perpetuals[5] * p.Levels, 1);
     }
 }

@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
 
+/// <summary>Tests of the volatility surface. The variable x is ln(strike / forward).</summary>
 public class SmileTests
 {
     /// <summary>The expected values are an independent evaluation of Gatheral and Jacquier's formula.</summary>
@@ -11,14 +12,18 @@ public class SmileTests
     [InlineData(0.4, 0.04553073374950289)]
     public void A_negative_skew_makes_puts_more_expensive_than_calls(double x, double expected)
     {
-        var smile = Smile(variance: 0.05, skew: -0.3, curvature: 0.8, decay: 0.25);
+        var smile = CreateSmile(variance: 0.05, skew: -0.3, curvature: 0.8, decay: 0.25);
         Assert.Equal(expected, smile.At(0, 1).Variance(x)[0], 1e-15);
     }
 
     /// <summary>The variance reverts from 0.64 to 0.7 at a speed of 3 per year, over 30 days.</summary>
     [Fact]
-    public void The_at_the_money_variance_is_the_expected_integrated_variance() => Assert.Equal(0.05316369620044814,
-        Models.Parts.Options.Smile.AtTheMoney(0.64, 0.7, 3, 0, 1, 30.0 / 365)[0], 1e-15);
+    public void The_at_the_money_variance_is_the_expected_integrated_variance()
+    {
+        var variance = Smile.AtTheMoney(
+            currentVariance: 0.64, longRunVariance: 0.7, reversionSpeed: 3, shockVariance: 0, fading: 1, 30.0 / 365);
+        Assert.Equal(0.05316369620044814, variance[0], 1e-15);
+    }
 
     /// <summary>
     /// Durrleman's function is positive for all allowed parameters, so no butterfly spread gives a risk-free profit.
@@ -28,7 +33,7 @@ public class SmileTests
         Gen.Double[0.001, 4], Gen.Double[-0.95, 0.95], Gen.Double[0, 1], Gen.Double[0.01, 0.5], Gen.Double[-3, 3])
         .Sample((variance, skew, steepness, decay, x) =>
         {
-            var slice = Smile(variance, skew, 2 * steepness / (1 + Math.Abs(skew)), decay).At(0, 1);
+            var slice = CreateSmile(variance, skew, 2 * steepness / (1 + Math.Abs(skew)), decay).At(0, 1);
             var density = Density(k => slice.Variance(k)[0], x);
             Assert.True(density > -1e-5, $"{density}");
         }, iter: 2000);
@@ -40,15 +45,19 @@ public class SmileTests
     [Theory]
     [InlineData(0, 1.038649731282)]
     [InlineData(0.8792625416221, -0.03286357345362)]
-    public void The_check_detects_a_smile_with_arbitrage(double x, double expected) => Assert.Equal(expected, Density(
-        k => -0.0410 + 0.1331 * (0.3060 * (k - 0.3586) + Math.Sqrt(Squared(k - 0.3586) + Squared(0.4153))), x), 1e-6);
+    public void The_check_detects_a_smile_with_arbitrage(double x, double expected)
+    {
+        static double VogtVariance(double k) =>
+            -0.0410 + 0.1331 * (0.3060 * (k - 0.3586) + Math.Sqrt(Squared(k - 0.3586) + Squared(0.4153)));
+        Assert.Equal(expected, Density(VogtVariance, x), 1e-6);
+    }
 
     /// <summary>Total variance grows with the time to expiry, so a longer-dated option is never worth less.</summary>
     [Fact]
     public void No_smile_has_calendar_arbitrage() => Gen.Select(Gen.Double[0.01, 3], Gen.Double[0.01, 3],
-        Gen.Double[0.1, 50], Gen.Double[0, 20], Gen.Double[-1, 1]).Sample((now, later, speed, added, x) =>
+        Gen.Double[0.1, 50], Gen.Double[0, 20], Gen.Double[-1, 1]).Sample((current, longRun, speed, shock, x) =>
         {
-            var smile = Smile(now, -0.37, 0.65, 0.09, later, speed, added);
+            var smile = CreateSmile(current, skew: -0.37, curvature: 0.65, decay: 0.09, longRun, speed, shock);
             var last = 0.0;
             foreach (var days in new[] { 0.5, 1, 2, 7, 30, 90, 365 })
             {
@@ -74,15 +83,14 @@ public class SmileTests
 
     private static double Squared(double x) => x * x;
 
-    private static Smile Smile(double variance, double skew, double curvature, double decay,
-        double? later = null, double speed = 1, double added = 0)
+    private static Smile CreateSmile(double variance, double skew, double curvature, double decay,
+        double? longRun = null, double speed = 1, double shock = 0)
     {
         var smile = new Smile();
-        smile.CreateHarness().Set(smile.CurrentVariance, variance).Set(smile.LongRunVariance, later ?? variance).Set(
-            smile.ReversionSpeed, speed)
-            .Set(smile.ShockVariance, added).Set(smile.Fading, 365).Set(smile.Skew, skew).Set(
-                smile.Curvature, curvature)
-            .Set(smile.Decay, decay);
+        smile.CreateHarness().Set(smile.CurrentVariance, variance)
+            .Set(smile.LongRunVariance, longRun ?? variance).Set(smile.ReversionSpeed, speed)
+            .Set(smile.ShockVariance, shock).Set(smile.Fading, 365).Set(smile.Skew, skew)
+            .Set(smile.Curvature, curvature).Set(smile.Decay, decay);
         return smile;
     }
 }

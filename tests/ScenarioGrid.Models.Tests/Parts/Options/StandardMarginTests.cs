@@ -13,18 +13,20 @@ public class StandardMarginTests
     private const double Forward = 1500.8332793109938;
     private const double Seconds = 500_400;
 
-    private static readonly StandardMargin Rules = new(0.15, 0.1, 0.075);
+    private const double Call = 1;
+
+    private static readonly StandardMargin Rules = new(InitialRate: 0.15, MinInitialRate: 0.1, MaintenanceRate: 0.075);
 
     [Theory]
     [InlineData(1, 1500, 1.0478844940849862, 191.871585189060, 304.371585189060, 1e-9)]
     [InlineData(1, 1900, 1.179993832279113, 118.508261835427, 156.008261835427, 1e-9)]
     [InlineData(-1, 1300, 1.083189, double.NaN, 164.322794294374, 1e-4)]
     public void The_margin_of_a_short_option_matches_the_reference_values(
-        double sign, double strike, double volatility, double maintenance, double initial, double error)
+        double sign, double strike, double volatility, double maintenance, double initial, double tolerance)
     {
-        var actual = ComputeCash(true, (sign, strike, volatility, -1));
-        Assert.Equal(initial, actual.Initial, error);
-        Assert.Equal(double.IsNaN(maintenance) ? actual.Maintenance : maintenance, actual.Maintenance, error);
+        var actual = ComputeCash(offsetsSpreads: true, (sign, strike, volatility, Amount: -1));
+        Assert.Equal(initial, actual.Initial, tolerance);
+        Assert.Equal(double.IsNaN(maintenance) ? actual.Maintenance : maintenance, actual.Maintenance, tolerance);
     }
 
     /// <summary>
@@ -33,7 +35,8 @@ public class StandardMarginTests
     [Fact]
     public void A_wide_spread_needs_the_margin_of_its_short_leg()
     {
-        var (initial, maintenance) = ComputeCash(true, (1, 1700, 1.116354, -1), (1, 1900, 1.179993832279113, 1));
+        (double, double, double, double)[] held = [(Call, 1700, 1.116354, -1), (Call, 1900, 1.179993832279113, 1)];
+        var (initial, maintenance) = ComputeCash(offsetsSpreads: true, held);
         Assert.Equal(173.104014466582, initial, 1e-4);
         Assert.Equal(135.604014466582, maintenance, 1e-4);
     }
@@ -41,11 +44,11 @@ public class StandardMarginTests
     [Fact]
     public void A_narrow_spread_needs_no_more_than_its_maximum_loss()
     {
-        (double, double, double, double)[] held = [(1, 1700, 1.1, -1), (1, 1750, 1.1, 1)];
-        var (initial, maintenance) = ComputeCash(true, held);
+        (double, double, double, double)[] held = [(Call, 1700, 1.1, -1), (Call, 1750, 1.1, 1)];
+        var (initial, maintenance) = ComputeCash(offsetsSpreads: true, held);
         Assert.Equal(50, initial, 1e-9);
         Assert.Equal(50, maintenance, 1e-9);
-        Assert.True(ComputeCash(false, held).Initial > 170);
+        Assert.True(ComputeCash(offsetsSpreads: false, held).Initial > 170);
     }
 
     /// <summary>Returns the cash that an account with only these positions must hold.</summary>
@@ -56,7 +59,7 @@ public class StandardMarginTests
         book.CreateHarness();
         var amounts = new double[4];
         var value = 0.0;
-        var root = Math.Sqrt(Seconds / Tick.SecondsPerYear);
+        var sqrtYears = Math.Sqrt(Seconds / Tick.SecondsPerYear);
         for (var c = 0; c < 4; c++)
         {
             book.Strike[c, 0] = Price;
@@ -68,7 +71,7 @@ public class StandardMarginTests
             var c = sign > 0 ? 2 + k : k;
             book.Strike[c, 0] = strike;
             book.Mark[c, 0] =
-                Black76.Price(Forward, strike, Math.Log(Forward / strike), volatility * root, sign, out _);
+                Black76.Price(Forward, strike, Math.Log(Forward / strike), volatility * sqrtYears, sign, out _);
             value += amount * book.Mark[c, 0][0];
             amounts[c] = amount;
         }
