@@ -4,8 +4,13 @@ namespace ScenarioGrid.Models.Tests.References;
 /// Expected losses of a constant-product pool to arbitrageurs, and the trade sizes that move its price.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Loss-versus-rebalancing is the amount by which a pool underperforms a portfolio that makes the same trades at the
+/// fair price. As shares of the pool's value:
+/// </para>
 /// <code>
-/// loss-versus-rebalancing of a pool of value V = sigma^2/8 V per year, or exactly V (1 - exp(-sigma^2 dt/8)) per step
+/// loss per year = volatility^2 / 8
+/// loss per step = 1 - exp(-volatility^2 * years / 8)
 /// </code>
 /// <para>Sources: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing"
 /// (2022); Milionis, Moallemi and Roughgarden, "Automated market making and arbitrage profits in the presence of fees"
@@ -26,7 +31,7 @@ public static class ArbitrageLoss
     /// <summary>Returns the share of blocks with a profitable arbitrage, for Poisson block arrivals.</summary>
     /// <param name="volatility">Volatility per square root of the time unit of the block rate.</param>
     /// <param name="blockRate">Blocks per unit of time.</param>
-    /// <param name="fee">Fee in log terms, g = -ln(1 - phi), which is close to phi.</param>
+    /// <param name="fee">Fee in log terms, -ln(1 - fee rate), which is close to the fee rate.</param>
     public static double TradeProbability(double volatility, double blockRate, double fee) =>
         1 / (1 + Math.Sqrt(2 * blockRate) / volatility * fee);
 

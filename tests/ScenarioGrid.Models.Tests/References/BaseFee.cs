@@ -2,14 +2,17 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Base fees of gas and blobs, in the exact integer arithmetic of the protocol.</summary>
 /// <remarks>
+/// <para>All divisions round down. A fake exponential is the protocol's integer approximation of exp.</para>
 /// <code>
-/// target = limit / elasticity
-/// b' = b + max(b (used - target) / target / 8, 1)     used above target, all divisions round down
-/// b' = b - b (target - used) / target / 8             used below target
-/// excess' = max(0, excess + used - targetBlobGas)
-/// blob fee = fakeExponential(1, excess, updateFraction)
-/// fakeExponential(f, n, d) = (a + a n/d + a n^2/(2 d^2) + ...) / d     a = f d, every term rounds down
+/// target      = gasLimit / elasticity
+/// change      = baseFee * |gasUsed - target| / target / denominator
+/// next excess = max(0, excess + blobGasUsed - targetBlobGas)
+/// blob fee    = FakeExponential(1, excess, updateFraction)
 /// </code>
+/// <para>
+/// If the gas used is above the target, the fee rises by the change, and by at least 1 wei. Otherwise it falls by the
+/// change.
+/// </para>
 /// <para>Source: EIP-1559, EIP-4844 and EIP-7691; go-ethereum, consensus/misc/eip1559 and eip4844.</para>
 /// </remarks>
 public static class BaseFee
@@ -68,7 +71,8 @@ public static class BaseFee
     }
 
     /// <summary>
-    /// Approximates factor e^(numerator/denominator) with an integer Taylor series in which every term is rounded down.
+    /// Approximates factor * exp(numerator / denominator) with an integer Taylor series in which every term is rounded
+    /// down.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The denominator is 0.</exception>
     /// <exception cref="OverflowException">A term of the sum does not fit into 128 bits.</exception>

@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Formulas.Fees;
 
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/gas-fees.txt.
+/// </summary>
 public class BaseFeeTests
 {
     [Fact]

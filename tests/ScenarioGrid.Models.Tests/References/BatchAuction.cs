@@ -14,9 +14,9 @@ public readonly record struct BatchResult(double Volume, double Price, double Pr
 /// </summary>
 /// <remarks>
 /// <code>
-/// volume(p) = min(bids at p or above, asks at p or below)        price = middle of the p with the largest volume
-/// orders at the marginal price are filled in proportion to their size
+/// volume at a price = min(bids at that price or above, asks at that price or below)
 /// </code>
+/// <para>Orders at the marginal price are filled in proportion to their size.</para>
 /// <para>
 /// Source: Budish, Cramton and Shim, "The high-frequency trading arms race" (2015). The midpoint rule for ties is an
 /// assumption of this implementation.

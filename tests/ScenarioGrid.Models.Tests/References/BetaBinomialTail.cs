@@ -5,8 +5,12 @@ namespace ScenarioGrid.Models.Tests.References;
 /// probability.
 /// </summary>
 /// <remarks>
-/// The success probability is Beta(a, b) with a = mean (1 - rho)/rho and b = (1 - mean)(1 - rho)/rho, so any two trials
-/// have the correlation rho. The relative error is below n 1e-15.
+/// The success probability is Beta(a, b), chosen so that any two trials have the given correlation. The relative error
+/// is below n * 1e-15.
+/// <code>
+/// a = mean * (1 - correlation) / correlation
+/// b = (1 - mean) * (1 - correlation) / correlation
+/// </code>
 /// </remarks>
 public static class BetaBinomialTail
 {
@@ -51,7 +55,7 @@ public static class BetaBinomialTail
     }
 
     /// <summary>
-    /// Returns P(X = k) = C(n, k) (a)_k (b)_(n-k) / (a + b)_n. The factors are ordered to avoid overflow and underflow.
+    /// Returns P(X = k). Growing and shrinking factors alternate, to avoid overflow and underflow.
     /// </summary>
     private static double Term(int n, int k, double a, double b)
     {

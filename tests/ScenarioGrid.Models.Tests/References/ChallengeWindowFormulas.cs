@@ -1,15 +1,13 @@
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
-/// Closed forms for a challenge window of W blocks: the probability that the honest moves are not included in time, and
-/// the cost of the window.
+/// Closed forms for the window of W blocks in which a rollup's claim can be challenged: the probability that the honest
+/// side's transactions (moves) are not included in time, and the cost of the window.
 /// </summary>
 /// <remarks>
 /// <para>
-/// Sources: the binomial and Markov chain formulas were evaluated for this library. Inclusion lists follow EIP-7805 (a
-/// committee of 16), and the base fee of full blocks follows EIP-1559. The value recursion for paid censorship was
-/// derived for this library. It is linear in the budget, as in Berger et al., "Economic Censorship Games in Fraud
-/// Proofs", arXiv:2502.20334.
+/// Sources: the binomial and Markov chain formulas were evaluated for this project. The base fee of full blocks follows
+/// EIP-1559.
 /// </para>
 /// </remarks>
 public static class ChallengeWindowFormulas
@@ -41,7 +39,7 @@ public static class ChallengeWindowFormulas
     /// <param name="blocks">Length of the window in blocks, at least 0.</param>
     /// <param name="p">Probability of inclusion per block, in [0, 1].</param>
     /// <remarks>
-    /// The result is the lower tail of a binomial distribution, 1 - I_p(r, W - r + 1), summed from 0 upwards.
+    /// The result is the lower tail of a binomial distribution, summed from 0 upwards.
     /// </remarks>
     public static double MissMoves(int moves, long blocks, double p)
     {
@@ -101,7 +99,8 @@ public static class ChallengeWindowFormulas
         gasLimit * baseFeeGwei * 1e-9 * (LaneMath.Pow(1.125, blocks) - 1) / 0.125;
 
     /// <summary>
-    /// Returns the break-even fee of a fast withdrawal as a share of its value, which is r W / year + p + margin.
+    /// Returns the break-even fee of a fast withdrawal as a share of its value: the cost of capital, plus the fraud
+    /// risk, plus the margin.
     /// </summary>
     /// <param name="ratePerYear">Cost of capital per year.</param>
     /// <param name="seconds">Time until the exit is final.</param>
@@ -110,7 +109,7 @@ public static class ChallengeWindowFormulas
     public static double FastExitFee(double ratePerYear, double seconds, double fraud, double margin) =>
         ratePerYear * seconds / Tick.SecondsPerYear + fraud + margin;
 
-    /// <summary>Returns the expected cost of a window, L exp(-k W) + c W.</summary>
+    /// <summary>Returns the expected cost of a window, L * exp(-k * W) + c * W.</summary>
     /// <param name="loss">Expected loss L with no window.</param>
     /// <param name="hazard">Rate k at which the probability of a miss decays, per unit of time.</param>
     /// <param name="cost">Cost c of a unit of time.</param>
@@ -118,7 +117,7 @@ public static class ChallengeWindowFormulas
     public static double Cost(double loss, double hazard, double cost, double window) =>
         loss * LaneMath.Exp(-hazard * window) + cost * window;
 
-    /// <summary>Returns the window with the lowest cost, max(0, ln(L k / c) / k).</summary>
+    /// <summary>Returns the window with the lowest cost, max(0, ln(L * k / c) / k).</summary>
     /// <inheritdoc cref="Cost"/>
     public static double Cheapest(double loss, double hazard, double cost) =>
         Math.Max(0, LaneMath.Log(loss * hazard / cost) / hazard);

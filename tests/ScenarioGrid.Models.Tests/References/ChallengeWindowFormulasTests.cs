@@ -50,13 +50,13 @@ public class ChallengeWindowFormulasTests
     [InlineData(10, 5.39357046112)]
     [InlineData(50, 864.237274019)]
     public void The_cost_of_block_stuffing_grows_with_the_base_fee(int blocks, double expectedEth) =>
-        AssertNear(expectedEth, ChallengeWindowFormulas.StuffingCost(30e6, 10, blocks));
+        AssertNear(expectedEth, ChallengeWindowFormulas.StuffingCost(gasLimit: 30e6, baseFeeGwei: 10, blocks));
 
     [Fact]
     public void The_cheapest_window_balances_fraud_loss_and_delay_cost()
     {
-        // Inclusion has a probability of 0.001 per 12 s block. There are 0.05 fraudulent claims a year, capital costs 5
-        // % a year, and the value is 1.
+        // Inclusion has a probability of 0.001 per 12 s block. There are 0.05 fraudulent claims a year, the annual cost
+        // of capital is 5 %, and the value is 1.
         var hazard = -LaneMath.Log1p(-0.001);
         var cost = DisputesProbabilityTests.DelayCost(1, 0.05, 12);
         var window = ChallengeWindowFormulas.Cheapest(0.05, hazard, cost);
@@ -73,8 +73,12 @@ public class ChallengeWindowFormulasTests
     [Fact]
     public void The_fast_exit_fee_covers_interest_fraud_risk_and_margin()
     {
-        AssertNear(9.58904109589e-4, ChallengeWindowFormulas.FastExitFee(0.05, 7 * 86_400, 0, 0));
-        AssertNear(9.58904109589e-4 + 0.003, ChallengeWindowFormulas.FastExitFee(0.05, 7 * 86_400, 0.002, 0.001));
+        AssertNear(
+            9.58904109589e-4,
+            ChallengeWindowFormulas.FastExitFee(ratePerYear: 0.05, seconds: 7 * 86_400, fraud: 0, margin: 0));
+        AssertNear(
+            9.58904109589e-4 + 0.003,
+            ChallengeWindowFormulas.FastExitFee(ratePerYear: 0.05, seconds: 7 * 86_400, fraud: 0.002, margin: 0.001));
     }
 
     [Fact]

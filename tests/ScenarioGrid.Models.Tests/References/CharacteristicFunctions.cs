@@ -1,14 +1,10 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>Characteristic functions E exp(i z X) of X = ln(price / forward).</summary>
+/// <summary>Characteristic functions E[exp(i * z * X)] of X = ln(price / forward).</summary>
 /// <remarks>
+/// <para>A jump diffusion, where f is the characteristic function of one log jump, has:</para>
 /// <code>
-/// jumps:   exp(T (-sigma^2 (z^2 + i z)/2 + lambda (f(z) - 1 - i z k))),   k = f(-i) - 1
-///          normal    f(z) = exp(i z m - z^2 d^2/2)
-///          Kou       f(z) = p eta1/(eta1 - i z) + q eta2/(eta2 + i z)
-/// Heston:  b = kappa - rho xi i z,  d = sqrt(b^2 + xi^2 (i z + z^2)),  g = (b - d)/(b + d),  h = exp(-d T)
-///          exp(kappa theta/xi^2 ((b - d) T - 2 ln((1 - g h)/(1 - g))) + v (b - d)/xi^2 (1 - h)/(1 - g h))
-/// Bates:   the product of Heston and normal jumps without diffusion
+/// exp(years * (-volatility^2 * (z^2 + i * z) / 2 + intensity * (f(z) - 1 - i * z * (f(-i) - 1))))
 /// </code>
 /// <para>
 /// Source: R. Cont and P. Tankov, "Financial Modelling with Jump Processes" (2004), section 4.3. The Heston form that

@@ -4,9 +4,12 @@ public class CharacteristicFunctionsTests
 {
     private static readonly Func<ComplexNumber, ComplexNumber>[] Models =
     [
-        z => CharacteristicFunctions.Merton(z, 0.3, 0.7, 12, -0.03, 0.07),
-        z => CharacteristicFunctions.Kou(z, 0.3, 0.7, 15, 0.4, 20, 15),
-        z => CharacteristicFunctions.Heston(z, 0.3, 0.64, 3, 0.7, 1.5, -0.3),
+        z => CharacteristicFunctions.Merton(
+            z, years: 0.3, volatility: 0.7, intensity: 12, mean: -0.03, deviation: 0.07),
+        z => CharacteristicFunctions.Kou(
+            z, years: 0.3, volatility: 0.7, intensity: 15, upShare: 0.4, upRate: 20, downRate: 15),
+        z => CharacteristicFunctions.Heston(
+            z, years: 0.3, variance: 0.64, reversion: 3, mean: 0.7, volatility: 1.5, correlation: -0.3),
     ];
 
     [Theory]
@@ -39,8 +42,10 @@ public class CharacteristicFunctionsTests
     [Fact]
     public void Heston_with_nearly_constant_variance_approximates_a_diffusion() => Gen.Double[0, 20].Sample(u =>
     {
-        var heston = CharacteristicFunctions.Heston(u, 0.5, 0.49, 2, 0.49, 1e-4, -0.3);
-        var diffusion = CharacteristicFunctions.Merton(u, 0.5, 0.7, 0, 0, 0);
+        var heston = CharacteristicFunctions.Heston(
+            u, years: 0.5, variance: 0.49, reversion: 2, mean: 0.49, volatility: 1e-4, correlation: -0.3);
+        var diffusion = CharacteristicFunctions.Merton(
+            u, years: 0.5, volatility: 0.7, intensity: 0, mean: 0, deviation: 0);
         Assert.Equal(diffusion.Real, heston.Real, 1e-4);
         Assert.Equal(diffusion.Imaginary, heston.Imaginary, 1e-4);
     });
@@ -48,9 +53,10 @@ public class CharacteristicFunctionsTests
     [Fact]
     public void The_expansion_of_the_log_at_0_gives_the_cumulants()
     {
-        // The log is i u c1 - u^2 c2/2 - i u^3 c3/6 + u^4 c4/24.
+        // The terms of the log are the cumulants times (i * u)^n / n!, for n from 1 to 4.
         const double u = 0.05;
-        var kou = KouCumulants.Compute(0.3, 0, 0.7, 15, 0.4, 20, 15);
+        var kou = KouCumulants.Compute(
+            years: 0.3, drift: 0, volatility: 0.7, intensity: 15, upShare: 0.4, upRate: 20, downRate: 15);
         var log = ComplexNumber.Log(Models[1](u));
         Assert.Equal(u * kou.First - u * u * u * kou.Third / 6, log.Imaginary, 1e-9);
         Assert.Equal(-u * u * kou.Second / 2 + u * u * u * u * kou.Fourth / 24, log.Real, 1e-9);

@@ -17,7 +17,10 @@ public class CompromiseTimeTests
 
     [Fact]
     public void The_annual_probability_assumes_an_exponential_time() =>
-        Reference.AssertClose(1 - Math.Exp(-1 / 24.5), CompromiseTime.AnnualProbability(5, 2, 0.1, 4), 1e-14);
+        Reference.AssertClose(
+            1 - Math.Exp(-1 / 24.5),
+            CompromiseTime.AnnualProbability(n: 5, k: 2, lossRate: 0.1, rotationRate: 4),
+            1e-14);
 
     [Fact]
     public void Faster_rotation_delays_a_compromise()

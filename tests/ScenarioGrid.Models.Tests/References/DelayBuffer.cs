@@ -6,9 +6,9 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </summary>
 /// <remarks>
 /// <code>
-/// elapsed = end - start,  delay = sequenced - start
-/// buffer += elapsed * replenish,  unexpected = min(max(delay - threshold, 0), elapsed)
-/// buffer = min(buffer - unexpected, maxBuffer) if buffer - unexpected exceeds the threshold, else threshold
+/// elapsed    = end - start
+/// unexpected = clamp(sequenced - start - threshold, 0, elapsed)
+/// new buffer = clamp(buffer + elapsed * replenishBasisPoints / 10000 - unexpected, threshold, maxBuffer)
 /// </code>
 /// <para>Source: OffchainLabs/nitro-contracts at 6748733, DelayBuffer.calcBuffer.</para>
 /// </remarks>

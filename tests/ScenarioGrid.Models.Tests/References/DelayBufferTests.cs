@@ -24,7 +24,14 @@ public class DelayBufferTests
         var start = 0L;
         foreach (var expected in new long[] { 11_700, 9000, 6300, 3600, 900, 150 })
         {
-            buffer = DelayBuffer.Next(start, start + 3000, buffer, start + 3000, 150, 14_400, 500);
+            buffer = DelayBuffer.Next(
+                start,
+                start + 3000,
+                buffer,
+                start + 3000,
+                threshold: 150,
+                maxBuffer: 14_400,
+                replenishBasisPoints: 500);
             start += 3000;
             Assert.Equal(expected, buffer);
         }
@@ -34,8 +41,15 @@ public class DelayBufferTests
     public void The_rollup_model_matches_the_contract_to_within_one_block() =>
         Gen.Select(Gen.Int[0, 5000], Gen.Int[0, 14_400], Gen.Int[0, 5000]).Sample((elapsed, buffer, delay) =>
         {
-            var exact = DelayBuffer.Next(0, elapsed, Math.Max(buffer, 150), delay, 150, 14_400, 500);
-            var lanes = Sequencer.NextBuffer(new Vec(Math.Max(buffer, 150)), elapsed, delay, 150, 14_400, 0.05)[0];
-            Assert.InRange(lanes - exact, -1e-9, 1 + 1e-9);
+            var exact = DelayBuffer.Next(
+                start: 0,
+                elapsed,
+                Math.Max(buffer, 150),
+                delay,
+                threshold: 150,
+                maxBuffer: 14_400,
+                replenishBasisPoints: 500);
+            var modelled = Sequencer.NextBuffer(new Vec(Math.Max(buffer, 150)), elapsed, delay, 150, 14_400, 0.05)[0];
+            Assert.InRange(modelled - exact, -1e-9, 1 + 1e-9);
         });
 }

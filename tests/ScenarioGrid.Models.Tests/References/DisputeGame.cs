@@ -1,25 +1,20 @@
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
-/// The success probability of a fraudulent claim in an optimistic rollup, and the bond that deters it.
+/// The economics of a fraudulent claim in an optimistic rollup: the bond that deters it and the incentive to check it.
 /// </summary>
-/// <remarks>
-/// <code>
-/// fraud p = 1 - (1 - c)(1 - (1 - a)^n)(1 - miss)(1 - bug)
-/// bond at least p V / (1 - p)
-/// </code>
-/// <para>Source: derived for this library, assuming that the stages fail independently.</para>
+/// <remarks>Source: derived for this project.</remarks>
 /// </remarks>
 public static class DisputeGame
 {
     /// <summary>
-    /// Returns the smallest bond that makes a fraudulent claim unprofitable, p V / (1 - p), in dollars.
+    /// Returns the smallest bond that makes a fraudulent claim unprofitable, p * V / (1 - p), in dollars.
     /// </summary>
     /// <param name="fraud">Probability p that the claim becomes final, below 1.</param>
     /// <param name="value">Gain V of the attacker from a successful claim, in dollars.</param>
     public static double DeterrentBond(double fraud, double value) => fraud * value / (1 - fraud);
 
-    /// <summary>Returns the long-run availability, MTBF / (MTBF + MTTR).</summary>
+    /// <summary>Returns the long-run share of time for which a service is available.</summary>
     /// <param name="timeBetweenFailures">Mean time between failures.</param>
     /// <param name="timeToRepair">Mean time to repair, in the same unit.</param>
     public static double Availability(double timeBetweenFailures, double timeToRepair) =>
@@ -31,7 +26,7 @@ public static class DisputeGame
     /// <param name="checkCost">Cost of a check, in dollars.</param>
     /// <param name="reward">Reward for a check that detects a fraudulent claim, in dollars.</param>
     /// <returns>
-    /// The probability of a check, V / (V + bond), and the probability of fraud, min(1, cost / reward).
+    /// The probability of a check and the probability of fraud.
     /// </returns>
     public static (double Check, double Fraud) VerifiersDilemma(
         double value, double bond, double checkCost, double reward) =>

@@ -4,13 +4,17 @@ namespace ScenarioGrid.Models.Tests.References;
 /// The M/M/c queue, in which identical servers share one queue. No load balancer performs better at equal capacity.
 /// </summary>
 /// <remarks>
-/// <para>With offered load a = lambda/mu, c servers, theta = c mu - lambda:</para>
+/// <para>There are c servers, and T is the time that a request spends waiting and in service.</para>
 /// <code>
-/// B_0 = 1, B_c = a B_(c-1) / (c + a B_(c-1))          blocking probability without a queue (Erlang B)
-/// C   = B / (1 - rho (1 - B)),  rho = a/c             probability of waiting with a queue (Erlang C)
-/// W   = C/theta                                       mean wait
-/// W_q = max(0, ln(C/(1 - q))/theta)                   q-quantile of the wait
-/// P(T > t) = (1 - C) exp(-mu t) + C exp(-mu t) (1 + mu (1 - exp(-x t))/x),  x = theta - mu
+/// load             = arrivals / service
+/// slack            = c * service - arrivals
+/// B(0)             = 1
+/// B(c)             = load * B(c-1) / (c + load * B(c-1))
+/// C                = B(c) / (1 - load / c * (1 - B(c)))
+/// mean wait        = C / slack
+/// quantile of wait = max(0, ln(C / (1 - share)) / slack)
+/// x                = slack - service
+/// P(T &gt; t)         = exp(-service * t) * (1 + C * service * (1 - exp(-x * t)) / x)
 /// </code>
 /// <para>Source: Kleinrock, "Queueing Systems", volume 1 (1975), section 3.5.</para>
 /// </remarks>

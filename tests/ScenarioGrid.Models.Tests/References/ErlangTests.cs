@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/queueing.txt.
+/// </summary>
 public class ErlangTests
 {
     [Theory]
@@ -8,15 +11,16 @@ public class ErlangTests
     [InlineData("Q4", 20, 18)]
     [InlineData("Q5", 100, 90)]
     public void The_waiting_probability_and_mean_wait_match_the_closed_form(string id, int servers, double load) =>
-        ReferenceCases.Check(id, Erlang.Waiting(servers, load), Erlang.MeanWait(servers, load, 1));
+        ReferenceCases.Check(id, Erlang.Waiting(servers, load), Erlang.MeanWait(servers, load, service: 1));
 
     [Fact]
     public void Erlang_B_and_C_agree_with_the_closed_form() =>
-        ReferenceCases.Check("Q3", Erlang.Waiting(10, 8), Erlang.MeanWait(10, 8, 1), Erlang.Blocking(10, 8));
+        ReferenceCases.Check(
+            "Q3", Erlang.Waiting(10, 8), Erlang.MeanWait(servers: 10, arrivals: 8, service: 1), Erlang.Blocking(10, 8));
 
     [Fact]
     public void The_quantile_of_the_wait_equals_the_closed_form() =>
-        ReferenceCases.Check("Q6", Erlang.WaitQuantile(8, 7.2, 1, 0.99));
+        ReferenceCases.Check("Q6", Erlang.WaitQuantile(servers: 8, arrivals: 7.2, service: 1, share: 0.99));
 
     [Fact]
     public void The_expected_share_of_requests_waits_longer_than_the_quantile() =>
@@ -25,8 +29,11 @@ public class ErlangTests
     [Fact]
     public void One_server_matches_the_single_server_formula()
     {
-        Assert.Equal(Math.Exp(-0.3 * 2), Erlang.TimeTail(1, 0.7, 1, 2), 1e-14);
-        Assert.Equal(SingleServer.WaitOverService(0.8, 1), Erlang.MeanWait(1, 0.8, 1), 1e-12);
+        Assert.Equal(Math.Exp(-0.3 * 2), Erlang.TimeTail(servers: 1, arrivals: 0.7, service: 1, seconds: 2), 1e-14);
+        Assert.Equal(
+            SingleServer.WaitOverService(load: 0.8, variability: 1),
+            Erlang.MeanWait(servers: 1, arrivals: 0.8, service: 1),
+            1e-12);
     }
 
     [Fact]
@@ -35,22 +42,25 @@ public class ErlangTests
         var sum = 0.0;
         for (var i = 0; i < 40_000; i++)
         {
-            sum += Erlang.TimeTail(4, 3, 1, (i + 0.5) * 0.001) * 0.001;
+            sum += Erlang.TimeTail(servers: 4, arrivals: 3, service: 1, (i + 0.5) * 0.001) * 0.001;
         }
 
-        Assert.Equal(1 + Erlang.MeanWait(4, 3, 1), sum, 1e-6);
+        Assert.Equal(1 + Erlang.MeanWait(servers: 4, arrivals: 3, service: 1), sum, 1e-6);
     }
 
     [Fact]
     public void The_tail_is_continuous_where_spare_capacity_equals_the_service_rate() =>
-        Assert.Equal(Erlang.TimeTail(4, 3.000001, 1, 2), Erlang.TimeTail(4, 3, 1, 2), 1e-5);
+        Assert.Equal(
+            Erlang.TimeTail(servers: 4, arrivals: 3.000001, service: 1, seconds: 2),
+            Erlang.TimeTail(servers: 4, arrivals: 3, service: 1, seconds: 2),
+            1e-5);
 
     [Fact]
     public void The_planned_server_count_is_the_smallest_that_meets_the_target() =>
         Gen.Select(Gen.Double[1, 5000], Gen.Double[1, 200], Gen.Int[0, 4]).Sample((arrivals, service, failures) =>
         {
             var seconds = 8 / service;
-            var servers = Erlang.ServersFor(arrivals, service, seconds, 0.01, failures);
+            var servers = Erlang.ServersFor(arrivals, service, seconds, slowShare: 0.01, failures);
             Assert.True(Erlang.TimeTail(servers - failures, arrivals, service, seconds) <= 0.01);
             Assert.True(Erlang.TimeTail(servers - failures - 1, arrivals, service, seconds) > 0.01);
         }, iter: 100);
@@ -63,9 +73,9 @@ public class ErlangTests
     public void The_wait_is_infinite_under_overload_and_zero_under_light_load()
     {
         Assert.Equal(1, Erlang.Waiting(3, 3));
-        Assert.Equal(double.PositiveInfinity, Erlang.MeanWait(3, 4, 1));
-        Assert.Equal(1, Erlang.TimeTail(3, 4, 1, 9));
-        Assert.Equal(double.PositiveInfinity, Erlang.WaitQuantile(3, 4, 1, 0.5));
-        Assert.Equal(0, Erlang.WaitQuantile(8, 1, 1, 0.5));
+        Assert.Equal(double.PositiveInfinity, Erlang.MeanWait(servers: 3, arrivals: 4, service: 1));
+        Assert.Equal(1, Erlang.TimeTail(servers: 3, arrivals: 4, service: 1, seconds: 9));
+        Assert.Equal(double.PositiveInfinity, Erlang.WaitQuantile(servers: 3, arrivals: 4, service: 1, share: 0.5));
+        Assert.Equal(0, Erlang.WaitQuantile(servers: 8, arrivals: 1, service: 1, share: 0.5));
     }
 }

@@ -5,11 +5,14 @@ namespace ScenarioGrid.Models.Tests.References;
 /// or a depeg trigger.
 /// </summary>
 /// <remarks>
+/// <para>N is the standard normal distribution function.</para>
 /// <code>
-/// nu = mu - sigma^2/2,   b = ln(B/S)
-/// P(tau &lt;= T) = N((b - nu T)/(sigma sqrt T)) + exp(2 nu b / sigma^2) N((b + nu T)/(sigma sqrt T))
-/// if the price is monitored only every D years, replace b with b - 0.5826 sigma sqrt D
+/// nu          = drift - volatility^2 / 2
+/// b           = ln(barrier / spot)
+/// scale       = volatility * sqrt(years)
+/// probability = N((b - nu * years) / scale) + exp(2 * nu * b / volatility^2) * N((b + nu * years) / scale)
 /// </code>
+/// <para>If the price is monitored only at intervals, b is lowered by 0.5826 * volatility * sqrt(interval).</para>
 /// <para>Source: reflection principle with drift (Karatzas and Shreve, "Brownian Motion and Stochastic Calculus",
 /// 3.5.C); Broadie, Glasserman and Kou, "A continuity correction for discrete barrier options", Mathematical Finance 7
 /// (1997), theorem 1.1, with -zeta(1/2)/sqrt(2 pi) = 0.5826.</para>

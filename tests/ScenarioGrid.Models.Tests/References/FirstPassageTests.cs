@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class FirstPassageTests
 {
     [Theory]
@@ -14,10 +17,10 @@ public class FirstPassageTests
         Gen.Select(Gen.Double[0.1, 0.98], Gen.Double[-1, 1], Gen.Double[0.1, 2], Gen.Double[0.01, 2])
             .Sample((barrier, drift, volatility, years) =>
             {
-                var hit = FirstPassage.Below(1, barrier, drift, volatility, years);
+                var hit = FirstPassage.Below(spot: 1, barrier, drift, volatility, years);
                 Assert.InRange(hit, 0, 1 + 1e-12);
-                Assert.True(FirstPassage.Below(1, barrier, drift, volatility, years * 1.1) >= hit - 1e-12);
-                Assert.True(FirstPassage.Below(1, barrier * 1.01, drift, volatility, years) >= hit - 1e-12);
+                Assert.True(FirstPassage.Below(spot: 1, barrier, drift, volatility, years * 1.1) >= hit - 1e-12);
+                Assert.True(FirstPassage.Below(spot: 1, barrier * 1.01, drift, volatility, years) >= hit - 1e-12);
             });
 
     [Fact]
@@ -26,7 +29,7 @@ public class FirstPassageTests
         double[] hits = [.. new[] { 0, 1.0 / 8760, 1.0 / 365, 1.0 / 52 }
             .Select(interval => FirstPassage.BelowWatched(100, 75, 0.05, 0.6, 0.25, interval))];
 
-        Assert.Equal(FirstPassage.Below(100, 75, 0.05, 0.6, 0.25), hits[0]);
+        Assert.Equal(FirstPassage.Below(spot: 100, barrier: 75, drift: 0.05, volatility: 0.6, years: 0.25), hits[0]);
         Assert.Equal(hits.OrderDescending(), hits);
         Assert.Equal(4, hits.Distinct().Count());
     }
@@ -34,7 +37,7 @@ public class FirstPassageTests
     [Fact]
     public void With_a_horizon_of_zero_only_a_barrier_at_the_spot_is_hit()
     {
-        Assert.Equal(1, FirstPassage.Below(100, 100, 0, 0.5, 0));
-        Assert.Equal(0, FirstPassage.Below(100, 99, 0, 0.5, 0));
+        Assert.Equal(1, FirstPassage.Below(spot: 100, barrier: 100, drift: 0, volatility: 0.5, years: 0));
+        Assert.Equal(0, FirstPassage.Below(spot: 100, barrier: 99, drift: 0, volatility: 0.5, years: 0));
     }
 }

@@ -10,8 +10,8 @@ namespace ScenarioGrid.Models.Tests.References;
 internal readonly record struct Seizure(double Repaid, double Seized, double Fee, double BadDebt);
 
 /// <summary>
-/// Closed-form results for over-collateralised debt, with which tests compare the models. The factor b is 1 plus the
-/// liquidation bonus.
+/// Closed-form results for over-collateralised debt, with which tests compare the models. The parameter named bonus is
+/// a factor: 1 plus the liquidation bonus.
 /// </summary>
 internal static class FixedSpreadFormulas
 {
@@ -38,8 +38,8 @@ internal static class FixedSpreadFormulas
     }
 
     /// <summary>
-    /// Returns the bad debt D - C P / b that remains after fully liquidating a position whose collateral is worth less
-    /// than b times its debt.
+    /// Returns the bad debt that remains after fully liquidating a position whose collateral does not cover the debt
+    /// and the bonus.
     /// </summary>
     public static double ToxicLoss(double collateralValue, double debt, double bonus) =>
         Math.Max(debt - collateralValue / bonus, 0);

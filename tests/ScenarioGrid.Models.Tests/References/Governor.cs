@@ -5,12 +5,12 @@ namespace ScenarioGrid.Models.Tests.References;
 /// transfers that exceed the limit.
 /// </summary>
 /// <remarks>
-/// <code>
-/// large transfer             held for 24 h, then released without being counted
-/// fits within the limit      released immediately and counted
-/// exceeds the limit          held and retested every minute in order of arrival,
-///                            released without being counted after more than 24 h
-/// </code>
+/// <list type="bullet">
+/// <item>A large transfer is held for 24 hours, and then released without being counted.</item>
+/// <item>A transfer that fits within the limit is released immediately and counted.</item>
+/// <item>Any other transfer is held and retested every minute, in order of arrival. After more than 24 hours, it is
+/// released without being counted.</item>
+/// </list>
 /// <para>
 /// A counted transfer leaves the window when it is more than 24 hours old. A new transfer does not queue behind held
 /// ones.

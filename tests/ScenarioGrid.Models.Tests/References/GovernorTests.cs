@@ -21,7 +21,7 @@ public class GovernorTests
     public void Counted_value_never_exceeds_the_limit() =>
         Gen.Select(Gen.Int[0, 200], Gen.Long[1, 600]).Array[1, 40].Sample(steps =>
         {
-            var governor = new Governor(1000, 500);
+            var governor = new Governor(limit: 1000, big: 500);
             var minute = 0L;
             foreach (var (wait, value) in steps)
             {

@@ -3,8 +3,9 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>The conditional mean and variance of the square-root variance process of the Heston model.</summary>
 /// <remarks>
 /// <code>
-/// E V   = theta + (v - theta) e^(-k T)
-/// Var V = v xi^2 (e^(-k T) - e^(-2 k T))/k + theta xi^2 (1 - e^(-k T))^2/(2 k)
+/// decay                = exp(-reversion * years)
+/// expected variance    = mean + (variance - mean) * decay
+/// variance of variance = volatility^2 * (1 - decay) * (variance * decay + mean * (1 - decay) / 2) / reversion
 /// </code>
 /// <para>Source: J. C. Cox, J. E. Ingersoll and S. A. Ross, "A theory of the term structure of interest rates",
 /// Econometrica 53 (1985), equation 19.</para>

@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class HestonVarianceTests
 {
     [Fact]
@@ -11,7 +14,10 @@ public class HestonVarianceTests
     {
         Assert.Equal(
             (0.64, 0.0), (HestonVariance.Mean(0, 0.64, 3, 0.7), HestonVariance.Variance(0, 0.64, 3, 0.7, 1.5)));
-        Assert.Equal(0.7, HestonVariance.Mean(100, 0.64, 3, 0.7), 1e-12);
-        Assert.Equal(0.7 * 1.5 * 1.5 / 6, HestonVariance.Variance(100, 0.64, 3, 0.7, 1.5), 1e-12);
+        Assert.Equal(0.7, HestonVariance.Mean(years: 100, variance: 0.64, reversion: 3, mean: 0.7), 1e-12);
+        Assert.Equal(
+            0.7 * 1.5 * 1.5 / 6,
+            HestonVariance.Variance(years: 100, variance: 0.64, reversion: 3, mean: 0.7, volatility: 1.5),
+            1e-12);
     }
 }

@@ -24,16 +24,12 @@ public readonly record struct HybridArbitrage(double Base, double Profit);
 /// </summary>
 /// <remarks>
 /// <para>
-/// For a buyer, the supply up to a price p is H(p) = book(asks up to p) + curve(marginal ask up to p). The order ends
-/// at the lowest p for which H(p) covers its size.
+/// The order visits the levels of the book, best price first. It trades with the curve until the curve's marginal price
+/// reaches the level, and then with the level. After the last level, it trades the remainder with the curve.
 /// </para>
-/// <code>
-/// for each level, best first:  trade with the curve until its marginal price reaches the level, then with the level
-/// after the last level:        trade the remainder with the curve
-/// </code>
 /// <para>
-/// Both supplies rise with the price, so this split is the cheapest. All legs that are used end at the same marginal
-/// price (the Karush-Kuhn-Tucker conditions). At equal prices, the book level is filled first.
+/// The supply of both the book and the curve rises with the price, so this split is the cheapest. Both end at the same
+/// marginal price (the Karush-Kuhn-Tucker conditions). At equal prices, the book level is filled first.
 /// </para>
 /// <para>
 /// Source: derived for this library from convexity, and tested against a brute-force search.

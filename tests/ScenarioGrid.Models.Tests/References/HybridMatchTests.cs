@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/order-books.txt.
+/// </summary>
 public class HybridMatchTests
 {
     private static readonly BookLevel[] Asks = [new(2001, 5), new(2003, 10), new(2006, 20), new(2010, 40)];
@@ -99,7 +102,8 @@ public class HybridMatchTests
         var pool = Pool(0.0005);
         var fill = HybridMatch.Buy(amount, pool, Asks);
 
-        // KKT: the pool's ask is the price of the last level used, unless the order ended between two levels.
+        // At the optimum, the pool's ask is the price of the last level used, unless the order ended between two
+        // levels.
         var full = 0.0;
         var endsBetweenLevels = Asks.Any(a => Math.Abs((full += a.Size) - fill.Book) < 1e-9);
         if (fill.Curve > 0 && fill.Book > 0 && !endsBetweenLevels)

@@ -2,11 +2,17 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Cumulants of the log return of Kou's jump diffusion, which has double-exponential jumps.</summary>
 /// <remarks>
+/// <para>
+/// Let p = upShare and q = 1 - upShare. Let J(n) be the n-th moment of one log jump, and growth the expected relative
+/// jump.
+/// </para>
 /// <code>
-/// k  = p eta1/(eta1 - 1) + q eta2/(eta2 + 1) - 1,   q = 1 - p         expected relative jump
-/// c1 = (mu - sigma^2/2 - lambda k + lambda (p/eta1 - q/eta2)) T
-/// c2 = (sigma^2 + 2 lambda (p/eta1^2 + q/eta2^2)) T
-/// c3 = 6 lambda (p/eta1^3 - q/eta2^3) T,   c4 = 24 lambda (p/eta1^4 + q/eta2^4) T
+/// J(n)   = n! * (p / upRate^n + q / (-downRate)^n)
+/// growth = p / (upRate - 1) - q / (downRate + 1)
+/// First  = (drift - volatility^2 / 2 - intensity * growth + intensity * J(1)) * years
+/// Second = (volatility^2 + intensity * J(2)) * years
+/// Third  = intensity * J(3) * years
+/// Fourth = intensity * J(4) * years
 /// </code>
 /// <para>
 /// Source: S. G. Kou, "A jump-diffusion model for option pricing", Management Science 48 (2002). The cumulants of a

@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class KouCumulantsTests
 {
     [Fact]
@@ -14,7 +17,8 @@ public class KouCumulantsTests
     [Fact]
     public void Symmetric_jumps_give_no_skewness()
     {
-        var day = KouCumulants.Compute(1, 0, 0.7, 15, 0.5, 12, 12);
+        var day = KouCumulants.Compute(
+            years: 1, drift: 0, volatility: 0.7, intensity: 15, upShare: 0.5, upRate: 12, downRate: 12);
 
         Assert.Equal(0, day.Third);
         Assert.True(day.Fourth > 0);

@@ -2,9 +2,11 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Lewis's formula for European options on any price with a known characteristic function.</summary>
 /// <remarks>
+/// <para>K is the strike, i the imaginary unit, and f the characteristic function of ln(price at maturity / F).</para>
 /// <code>
-/// C = e^(-r T) (F - sqrt(F K)/pi  integral from 0 of Re(e^(i u ln(F/K)) f(u - i/2)) / (u^2 + 1/4) du)
-/// F = S e^((r - q) T),   f(z) = E exp(i z ln(S_T/F))
+/// F        = spot * exp((rate - yield) * years)
+/// integral = integral over u &gt; 0 of Re(exp(i * u * ln(F / K)) * f(u - i/2)) / (u^2 + 1/4)
+/// call     = exp(-rate * years) * (F - sqrt(F * K) / pi * integral)
 /// </code>
 /// <para>
 /// The integrand is even and analytic for |Im u| below 1/2, so the trapezoidal rule with step h has an error of

@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class LewisOptionTests
 {
     [Fact]
@@ -23,7 +26,7 @@ public class LewisOptionTests
             Gen.Double[-0.1, 0.1], Gen.Double[0, 0.2]);
         cases.Sample((strike, years, volatility, intensity, mean, deviation) =>
         {
-            var series = MertonOption.Call(1, strike, years, 0.03, volatility, intensity, mean, deviation);
+            var series = MertonOption.Call(spot: 1, strike, years, rate: 0.03, volatility, intensity, mean, deviation);
             var integral = LewisOption.Call(1, strike, years, 0.03, 0,
                 z => CharacteristicFunctions.Merton(z, years, volatility, intensity, mean, deviation));
             Assert.Equal(series, integral, 1e-12);

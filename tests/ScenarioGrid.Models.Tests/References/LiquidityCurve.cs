@@ -5,11 +5,14 @@ namespace ScenarioGrid.Models.Tests.References;
 /// reserves.
 /// </summary>
 /// <remarks>
+/// <para>A range lies between the square-root prices a and b and has the liquidity L.</para>
 /// <code>
-/// between square-root prices a and b with liquidity L:   base = L (1/a - 1/b),   quote = L (b - a) = base a b
-/// marginal ask = s^2/g,   marginal bid = g s^2,   s = square-root price, g = 1 - fee
+/// base in the range  = L * (1/a - 1/b)
+/// quote in the range = L * (b - a)
+/// marginal ask       = price / (1 - fee)
+/// marginal bid       = price * (1 - fee)
 /// </code>
-/// <para>One range from 0 to infinity with L = sqrt(x y) is the constant-product pool.</para>
+/// <para>A constant-product pool is one range from 0 to infinity, with L = sqrt(reserveBase * reserveQuote).</para>
 /// </remarks>
 public sealed class LiquidityCurve
 {
@@ -72,13 +75,13 @@ public sealed class LiquidityCurve
                 continue;
             }
 
-            var all = _liquidity[i] * (1 / low - 1 / high);
-            var isEnough = all >= max - taken;
+            var available = _liquidity[i] * (1 / low - 1 / high);
+            var isEnough = available >= max - taken;
             var end = isEnough && _liquidity[i] > 0 ? 1 / (1 / low - (max - taken) / _liquidity[i]) : high;
             end = Math.Min(end, high);
-            var moved = isEnough ? max - taken : all;
+            var moved = isEnough ? max - taken : available;
             paid += moved * low * end / _gamma;
-            taken = isEnough ? max : taken + all;
+            taken = isEnough ? max : taken + available;
             SqrtPrice = end;
         }
 
@@ -101,14 +104,15 @@ public sealed class LiquidityCurve
                 continue;
             }
 
-            var all = _liquidity[i] * (1 / low - 1 / high) / _gamma;
-            var isEnough = all >= max - given;
+            var available = _liquidity[i] * (1 / low - 1 / high) / _gamma;
+            var isEnough = available >= max - given;
             var end = isEnough && _liquidity[i] > 0
-                ? 1 / (1 / high + (max - given) * _gamma / _liquidity[i]) : low;
+                ? 1 / (1 / high + (max - given) * _gamma / _liquidity[i])
+                : low;
             end = Math.Max(end, low);
-            var moved = isEnough ? max - given : all;
+            var moved = isEnough ? max - given : available;
             taken += moved * _gamma * high * end;
-            given = isEnough ? max : given + all;
+            given = isEnough ? max : given + available;
             SqrtPrice = end;
         }
 

@@ -1,13 +1,15 @@
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
-/// The optimal allocation of liquidity L across venues, if venue v has the demand f and the trading cost f^2/L_v.
+/// The optimal allocation of liquidity across venues, if the trading cost of a venue is its squared demand divided by
+/// its liquidity.
 /// </summary>
 /// <remarks>
 /// <code>
-/// minimise sum f^2/L_v with sum L_v = L:   L_v = L f/sum f,   cost (sum f)^2/L
+/// liquidity of a venue = total liquidity * demand / total demand
+/// total cost           = total demand^2 / total liquidity
 /// </code>
-/// <para>For random demand, f is its root mean square. Source: the Cauchy-Schwarz inequality.</para>
+/// <para>For random demand, use its root mean square. Source: the Cauchy-Schwarz inequality.</para>
 /// </remarks>
 public static class LiquidityPlacement
 {

@@ -4,10 +4,12 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>A position of concentrated liquidity between two prices, and the ticks of Uniswap v3.</summary>
 /// <remarks>
+/// <para>A tick here is Uniswap's price step of 0.01 %. While the square-root price (root) is within the range:</para>
 /// <code>
-/// position [a, b]:  base L (1/max(s,a) - 1/b)+,  quote L (min(s,b) - a)+,  value in range L (2 s - s^2/b - a)
-/// loss versus rebalancing = L sigma^2 s / 4 a year in range, 0 outside
-/// tick t:           s = 1.0001^(t/2)
+/// base                             = L * (1 / root - 1 / high)
+/// quote                            = L * (root - low)
+/// loss versus rebalancing per year = L * volatility^2 * root / 4
+/// root at a tick                   = 1.0001^(tick / 2)
 /// </code>
 /// <para>Sources: Uniswap v3-core @d8b1c635 (TickMath); Milionis et al., "Automated market making and
 /// loss-versus-rebalancing" (2022).</para>

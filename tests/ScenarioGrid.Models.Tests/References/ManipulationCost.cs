@@ -6,13 +6,17 @@ namespace ScenarioGrid.Models.Tests.References;
 /// The cost of moving an n-block time-weighted average price (TWAP) by manipulating the spot price for m blocks.
 /// </summary>
 /// <remarks>
+/// <para>
+/// T is the multiple by which the oracle moves, and q the multiple at which the spot price is held. An exponential
+/// average gives the newest block the weight a. The pool holds the value R on each side and has no fee. The attacker
+/// takes the loss each time that arbitrage restores the price.
+/// </para>
 /// <code>
-/// spot multiple q for an oracle multiple T:    geometric T^(n/m)      arithmetic (n T - (n - m))/m
-///                                              exponential T^(1/(1 - (1 - a)^m)) with weight a per block
-/// pool with value R on each side, no fee:      the attacker pays R (sqrt(q) - 1), receives R (1 - 1/sqrt(q)) and
-///                                              loses R (sqrt(q) + 1/sqrt(q) - 2) when arbitrage restores the price
+/// q for a geometric mean       = T^(n / m)
+/// q for an arithmetic mean     = (n * T - (n - m)) / m
+/// q for an exponential average = T^(1 / (1 - (1 - a)^m))
+/// loss                         = R * (sqrt(q) - 1)^2 / sqrt(q)
 /// </code>
-/// <para>The loss is y (sqrt(q) - 1)^2 / sqrt(q) with y the quote reserve.</para>
 /// <para>Sources: M. Bentley, "Manipulating Uniswap v3 TWAP oracles" (Euler, 2021); Mackinga, Nadahalli and
 /// Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
@@ -40,14 +44,13 @@ public static class ManipulationCost
         LaneMath.Pow(multiple, 1 / (1 - LaneMath.Pow(1 - weight, held)));
 
     /// <summary>
-    /// Returns the multiple m^(k/W) of a geometric TWAP if the spot multiple is m for k of W seconds or blocks.
+    /// Returns the multiple of a geometric TWAP if the spot multiple is held for part of the window.
     /// </summary>
     public static double GeometricShift(double spot, double held, double window) =>
         LaneMath.Pow(spot, Math.Min(held, window) / window);
 
     /// <summary>
-    /// Returns the multiple 1 + (m - 1) k/W of an arithmetic TWAP if the spot multiple is m for k of W seconds or
-    /// blocks.
+    /// Returns the multiple of an arithmetic TWAP if the spot multiple is held for part of the window.
     /// </summary>
     public static double ArithmeticShift(double spot, double held, double window) =>
         1 + (spot - 1) * Math.Min(held, window) / window;
@@ -64,9 +67,10 @@ public static class ManipulationCost
     public static double Loss(double side, double spot) => ManipulationLoss.PerBlock(new Vec(side), spot)[0];
 
     /// <summary>
-    /// Returns the shift e of an arithmetic TWAP above which one block at m e costs less than m blocks at e.
+    /// Returns the relative shift of the spot price above which one block at the shift times <paramref name="blocks"/>
+    /// costs less than that many blocks at the shift. Both move an arithmetic TWAP equally.
     /// </summary>
-    /// <remarks>It solves C(1 + m e) = m C(1 + e) with 100 bisections of ln e, for e in [1e-3, 1e3].</remarks>
+    /// <remarks>The method uses 100 bisections of the log of the shift, between 1e-3 and 1e3.</remarks>
     public static double SingleBlockCrossover(int blocks)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(blocks, 2);
@@ -100,7 +104,8 @@ public static class ManipulationCost
     /// <returns>Reserves of the input token and of the output token.</returns>
     public static (double In, double Out) ImpliedReserves(double paid, double received, double gamma, double multiple)
     {
-        // Solve (R + d)(R + g d) = m R^2 for R, and then out = g d Q / (R + g d) for Q.
+        // Solve (reserve + paid) * (reserve + gamma * paid) = multiple * reserve^2 for the input reserve. The output
+        // reserve then follows from the swap formula.
         var sum = 1 + gamma;
         var reserve = paid * (sum + Math.Sqrt(sum * sum + 4 * gamma * (multiple - 1))) / (2 * (multiple - 1));
         return (reserve, received * (reserve + gamma * paid) / (gamma * paid));

@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
-/// <summary>The price impact of an order in a book whose depth within a relative price distance d is A d^b.</summary>
+/// <summary>
+/// The price impact of an order in a book whose depth within a relative price distance is scale * distance^power.
+/// </summary>
 public static class MarketImpact
 {
     /// <summary>Returns the marginal price impact after an order of the given size.</summary>

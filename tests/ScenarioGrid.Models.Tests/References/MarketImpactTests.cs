@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/order-books.txt.
+/// </summary>
 public class MarketImpactTests
 {
     [Fact]
@@ -12,8 +15,8 @@ public class MarketImpactTests
         {
             const int Steps = 20_000;
             var mean = Enumerable.Range(0, Steps)
-                .Average(n => MarketImpact.PowerDepthMarginal(size * (n + 0.5) / Steps, 1e4, power));
-            var average = MarketImpact.PowerDepthAverage(size, 1e4, power);
+                .Average(n => MarketImpact.PowerDepthMarginal(size * (n + 0.5) / Steps, scale: 1e4, power));
+            var average = MarketImpact.PowerDepthAverage(size, scale: 1e4, power);
             Assert.Equal(average, mean, 1e-3 * average);
         }, iter: 20);
 }

@@ -65,9 +65,12 @@ public class MerkleSumTreeTests
 
         var custodian = new Custodian(new()
         {
-            Liabilities = new(Accounts * 1e6), MisappropriatedShare = new(
-                Omitted / (double)Accounts), LossChasingRate = new(0), VerifyingShare = new(0.1),
-            LargestAccount = new(1e6), LeakRate = new(0),
+            Liabilities = new(Accounts * 1e6),
+            MisappropriatedShare = new(Omitted / (double)Accounts),
+            LossChasingRate = new(0),
+            VerifyingShare = new(0.1),
+            LargestAccount = new(1e6),
+            LeakRate = new(0),
         });
         new Harness(custodian).Set(custodian.MarketPrice, 1).Start().Set(custodian.MarketPrice, 0).Step();
         var risk = custodian.DetectionProbability.Span[0];

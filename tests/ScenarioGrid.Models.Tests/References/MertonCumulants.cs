@@ -2,12 +2,13 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Cumulants of the log return of Merton's jump diffusion, whose log jumps are normal.</summary>
 /// <remarks>
+/// <para>A log jump has the mean m and the standard deviation d. Growth is the expected relative jump.</para>
 /// <code>
-/// k  = exp(m + d^2/2) - 1                          expected relative jump
-/// c1 = (mu - sigma^2/2 - lambda k + lambda m) T
-/// c2 = (sigma^2 + lambda (m^2 + d^2)) T
-/// c3 = lambda (m^3 + 3 m d^2) T
-/// c4 = lambda (m^4 + 6 m^2 d^2 + 3 d^4) T
+/// growth = exp(m + d^2 / 2) - 1
+/// First  = (drift - volatility^2 / 2 - intensity * growth + intensity * m) * years
+/// Second = (volatility^2 + intensity * (m^2 + d^2)) * years
+/// Third  = intensity * (m^3 + 3 * m * d^2) * years
+/// Fourth = intensity * (m^4 + 6 * m^2 * d^2 + 3 * d^4) * years
 /// </code>
 /// <para>
 /// Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial

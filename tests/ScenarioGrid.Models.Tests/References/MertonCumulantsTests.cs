@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class MertonCumulantsTests
 {
     [Fact]
@@ -15,7 +18,7 @@ public class MertonCumulantsTests
     public void Without_jumps_the_return_is_normal() =>
         Gen.Select(Gen.Double[0, 5], Gen.Double[-2, 2], Gen.Double[0.01, 3]).Sample((years, drift, volatility) =>
         {
-            var normal = MertonCumulants.Compute(years, drift, volatility, 0, -0.1, 0.2);
+            var normal = MertonCumulants.Compute(years, drift, volatility, intensity: 0, mean: -0.1, deviation: 0.2);
             Assert.Equal((drift - volatility * volatility / 2) * years, normal.First, 1e-12);
             Assert.Equal(volatility * volatility * years, normal.Second, 1e-12);
             Assert.Equal((0.0, 0.0), (normal.Third, normal.Fourth));
@@ -33,6 +36,7 @@ public class MertonCumulantsTests
         Assert.Equal(a.Third + b.Third, both.Third, 1e-14);
         Assert.Equal(a.Fourth + b.Fourth, both.Fourth, 1e-14);
 
-        static Cumulants At(double years) => MertonCumulants.Compute(years, 0.1, 0.7, 46.4, -0.00556, 0.0975);
+        static Cumulants At(double years) => MertonCumulants.Compute(
+            years, drift: 0.1, volatility: 0.7, intensity: 46.4, mean: -0.00556, deviation: 0.0975);
     }
 }

@@ -2,10 +2,11 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>Merton's series for European options under a jump diffusion.</summary>
 /// <remarks>
+/// <para>The price is the discounted average of Black-76 prices over a Poisson number n of jumps. Given n:</para>
 /// <code>
-/// C   = e^(-r T) sum over n of e^(-lambda T) (lambda T)^n / n!  Black(F_n, K, s_n)
-/// F_n = S exp((r - lambda k) T + n (m + d^2/2)),   s_n^2 = sigma^2 T + n d^2,   k = exp(m + d^2/2) - 1
-/// Black(F, K, s) = F N(d1) - K N(d1 - s),   d1 = (ln(F/K) + s^2/2) / s
+/// growth       = exp(mean + deviation^2 / 2) - 1
+/// forward      = spot * exp((rate - intensity * growth) * years) * (1 + growth)^n
+/// log variance = volatility^2 * years + n * deviation^2
 /// </code>
 /// <para>
 /// Given n jumps, the log price is normal, so the series is exact. Terms are added until they become negligible.

@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class MertonOptionTests
 {
     [Theory]
@@ -8,7 +11,7 @@ public class MertonOptionTests
     [InlineData("E3", 100, 0.50, 1, 0.25)]
     public void Calls_from_Haugs_table_match_the_high_precision_values(
         string row, double strike, double years, double intensity, double share) =>
-        ReferenceCases.Check(row, Haug(strike, years, intensity, share));
+        ReferenceCases.Check(row, PriceHaugCase(strike, years, intensity, share));
 
     /// <summary>
     /// Source: Haug, "Option pricing formulas" (1998), page 9, as corrected in QuantLib, test-suite/jumpdiffusion.cpp.
@@ -24,7 +27,7 @@ public class MertonOptionTests
     [InlineData(120, 0.50, 10, 0.75, 2.23)]
     public void Calls_match_the_printed_values_of_Haugs_table(
         double strike, double years, double intensity, double share, double expected) =>
-        Assert.Equal(expected, Haug(strike, years, intensity, share), 1e-2);
+        Assert.Equal(expected, PriceHaugCase(strike, years, intensity, share), 1e-2);
 
     [Theory]
     [InlineData("E4", 100, 100, 1, 0.05, 0.2, 1, -0.1, 0.15)]
@@ -39,15 +42,17 @@ public class MertonOptionTests
         Gen.Select(Gen.Double[0.2, 5], Gen.Double[0, 2], Gen.Double[0, 2], Gen.Double[0, 100], Gen.Double[-0.3, 0.3],
             Gen.Double[0, 0.3]).Sample((strike, years, volatility, intensity, mean, deviation) =>
         {
-            var call = MertonOption.Call(1, strike, years, 0.03, volatility, intensity, mean, deviation);
+            var call = MertonOption.Call(spot: 1, strike, years, rate: 0.03, volatility, intensity, mean, deviation);
             Assert.InRange(call, Math.Max(0, 1 - strike * Math.Exp(-0.03 * years)) - 1e-12, 1 + 1e-12);
         });
 
     [Fact]
     public void Put_call_parity_holds()
     {
-        var call = MertonOption.Call(100, 110, 0.5, 0.05, 0.3, 5, -0.1, 0.2);
-        var put = MertonOption.Put(100, 110, 0.5, 0.05, 0.3, 5, -0.1, 0.2);
+        var call = MertonOption.Call(
+            spot: 100, strike: 110, years: 0.5, rate: 0.05, volatility: 0.3, intensity: 5, mean: -0.1, deviation: 0.2);
+        var put = MertonOption.Put(
+            spot: 100, strike: 110, years: 0.5, rate: 0.05, volatility: 0.3, intensity: 5, mean: -0.1, deviation: 0.2);
 
         Assert.Equal(100 - 110 * Math.Exp(-0.025), call - put, 1e-12);
     }
@@ -55,8 +60,17 @@ public class MertonOptionTests
     [Fact]
     public void Frequent_small_jumps_approximate_a_diffusion()
     {
-        var jumps = MertonOption.Call(100, 105, 0.5, 0.02, 0, 1200, 0, 0.5 / Math.Sqrt(1200));
-        var diffusion = MertonOption.Call(100, 105, 0.5, 0.02, 0.5, 0, 0, 0);
+        var jumps = MertonOption.Call(
+            spot: 100,
+            strike: 105,
+            years: 0.5,
+            rate: 0.02,
+            volatility: 0,
+            intensity: 1200,
+            mean: 0,
+            0.5 / Math.Sqrt(1200));
+        var diffusion = MertonOption.Call(
+            spot: 100, strike: 105, years: 0.5, rate: 0.02, volatility: 0.5, intensity: 0, mean: 0, deviation: 0);
 
         Assert.Equal(diffusion, jumps, 0.01 * diffusion);
     }
@@ -65,11 +79,11 @@ public class MertonOptionTests
     public void Too_many_expected_jumps_are_rejected() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => MertonOption.Call(100, 100, 1, 0, 0.5, 701, 0, 0.1));
 
-    private static double Haug(double strike, double years, double intensity, double share)
+    private static double PriceHaugCase(double strike, double years, double intensity, double share)
     {
-        const double total = 0.25;
-        var deviation = Math.Sqrt(share * total * total / intensity);
-        var volatility = total * Math.Sqrt(1 - share);
+        const double TotalVolatility = 0.25;
+        var deviation = Math.Sqrt(share * TotalVolatility * TotalVolatility / intensity);
+        var volatility = TotalVolatility * Math.Sqrt(1 - share);
         return MertonOption.Call(
             100, strike, years, 0.08, volatility, intensity, -deviation * deviation / 2, deviation);
     }

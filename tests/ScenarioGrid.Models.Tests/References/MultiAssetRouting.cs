@@ -7,15 +7,14 @@ namespace ScenarioGrid.Models.Tests.References;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The solver minimises the dual of maximising the amount received. The dual variables n are the prices of all tokens
-/// in the target token.
+/// The solver minimises the dual of maximising the amount received. The dual variables are the prices of all tokens in
+/// the target token.
 /// </para>
 /// <code>
-/// minimise over n (n of the target is 1)   sum h n + sum over pools of arb(n)
-/// arb: a pool with reserves (Ra, Rb) and g = 1 - fee takes a for b if s = na/nb is below g Rb/Ra
-///      in = (sqrt(g Ra Rb/s) - Ra)/g     out = Rb - sqrt(Ra Rb s/g)
-/// gradient: for each token, endowment h + pool outputs - pool inputs      0 at the optimum
+/// dual     = value of the endowment + sum over pools of the arbitrage profit at these prices
+/// gradient = endowment + pool outputs - pool inputs
 /// </code>
+/// <para>The gradient has one entry per token. At the optimum, it is 0 for every token but the target.</para>
 /// <para>
 /// The convex dual is solved by a fixed number of Newton steps with Levenberg-Marquardt damping. The solver is scalar
 /// and handles up to ten tokens, so it suits the preparation and auditing of scenarios. Within a tick, a route through
@@ -31,7 +30,7 @@ public static class MultiAssetRouting
     private const double Rounding = 1e-15;
 
     /// <summary>
-    /// Composes two consecutive pools into one equivalent pool, whose output again has the form g a Q/(R + g a).
+    /// Composes two consecutive pools into one equivalent constant-product pool.
     /// </summary>
     /// <param name="first">Pool that receives the input.</param>
     /// <param name="second">Pool that receives the output of the first.</param>
@@ -66,10 +65,11 @@ public static class MultiAssetRouting
             var nextValue = Dual(pools, endowment, next);
 
             // Near the optimum, changes of the dual are lost in rounding, so the gradient decides instead.
-            var falls = nextValue < value - noise || (nextValue < value + noise
-                && Differentiate(pools, endowment, next, gradient, curvature, target) < residual);
-            damping = falls ? Math.Max(0.1 * damping, 1e-15) : 10 * damping;
-            (prices, value) = falls ? (next, nextValue) : (prices, value);
+            var improves = nextValue < value - noise
+                || (nextValue < value + noise
+                    && Differentiate(pools, endowment, next, gradient, curvature, target) < residual);
+            damping = improves ? Math.Max(0.1 * damping, 1e-15) : 10 * damping;
+            (prices, value) = improves ? (next, nextValue) : (prices, value);
         }
 
         var unsold = Differentiate(pools, endowment, prices, gradient, curvature, target);
@@ -141,10 +141,10 @@ public static class MultiAssetRouting
             if (isActive)
             {
                 // The amounts received are homogeneous of degree 0 in the prices.
-                var na = prices[pool.A];
-                var nb = prices[pool.B];
-                curvature[pool.A, pool.A] += slope * nb / na;
-                curvature[pool.B, pool.B] += slope * na / nb;
+                var priceA = prices[pool.A];
+                var priceB = prices[pool.B];
+                curvature[pool.A, pool.A] += slope * priceB / priceA;
+                curvature[pool.B, pool.B] += slope * priceA / priceB;
                 curvature[pool.A, pool.B] -= slope;
                 curvature[pool.B, pool.A] -= slope;
             }
@@ -161,11 +161,11 @@ public static class MultiAssetRouting
         var stiffness = new double[prices.Length];
         foreach (var pool in pools)
         {
-            var na = prices[pool.A];
-            var nb = prices[pool.B];
+            var priceA = prices[pool.A];
+            var priceB = prices[pool.B];
             var root = 0.5 * damping * Math.Sqrt(pool.ReserveA * pool.ReserveB / pool.Gamma);
-            stiffness[pool.A] += root * Math.Sqrt(nb / na) / na;
-            stiffness[pool.B] += root * Math.Sqrt(na / nb) / nb;
+            stiffness[pool.A] += root * Math.Sqrt(priceB / priceA) / priceA;
+            stiffness[pool.B] += root * Math.Sqrt(priceA / priceB) / priceB;
         }
 
         return stiffness;
@@ -234,20 +234,20 @@ public static class MultiAssetRouting
         /// </summary>
         internal (double OfA, double OfB, double Slope, bool IsActive) Trade(double[] prices)
         {
-            var na = prices[A];
-            var nb = prices[B];
-            var ratio = na / nb;
+            var priceA = prices[A];
+            var priceB = prices[B];
+            var ratio = priceA / priceB;
             var root = Math.Sqrt(ReserveA * ReserveB / Gamma);
             if (ratio * ReserveA < Gamma * ReserveB)
             {
                 var s = Math.Sqrt(ratio);
-                return (-(root / s - ReserveA / Gamma), ReserveB - root * s, 0.5 * root / (s * nb), true);
+                return (-(root / s - ReserveA / Gamma), ReserveB - root * s, 0.5 * root / (s * priceB), true);
             }
 
             if (ReserveB < Gamma * ReserveA * ratio)
             {
                 var s = Math.Sqrt(1 / ratio);
-                return (ReserveA - root * s, -(root / s - ReserveB / Gamma), 0.5 * root / (s * na), true);
+                return (ReserveA - root * s, -(root / s - ReserveB / Gamma), 0.5 * root / (s * priceA), true);
             }
 
             return (0, 0, 0, false);

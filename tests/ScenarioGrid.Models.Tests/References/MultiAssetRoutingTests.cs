@@ -4,6 +4,9 @@ using Pool = ScenarioGrid.Models.Tests.References.MultiAssetRouting.Pool;
 
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/routing.txt.
+/// </summary>
 public class MultiAssetRoutingTests
 {
     private static readonly Pool[] Triangle =

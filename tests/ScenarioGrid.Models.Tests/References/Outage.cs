@@ -3,8 +3,9 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>A fluid model of the backlog that builds up during an outage and drains afterwards.</summary>
 /// <remarks>
 /// <code>
-/// backlog = lambda D,   drain = lambda D / (C - lambda),   affected = lambda (D + drain)
-/// total delay = lambda D^2 C / (2 (C - lambda)),           mean delay of the affected = D/2
+/// Backlog   = Arrivals * Seconds
+/// Drain     = Backlog / (Capacity - Arrivals)
+/// MeanDelay = Seconds / 2
 /// </code>
 /// <para>Source: derived for this library from the area under the piecewise linear backlog.</para>
 /// </remarks>

@@ -6,8 +6,9 @@ namespace ScenarioGrid.Models.Tests.References;
 public readonly record struct HeldOption(double Amount, double Strike, double Sign, double Volatility);
 
 /// <summary>
-/// An independent scalar implementation of Derive's portfolio margin (v2-core, PMRM2). It assumes one expiry, distinct
-/// strikes, trusted feeds and only dollar collateral.
+/// An independent scalar implementation of the portfolio margin of the options exchange Derive (v2-core). It assumes
+/// one expiry, distinct strikes, trusted feeds and only dollar collateral. The constants are the defaults of
+/// <see cref="DeriveMarginRules"/>, where they are explained.
 /// </summary>
 /// <param name="Up">Relative upward volatility shock at 30 days to expiry.</param>
 /// <param name="Down">Relative downward volatility shock at 30 days to expiry.</param>
@@ -32,29 +33,31 @@ public sealed record PortfolioMarginRules(
     {
         var years = seconds / 31_536_000;
         var discount = Math.Exp(-Math.Max(rate, 0) * years);
-        var gain = 0.95 * Math.Exp(-years * (rate + 0.08));
-        var loss = Math.Min(1 / discount, 1.04 * Math.Exp(years * (0.5 * rate + 0.08)));
+        var longFactor = 0.95 * Math.Exp(-years * (rate + 0.08));
+        var shortFactor = Math.Min(1 / discount, 1.04 * Math.Exp(years * (0.5 * rate + 0.08)));
         double Value(double multiple, Func<HeldOption, double> volatility) => discount * held.Sum(o =>
             o.Amount * Black76.Price(forward * multiple, o.Strike, Math.Log(forward * multiple / o.Strike),
                 volatility(o) * Math.Sqrt(years), o.Sign, out _)[0]);
-        double Counted(double value) => value * (value >= 0 ? gain : loss);
+        double Stressed(double value) => value * (value >= 0 ? longFactor : shortFactor);
 
         var now = Value(1, o => o.Volatility);
         var scenarios = Scenarios().Select(s => s.Weight * (perpetuals * perpetualPrice * (s.Multiple - 1)
-            + Counted(Value(s.Multiple, o => Shocked(o.Volatility, seconds, s.Volatility))) - now));
+            + Stressed(Value(s.Multiple, o => Shocked(o.Volatility, seconds, s.Volatility))) - now));
         var cap = 0.15 - 0.05 * Math.Sqrt(years);
-        var reach = Math.Max(0.01, Math.Sqrt(years) * 4 * (0.6 - 0.1 * Math.Sqrt(years)));
-        double Skewed(double k) => 1 + Math.Clamp(k * cap / reach, -cap, cap);
+        var skewWidth = Math.Max(0.01, Math.Sqrt(years) * 4 * (0.6 - 0.1 * Math.Sqrt(years)));
+        double Skewed(double k) => 1 + Math.Clamp(k * cap / skewWidth, -cap, cap);
         var skews = new Func<double, double>[] { k => k, Math.Abs }.Select(side =>
-            -Math.Abs(Counted(Value(1, o => o.Volatility * Skewed(side(Math.Log(o.Strike / forward))))) - now));
+            -Math.Abs(Stressed(Value(1, o => o.Volatility * Skewed(side(Math.Log(o.Strike / forward))))) - now));
         var basis = new[] { 1.045, 0.955 }.Min(x => Math.Min(Value(x, o => o.Volatility) - now, 0)) * (0.5 + 2 * years);
 
         var worst = scenarios.Concat(skews).Append(basis).Min();
-        var sold = price * held.Sum(o => Math.Max(-o.Amount, 0));
-        var stake = price * Math.Abs(perpetuals);
-        var maintenance = 0.003 * sold + 0.015 * stake;
-        return (now + cash + 0.8 * worst - maintenance,
-            now + cash + worst - maintenance - 0.002 * sold - 0.005 * stake, worst);
+        var shortNotional = price * held.Sum(o => Math.Max(-o.Amount, 0));
+        var perpNotional = price * Math.Abs(perpetuals);
+        var maintenance = 0.003 * shortNotional + 0.015 * perpNotional;
+        return (
+            now + cash + 0.8 * worst - maintenance,
+            now + cash + worst - maintenance - 0.002 * shortNotional - 0.005 * perpNotional,
+            worst);
     }
 
     private IEnumerable<(double Multiple, int Volatility, double Weight)> Scenarios() =>

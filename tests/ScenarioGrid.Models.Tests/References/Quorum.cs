@@ -42,7 +42,7 @@ public static class Quorum
     /// with the given mean.
     /// </summary>
     /// <remarks>
-    /// By the order statistics of exponentials, the result is mean (H_n - H_(n-k)), where H_n is the n-th harmonic
+    /// By the order statistics of exponentials, the result is mean * (H(n) - H(n - k)), where H(n) is the n-th harmonic
     /// number.
     /// </remarks>
     public static double SigningTime(int n, int k, double mean)

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Tests.References;
 public static class RateLimitedLoss
 {
     /// <summary>
-    /// Returns the loss in USD for a known detection time, min(value, burst + rate (detection + response)).
+    /// Returns the loss in USD for a known detection time.
     /// </summary>
     public static double Loss(double value, double burst, double rate, double detection, double response) =>
         Math.Min(value, burst + rate * (detection + response));
@@ -18,7 +18,8 @@ public static class RateLimitedLoss
     /// <param name="detection">Mean time to detection, in seconds.</param>
     /// <param name="response">Time from detection until the attack is stopped, in seconds.</param>
     /// <remarks>
-    /// The mean is b + r tau (1 - exp(-(V - b)/(r tau))) with b = burst + r T_r. It is V if b already exceeds V.
+    /// The burst and the withdrawals during the response time are lost for certain. The withdrawals until detection are
+    /// exponentially distributed, and are capped by the remaining value.
     /// </remarks>
     public static double Mean(double value, double burst, double rate, double detection, double response)
     {

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
 /// Compares the values that a test computes with the expected values and recorded errors in the tables of reference
-/// cases.
+/// cases. The tables are in src/ScenarioGrid.Models/References, and each row has an id such as A7.
 /// </summary>
 internal static class ReferenceCases
 {
@@ -23,8 +23,10 @@ internal static class ReferenceCases
         var row = ById[id];
         var error = row.ComputeError(actual);
         var observed = error.ToString("0e0", CultureInfo.InvariantCulture);
-        Assert.True(error <= row.Tolerance, $"{id}: {string.Join(" ", actual.Select(a => a.ToString("R",
-            CultureInfo.InvariantCulture)))} is off by {observed}, allowed {row.Tolerance}");
+        var values = string.Join(" ", actual.Select(a => a.ToString("R", CultureInfo.InvariantCulture)));
+        Assert.True(error <= row.Tolerance, $"{id}: {values} is off by {observed}, allowed {row.Tolerance}");
+
+        // The table records one digit of the error, so allow a factor of 1.6 either way.
         var recorded = Math.Max(row.Error!.Value, Rounding);
         Assert.True(error <= recorded * 1.6 && Math.Max(error, Rounding) >= recorded / 1.6,
             $"{id}: the observed error is {observed}, but the table records {row.Error}");

@@ -5,26 +5,28 @@ namespace ScenarioGrid.Models.Tests.References;
 /// requests.
 /// </summary>
 /// <remarks>
+/// <para>An attempt times out with the probability p.</para>
 /// <code>
-/// lambda = lambda0 (1 + p + .. + p^r),   p = exp(-(mu - lambda) timeout), or 1 if lambda is at least mu
+/// p    = min(exp(-(Service - load) * Timeout), 1)
+/// load = request rate * (1 + p + ... + p^Retries)
 /// </code>
 /// <para>
-/// The equation has either two roots below mu or none. With two roots, the lower one is stable and the upper one
-/// unstable. Retries subside from any load below the upper root. Above it, they are self-sustaining even after the
-/// trigger has ended. Without roots, the load rises to lambda0 (r + 1).
+/// The equation has either two roots below the service rate or none. With two roots, the lower one is stable and the
+/// upper one unstable. Retries subside from any load below the upper root. Above it, they are self-sustaining even
+/// after the trigger has ended. Without roots, every attempt times out.
 /// </para>
 /// <para>
-/// As a function of lambda, lambda0 has one maximum, at which the roots coincide. There, S = lambda timeout S1, with S
-/// = sum p^k and S1 = sum k p^k.
+/// As a function of the load, the request rate has one maximum, at which the roots coincide. There, the sum of p^k
+/// equals load * Timeout times the sum of k * p^k.
 /// </para>
 /// <para>
 /// Source: derived for this library. Bronson et al., "Metastable failures in distributed systems" (2021), describe the
 /// phenomenon.
 /// </para>
 /// </remarks>
-/// <param name="Service">Service rate mu per second.</param>
+/// <param name="Service">Service rate per second.</param>
 /// <param name="Timeout">Client timeout in seconds.</param>
-/// <param name="Retries">Maximum number of retries r.</param>
+/// <param name="Retries">Maximum number of retries.</param>
 public readonly record struct RetryLoad(double Service, double Timeout, int Retries)
 {
     private const int Bisections = 60;

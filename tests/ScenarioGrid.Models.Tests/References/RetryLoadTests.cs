@@ -1,8 +1,11 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/queueing.txt.
+/// </summary>
 public class RetryLoadTests
 {
-    private static readonly RetryLoad Server = new(100, 0.1, 3);
+    private static readonly RetryLoad Server = new(Service: 100, Timeout: 0.1, Retries: 3);
 
     [Fact]
     public void Both_equilibria_match_the_reference_values()
@@ -54,7 +57,7 @@ public class RetryLoadTests
     [Fact]
     public void Without_retries_the_load_equals_the_rate_of_new_requests()
     {
-        var server = new RetryLoad(100, 0.1, 0);
+        var server = new RetryLoad(Service: 100, Timeout: 0.1, Retries: 0);
         Assert.Equal(65, server.Stable(65)!.Value, 1e-9);
         Assert.Null(server.Unstable(65));
     }

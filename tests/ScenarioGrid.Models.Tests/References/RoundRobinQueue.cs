@@ -3,8 +3,7 @@ using ScenarioGrid.Models.Formulas.Queueing;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
-/// Servers under round robin. Each is a GI/M/1 queue with Erlang arrivals, whose mean sojourn time is T = 1/(mu (1 -
-/// sigma)).
+/// Servers under round robin. Each is a GI/M/1 queue with Erlang arrivals.
 /// </summary>
 public static class RoundRobinQueue
 {

@@ -4,15 +4,21 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <remarks>
 /// <para>
 /// The state of the Markov chain is (n, d), where n is the total number of requests and d is the difference between the
-/// queue lengths. The arrival rate is 2 rho and the service rate is 1.
+/// queue lengths. Level n consists of the states with n requests. The arrival rate is twice the load, and the service
+/// rate is 1. An arrival or a service in the longer queue changes d to |d - 1|. A service in the shorter queue changes
+/// it to d + 1.
+/// </para>
+/// <para>
+/// The matrix A(n) holds the arrival rates of level n, B(n) its service rates and D(n) its total rates. The vector
+/// pi(n) holds its stationary probabilities. The matrices R are computed from the top level down:
 /// </para>
 /// <code>
-/// arrival: d -> d - 1, or 1 from 0;   service: d -> d - 1 (longer queue), d + 1 (shorter queue, if not empty)
-/// pi_(n+1) = pi_n R_n,   R_(n-1) = A_(n-1) (D_n - R_n B_(n+1))^-1      from the top level down
+/// R(n-1)  = A(n-1) * inverse(D(n) - R(n) * B(n+1))
+/// pi(n+1) = pi(n) * R(n)
 /// </code>
 /// <para>
-/// A holds the arrival rates of a level, B its service rates and D its total rates. The chain is truncated at 480
-/// requests and a difference of 40. The omitted probability is below 1e-10 for loads up to 0.95.
+/// The chain is truncated at 480 requests and a difference of 40. The omitted probability is below 1e-10 for loads up
+/// to 0.95.
 /// </para>
 /// <para>Source: derived for this library by level elimination of a level-dependent quasi-birth-death process.</para>
 /// </remarks>
@@ -30,7 +36,7 @@ public static class ShortestOfTwo
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(load);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(load, 0.95);
-        var steps = new double[Levels][,];
+        var rateMatrices = new double[Levels][,];
         var above = new double[Phases, Phases];
         for (var n = Levels; n > 0; n--)
         {
@@ -40,14 +46,15 @@ public static class ShortestOfTwo
                 SubtractReturns(matrix, above, n);
             }
 
-            steps[n - 1] = above = RateMatrix(n, matrix, load);
+            above = RateMatrix(n, matrix, load);
+            rateMatrices[n - 1] = above;
         }
 
-        return MeanRequests(steps) / (2 * load);
+        return MeanRequests(rateMatrices) / (2 * load);
     }
 
     /// <summary>Returns the mean number of requests.</summary>
-    private static double MeanRequests(double[][,] steps)
+    private static double MeanRequests(double[][,] rateMatrices)
     {
         var weights = new double[Phases];
         weights[0] = 1;
@@ -61,7 +68,7 @@ public static class ShortestOfTwo
             {
                 for (var from = 0; from < Phases; from++)
                 {
-                    next[d] += weights[from] * steps[n - 1][from, d];
+                    next[d] += weights[from] * rateMatrices[n - 1][from, d];
                 }
 
                 level += next[d];
@@ -87,20 +94,20 @@ public static class ShortestOfTwo
         return matrix;
     }
 
-    /// <summary>Subtracts R B, the flow that moves up one level and returns through a service.</summary>
-    private static void SubtractReturns(double[,] matrix, double[,] climbs, int n)
+    /// <summary>Subtracts R * B, the flow that moves up one level and returns through a service.</summary>
+    private static void SubtractReturns(double[,] matrix, double[,] rates, int n)
     {
         for (var from = 0; from < Phases; from++)
         {
             for (var d = 0; d < Phases; d++)
             {
-                if (!Exists(n + 1, d) || climbs[from, d] == 0)
+                if (!Exists(n + 1, d) || rates[from, d] == 0)
                 {
                     continue;
                 }
 
-                matrix[from, Math.Abs(d - 1)] -= climbs[from, d] * LongerRate(n + 1, d);
-                matrix[from, Math.Min(d + 1, Phases - 1)] -= climbs[from, d] * ShorterRate(n + 1, d);
+                matrix[from, Math.Abs(d - 1)] -= rates[from, d] * LongerRate(n + 1, d);
+                matrix[from, Math.Min(d + 1, Phases - 1)] -= rates[from, d] * ShorterRate(n + 1, d);
             }
         }
     }
@@ -109,7 +116,7 @@ public static class ShortestOfTwo
     private static double[,] RateMatrix(int n, double[,] matrix, double load)
     {
         var inverse = Inverse(matrix);
-        var climbs = new double[Phases, Phases];
+        var rates = new double[Phases, Phases];
         for (var from = 0; from < Phases; from++)
         {
             if (!Exists(n - 1, from))
@@ -119,11 +126,11 @@ public static class ShortestOfTwo
 
             for (var d = 0; d < Phases; d++)
             {
-                climbs[from, d] = 2 * load * inverse[Math.Abs(from - 1), d];
+                rates[from, d] = 2 * load * inverse[Math.Abs(from - 1), d];
             }
         }
 
-        return climbs;
+        return rates;
     }
 
     /// <summary>

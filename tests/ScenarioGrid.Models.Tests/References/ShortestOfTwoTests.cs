@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/queueing.txt.
+/// </summary>
 public class ShortestOfTwoTests
 {
     [Fact]
@@ -11,8 +14,8 @@ public class ShortestOfTwoTests
     {
         foreach (var load in new[] { 0.1, 0.5, 0.8, 0.95 })
         {
-            Assert.InRange(ShortestOfTwo.MeanTime(load), 1 + Erlang.MeanWait(2, 2 * load, 1),
-                RoundRobinQueue.MeanTime(load, 2, 1));
+            Assert.InRange(ShortestOfTwo.MeanTime(load), 1 + Erlang.MeanWait(servers: 2, 2 * load, service: 1),
+                RoundRobinQueue.MeanTime(load, servers: 2, service: 1));
         }
     }
 

@@ -3,9 +3,9 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>One server with Poisson arrivals, first come first served.</summary>
 /// <remarks>
 /// <code>
-/// M/M/1:    T = 1/(mu - lambda)
-/// M/M/1/K:  loss = (1 - rho) rho^K / (1 - rho^(K+1)),  1/(K+1) at rho = 1
-/// M/G/1:    wait / service = rho/(1 - rho) (1 + c^2)/2            Pollaczek and Khinchine
+/// mean time in an M/M/1 queue     = 1 / (service - arrivals)
+/// blocking probability in M/M/1/K = (1 - load) * load^capacity / (1 - load^(capacity + 1))
+/// wait over service time in M/G/1 = load / (1 - load) * (1 + variability) / 2
 /// </code>
 /// <para>Source: Kleinrock, "Queueing Systems", volume 1 (1975), chapters 3 and 5.</para>
 /// </remarks>

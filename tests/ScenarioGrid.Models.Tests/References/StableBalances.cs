@@ -6,12 +6,7 @@ namespace ScenarioGrid.Models.Tests.References;
 /// A scalar reference implementation of a stableswap pool with two to eight coins that have a par value of 1.
 /// </summary>
 /// <remarks>
-/// <code>
-/// Ann S + D = Ann D + D^(n+1) / (n^n product of x)         S = sum of x,  Ann = A n,  D_P = D^(n+1)/(n^n product of x)
-/// D by Newton    D &lt;- (Ann S + n D_P) D / ((Ann - 1) D + (n + 1) D_P)
-/// one balance    y^2 + b y = c,   b = S' + D/Ann - D,   c = D^(n+1) / (n^n product of x' Ann)     (' without y)
-/// price of i in j = (Ann + D_P/x_i) / (Ann + D_P/x_j)                                            before fee
-/// </code>
+/// <para>The invariant D, the amplification Ann and the equations are defined in <see cref="StableSwap"/>.</para>
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py.</para>
 /// </remarks>
 public static class StableBalances
@@ -21,7 +16,7 @@ public static class StableBalances
 
     /// <summary>Returns the invariant D of two to eight balances, or NaN if the iteration does not converge.</summary>
     /// <param name="balances">Balances at par, positive.</param>
-    /// <param name="ann">A n, above 1.</param>
+    /// <param name="ann">The amplification Ann, above 1.</param>
     /// <exception cref="ArgumentException">A balance is not positive, or there are fewer than 2 or more than 8.
     /// </exception>
     public static double Invariant(ReadOnlySpan<double> balances, double ann)
@@ -107,7 +102,8 @@ public static class StableBalances
         var sum = 0.0;
         for (var i = 0; i < balances.Length; i++)
         {
-            sum += balances[i] > 0 ? balances[i]
+            sum += balances[i] > 0
+                ? balances[i]
                 : throw new ArgumentException($"balance {i} is {balances[i]}; it must be above 0", nameof(balances));
         }
 

@@ -10,8 +10,8 @@ public static class SuccessRuns
     /// <param name="length">Length of the run, at least 1.</param>
     /// <param name="trials">Number of trials, at least 0.</param>
     /// <remarks>
-    /// The result is exact. It uses a Markov chain on the length j of the current run, which moves to j + 1 with
-    /// probability s and to 0 otherwise.
+    /// The result is exact. It uses a Markov chain on the length of the current run, which grows by 1 with each success
+    /// and returns to 0 with each failure.
     /// </remarks>
     public static double Probability(double share, int length, int trials)
     {
@@ -39,7 +39,7 @@ public static class SuccessRuns
         return reached;
     }
 
-    /// <summary>Returns the mean number of trials until the first run, (1 - s^k) / ((1 - s) s^k).</summary>
+    /// <summary>Returns the mean number of trials until the first run.</summary>
     public static double MeanTrials(double share, int length)
     {
         var power = 1.0;

@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/oracles.txt.
+/// </summary>
 public class SuccessRunsTests
 {
     [Fact]

@@ -4,10 +4,10 @@ namespace ScenarioGrid.Models.Tests.References;
 /// The supermarket model, in which each request samples d of infinitely many servers and joins the shortest queue.
 /// </summary>
 /// <remarks>
-/// <para>s_k is the share of servers with at least k requests. Time is measured in mean service times.</para>
+/// <para>In the steady state, and with time measured in mean service times:</para>
 /// <code>
-/// ds_k/dt = lambda (s_(k-1)^d - s_k^d) - (s_k - s_(k+1))
-/// s_k     = lambda^((d^k - 1)/(d - 1)),   E T = sum over k >= 1 of lambda^((d^k - d)/(d - 1))
+/// share of servers with at least k requests = load^((d^k - 1) / (d - 1))
+/// mean sojourn time                         = sum over k from 1 of load^((d^k - d) / (d - 1))
 /// </code>
 /// <para>Source: Vvedenskaya, Dobrushin and Karpelevich, "Queueing system with selection of the shortest of two queues"
 /// (1996); Mitzenmacher, "The power of two choices in randomized load balancing" (2001).</para>

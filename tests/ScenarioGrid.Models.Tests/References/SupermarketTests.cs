@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Tests.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/queueing.txt.
+/// </summary>
 public class SupermarketTests
 {
     [Fact]
@@ -25,11 +28,11 @@ public class SupermarketTests
     [Fact]
     public void A_hundred_servers_are_slightly_slower_than_the_mean_field_limit()
     {
-        var half = ChoiceSimulation.MeanTime(100, 2, 0.5, 40_000_000);
-        var full = ChoiceSimulation.MeanTime(100, 2, 0.9, 80_000_000);
-        ReferenceCases.Check("Q11", half);
-        ReferenceCases.Check("Q11b", full);
-        Assert.True(full > Supermarket.MeanTime(0.9, 2));
+        var halfLoad = ChoiceSimulation.MeanTime(servers: 100, choices: 2, load: 0.5, events: 40_000_000);
+        var highLoad = ChoiceSimulation.MeanTime(servers: 100, choices: 2, load: 0.9, events: 80_000_000);
+        ReferenceCases.Check("Q11", halfLoad);
+        ReferenceCases.Check("Q11b", highLoad);
+        Assert.True(highLoad > Supermarket.MeanTime(0.9, 2));
     }
 
     [Fact]

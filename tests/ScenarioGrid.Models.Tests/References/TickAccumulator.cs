@@ -4,7 +4,8 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
 /// The oracle of a Uniswap v3 pool, in the integer arithmetic of the contract. It is a ring buffer of cumulative ticks,
-/// which is written by the first interaction in a block and read by interpolation.
+/// which is written by the first interaction in a block and read by interpolation. A tick here is Uniswap's price step
+/// of 0.01 %.
 /// </summary>
 /// <remarks>
 /// Source: Uniswap v3-core @d8b1c635, libraries/Oracle.sol. Unlike in the contract, timestamps do not overflow.

@@ -3,9 +3,10 @@ namespace ScenarioGrid.Models.Tests.References;
 /// <summary>An immutable token bucket that limits the outflow of a bridge. Amounts and times are integers.</summary>
 /// <remarks>
 /// <code>
-/// tokens = min(capacity, tokens + (now - updated) rate)
-/// a request above the capacity never passes, and a request above the tokens waits ceil((request - tokens) / rate)
+/// tokens = min(Capacity, Tokens + (now - Updated) * Rate)
+/// wait   = max(ceil((amount - tokens) / Rate), 0)
 /// </code>
+/// <para>A request above the capacity never passes.</para>
 /// <para>Source: smartcontractkit/ccip at dee09c7, RateLimiter._consume.</para>
 /// </remarks>
 /// <param name="Capacity">Maximum number of tokens.</param>

@@ -6,14 +6,14 @@ public class TokenBucketTests
     public void Requests_have_the_same_outcome_as_in_the_contract()
     {
         // The capacity is 100 and the rate is 5. Source: smartcontractkit/ccip at dee09c7.
-        var (bucket, through, _) = TokenBucket.Full(100, 5).Request(50, 0);
-        Assert.True(through);
+        var (bucket, firstPasses, _) = TokenBucket.Full(capacity: 100, rate: 5).Request(50, 0);
+        Assert.True(firstPasses);
         Assert.Equal(50, bucket.Tokens);
         Assert.Equal(70, bucket.At(4).Tokens);
-        Assert.Equal((bucket.At(4), false, (long?)6), bucket.Request(99, 4));
-        Assert.Equal((bucket.At(4), false, (long?)null), bucket.Request(101, 4));
-        var (empty, all, _) = bucket.Request(100, 100);
-        Assert.True(all);
+        Assert.Equal((bucket.At(4), false, (long?)6), bucket.Request(amount: 99, now: 4));
+        Assert.Equal((bucket.At(4), false, (long?)null), bucket.Request(amount: 101, now: 4));
+        var (empty, lastPasses, _) = bucket.Request(amount: 100, now: 100);
+        Assert.True(lastPasses);
         Assert.Equal(0, empty.Tokens);
     }
 
@@ -35,21 +35,21 @@ public class TokenBucketTests
 
     [Fact]
     public void The_total_outflow_never_exceeds_capacity_plus_refill() =>
-        Gen.Select(Gen.Long[1, 1000], Gen.Long[0, 50], Gen.Long[0, 400].Array[1, 50]).Sample((
-            capacity, rate, amounts) =>
-        {
-            var bucket = TokenBucket.Full(capacity, rate);
-            var passed = 0L;
-            for (var second = 0; second < amounts.Length; second++)
+        Gen.Select(Gen.Long[1, 1000], Gen.Long[0, 50], Gen.Long[0, 400].Array[1, 50])
+            .Sample((capacity, rate, amounts) =>
             {
-                (bucket, var isThrough, _) = bucket.Request(amounts[second], second);
-                passed += isThrough ? amounts[second] : 0;
-            }
+                var bucket = TokenBucket.Full(capacity, rate);
+                var passed = 0L;
+                for (var second = 0; second < amounts.Length; second++)
+                {
+                    (bucket, var isThrough, _) = bucket.Request(amounts[second], second);
+                    passed += isThrough ? amounts[second] : 0;
+                }
 
-            Assert.InRange(passed, 0, capacity + rate * amounts.Length);
-        });
+                Assert.InRange(passed, 0, capacity + rate * amounts.Length);
+            });
 
     [Fact]
     public void A_time_before_the_last_update_is_rejected() =>
-        Assert.Throws<ArgumentOutOfRangeException>(() => TokenBucket.Full(1, 1, 10).At(9));
+        Assert.Throws<ArgumentOutOfRangeException>(() => TokenBucket.Full(capacity: 1, rate: 1, now: 10).At(9));
 }

@@ -2,11 +2,11 @@ namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>The lag of a smoothed oracle price behind a price that follows a diffusion with volatility sigma.</summary>
 /// <remarks>
+/// <para>The error is ln(oracle price / price). With times in years, its variance is:</para>
 /// <code>
-/// geometric mean over W:            ln(mean/price) ~ N(-(mu - sigma^2/2) W/2, sigma^2 W/3)
-/// n prices of ages 1..n blocks:     variance sigma^2 dt (n + 1)(2n + 1)/(6 n)
-/// exponential mean, time constant:  variance sigma^2 tau/2, lag mu tau
-/// jump J at age a:                  error -J (1 - a/W) while a &lt; W
+/// geometric mean over a window:  sigma^2 * window / 3
+/// mean of n blocks:              sigma^2 * block time * (n + 1) * (2 * n + 1) / (6 * n)
+/// exponential moving average:    sigma^2 * time constant / 2
 /// </code>
 /// <para>Source: derived for this library from the integral of Brownian motion.</para>
 /// </remarks>
@@ -56,9 +56,9 @@ public static class TwapLag
     /// Returns the mean time in seconds between updates of a feed with a deviation threshold and a heartbeat H.
     /// </summary>
     /// <remarks>
-    /// The result is the integral over [0, H] of P(t) = 4/pi sum (-1)^k/(2k+1) exp(-c_k t), with c_k = (2k+1)^2 pi^2
-    /// sigma^2/(8 threshold^2). It is computed as the mean exit time minus the integral over [H, inf), whose series
-    /// converges quickly. A heartbeat below a thousandth of the mean exit time is assumed to always trigger first.
+    /// The result is the integral, up to H, of the probability that the price is still within the threshold. It is
+    /// computed as the mean exit time minus the integral beyond H, whose series converges quickly. A heartbeat below a
+    /// thousandth of the mean exit time is assumed to always trigger first.
     /// </remarks>
     public static double PushSeconds(double volatility, double threshold, double heartbeatSeconds)
     {
@@ -68,16 +68,16 @@ public static class TwapLag
             return heartbeatSeconds;
         }
 
-        var first = Math.PI * Math.PI / (8 * exit);
-        var later = 0.0;
+        var slowestRate = Math.PI * Math.PI / (8 * exit);
+        var beyondHeartbeat = 0.0;
         for (var k = 127; k >= 0; k--)
         {
             var odd = 2 * k + 1;
-            var rate = odd * odd * first;
+            var rate = odd * odd * slowestRate;
             var term = LaneMath.Exp(-rate * heartbeatSeconds) / (rate * odd);
-            later += k % 2 == 0 ? term : -term;
+            beyondHeartbeat += k % 2 == 0 ? term : -term;
         }
 
-        return exit - 4 / Math.PI * later;
+        return exit - 4 / Math.PI * beyondHeartbeat;
     }
 }

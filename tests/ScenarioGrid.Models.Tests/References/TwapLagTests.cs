@@ -1,5 +1,8 @@
 namespace ScenarioGrid.Models.Tests.References;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/oracles.txt.
+/// </summary>
 public class TwapLagTests
 {
     [Fact]
@@ -7,11 +10,11 @@ public class TwapLagTests
     {
         double[] deviations = [TwapLag.Deviation(0.8, 600), TwapLag.Deviation(0.8, 1800)];
         ReferenceCases.Check("T11", [.. deviations, .. deviations.Select(TwapLag.MeanAbsolute)]);
-        ReferenceCases.Check("T12", TwapLag.DeviationOfBlocks(0.8, 12, 150));
+        ReferenceCases.Check("T12", TwapLag.DeviationOfBlocks(volatility: 0.8, blockSeconds: 12, blocks: 150));
         ReferenceCases.Check("T13", TwapLag.DeviationOfExponential(0.8, 600));
     }
 
-    // Simulates case T13 with 2000 paths over 5 time constants. The 6 s steps reduce the standard deviation by 0.5 %.
+    // Simulates 2000 paths over 5 time constants of 600 s. The 6 s steps reduce the standard deviation by 0.5 %.
     [Fact]
     public void A_simulated_exponential_average_matches_the_closed_form()
     {
@@ -35,21 +38,27 @@ public class TwapLagTests
     [Fact]
     public void Feed_update_intervals_match_the_closed_forms()
     {
-        ReferenceCases.Check("T14", TwapLag.ExitSeconds(0.8, 0.005), TwapLag.PushSeconds(0.8, 0.005, 3600));
-        Assert.Equal(1231.875, TwapLag.PushSeconds(0.8, 0.005, 1e9), 1e-3);
+        ReferenceCases.Check(
+            "T14",
+            TwapLag.ExitSeconds(0.8, 0.005),
+            TwapLag.PushSeconds(volatility: 0.8, threshold: 0.005, heartbeatSeconds: 3600));
+        Assert.Equal(1231.875, TwapLag.PushSeconds(volatility: 0.8, threshold: 0.005, heartbeatSeconds: 1e9), 1e-3);
     }
 
     [Fact]
     public void The_mean_of_many_short_blocks_converges_to_the_continuous_mean() =>
-        Assert.Equal(TwapLag.Deviation(0.8, 1800), TwapLag.DeviationOfBlocks(0.8, 0.018, 100_000), 1e-7);
+        Assert.Equal(
+            TwapLag.Deviation(0.8, 1800),
+            TwapLag.DeviationOfBlocks(volatility: 0.8, blockSeconds: 0.018, blocks: 100_000),
+            1e-7);
 
     [Fact]
     public void A_jump_has_no_effect_after_the_window()
     {
-        Assert.Equal(0.3, TwapLag.ErrorOfJump(-0.3, 0, 1800));
-        Assert.Equal(0.15, TwapLag.ErrorOfJump(-0.3, 900, 1800), 1e-15);
-        Assert.Equal(0, TwapLag.ErrorOfJump(-0.3, 1800, 1800));
-        Assert.Equal(0, TwapLag.ErrorOfJump(-0.3, 2000, 1800));
+        Assert.Equal(0.3, TwapLag.ErrorOfJump(jump: -0.3, age: 0, window: 1800));
+        Assert.Equal(0.15, TwapLag.ErrorOfJump(jump: -0.3, age: 900, window: 1800), 1e-15);
+        Assert.Equal(0, TwapLag.ErrorOfJump(jump: -0.3, age: 1800, window: 1800));
+        Assert.Equal(0, TwapLag.ErrorOfJump(jump: -0.3, age: 2000, window: 1800));
     }
 
     // A window of 1800 s has the variance of 600 s of diffusion. The volatility is 150 %, and z is 3.09.

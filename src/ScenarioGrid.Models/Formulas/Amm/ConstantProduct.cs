@@ -1,16 +1,23 @@
 namespace ScenarioGrid.Models.Formulas.Amm;
 
-/// <summary>
-/// Formulas for a constant-product pool with reserves x (base) and y (quote) and invariant k = x y. The fee phi is
-/// charged on the input, and g = 1 - phi.
-/// </summary>
+/// <summary>Formulas for a constant-product pool, which keeps the product of its two reserves constant.</summary>
 /// <remarks>
+/// <para>
+/// The pool holds a base token and a quote token, and prices are in quote per base. The fee is charged on the input,
+/// and gamma = 1 - fee. Depth is the quote amount that moves the spot price by a given fraction.
+/// </para>
 /// <code>
-/// out(d) = g d R_out / (R_in + g d)           in(o) = R_in o / (g (R_out - o))         spot = y / x
-/// depth up to a relative move u:               buy y (sqrt(1+u) - 1), sell y (1 - sqrt(1-u)), in quote, before fees
-/// arbitrage to the fair price p:               buys base where p > spot/g, sells it where p &lt; g spot
-/// impermanent loss at price ratio r:           2 sqrt(r) / (1 + r) - 1
+/// spot             = reserveQuote / reserveBase
+/// output           = gamma * input * reserveOut / (reserveIn + gamma * input)
+/// input            = reserveIn * output / (gamma * (reserveOut - output))
+/// buy depth        = reserveQuote * (sqrt(1 + move) - 1)
+/// sell depth       = reserveQuote * (1 - sqrt(1 - move))
+/// impermanent loss = 2 * sqrt(ratio) / (1 + ratio) - 1
 /// </code>
+/// <para>
+/// An arbitrageur buys base if the fair price is above spot / gamma, and sells it if the fair price is below gamma *
+/// spot.
+/// </para>
 /// <para>The fee stays in the pool, as in Uniswap v2.</para>
 /// <para>Sources: Uniswap v2-core (getAmountOut, getAmountIn), v2-periphery (computeProfitMaximizingTrade).</para>
 /// </remarks>
@@ -51,20 +58,20 @@ internal static class ConstantProduct
     /// Returns the input that multiplies the ratio of input reserve to output reserve by <paramref name="multiple"/>.
     /// </summary>
     /// <remarks>
-    /// With the fee left in the pool the input d solves (R + d)(R + g d) = m R^2, so
-    /// d = 2 (m - 1) R / (1 + g + sqrt((1 + g)^2 + 4 g (m - 1))). This form avoids cancellation near m = 1. The result
-    /// is at least 0.
+    /// Let R be the input reserve, g be gamma and m the multiple. Because the fee stays in the pool, the input d solves
+    /// (R + d) * (R + g * d) = m * R^2. The root is written in a form that avoids cancellation near m = 1, and is at
+    /// least 0.
     /// </remarks>
     public static Vec InputToMultiple(Vec reserveIn, Vec multiple, Vec gamma)
     {
-        var above = Vec.Max(multiple - 1, 0);
+        var increase = Vec.Max(multiple - 1, 0);
         var sum = 1 + gamma;
-        return 2 * above * reserveIn / (sum + Vec.Sqrt(Vec.Fma(4 * gamma, above, sum * sum)));
+        return 2 * increase * reserveIn / (sum + Vec.Sqrt(Vec.Fma(4 * gamma, increase, sum * sum)));
     }
 
     /// <summary>
     /// Computes the profit-maximising arbitrage trade against a fair price. The trade is zero inside the no-arbitrage
-    /// band [g spot, spot/g]. The reserves and the price must be positive.
+    /// band [gamma * spot, spot / gamma]. The reserves and the price must be positive.
     /// </summary>
     public static Arbitrage ArbitrageTo(Vec reserveBase, Vec reserveQuote, Vec gamma, Vec fair)
     {
@@ -94,12 +101,19 @@ internal static class ConstantProduct
 /// <param name="Profit">Profit at the fair price before gas, in quote.</param>
 public readonly record struct Arbitrage(Vec QuoteIn, Vec BaseOut, Vec BaseIn, Vec QuoteOut, Vec Profit)
 {
-    /// <summary>Returns the paths on which the fair price is outside the no-arbitrage band [g spot, spot/g].</summary>
+    /// <summary>
+    /// Returns the paths on which the fair price is outside the no-arbitrage band [gamma * spot, spot / gamma], where
+    /// gamma = 1 - fee.
+    /// </summary>
     public static Mask IsProfitable(Vec spot, Vec gamma, Vec fair) => (gamma * fair > spot) | (fair < gamma * spot);
 
     /// <summary>Returns this trade on the selected paths and a zero trade on the others.</summary>
-    public Arbitrage Where(Mask selected) => new(Vec.Where(selected, QuoteIn), Vec.Where(selected, BaseOut),
-        Vec.Where(selected, BaseIn), Vec.Where(selected, QuoteOut), Vec.Where(selected, Profit));
+    public Arbitrage Where(Mask selected) => new(
+        Vec.Where(selected, QuoteIn),
+        Vec.Where(selected, BaseOut),
+        Vec.Where(selected, BaseIn),
+        Vec.Where(selected, QuoteOut),
+        Vec.Where(selected, Profit));
 
     /// <summary>Creates a trade and values its profit at the fair price.</summary>
     public static Arbitrage Create(Vec fair, Vec quoteIn, Vec baseOut, Vec baseIn, Vec quoteOut) =>

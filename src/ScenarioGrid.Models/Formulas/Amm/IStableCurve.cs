@@ -5,13 +5,14 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// valued at par.
 /// </summary>
 /// <remarks>
+/// The invariant D and the amplification Ann are defined in <see cref="StableSwap"/>. The parameter d is always D.
 /// Pools take the implementing struct as a type argument, so that a two-coin pool avoids the iterations that more coins
 /// need.
 /// </remarks>
 internal interface IStableCurve<TSelf>
     where TSelf : struct, IStableCurve<TSelf>
 {
-    /// <summary>Creates the curve for an Ann above 1 and a total number of coins, including the first.</summary>
+    /// <summary>Creates the curve for an amplification above 1 and a number of coins that includes the first.</summary>
     static abstract TSelf Create(double ann, int coins);
 
     /// <summary>

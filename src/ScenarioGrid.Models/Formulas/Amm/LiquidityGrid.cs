@@ -5,11 +5,15 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// pool with that bin's depth (liquidity).
 /// </summary>
 /// <remarks>
+/// <para>
+/// Bin j lies between the square-root prices s[j] and s[j+1] and has the depth L[j]. A bin of depth 0 is a gap. For a
+/// square-root price s in bin j:
+/// </para>
 /// <code>
-/// edges s_0 &lt; ... &lt; s_J (square-root prices), depth L_j from s_j to s_(j+1), 0 where there is a gap
-/// X_j = sum over i &gt;= j of L_i (1/s_i - 1/s_(i+1))        Y_j = sum over i &lt; j of L_i (s_(i+1) - s_i)
-/// base held at s in bin j = X_(j+1) + L_j (1/s - 1/s_(j+1))     quote held = Y_j + L_j (s - s_j)
-/// within a bin, after base b in: L s / (L + b s)                after quote q in: s + q/L
+/// base held      = L[j] * (1/s - 1/s[j+1]) + sum over bins i above j of L[i] * (1/s[i] - 1/s[i+1])
+/// quote held     = L[j] * (s - s[j]) + sum over bins i below j of L[i] * (s[i+1] - s[i])
+/// s after a sale = L[j] * s / (L[j] + baseIn * s)
+/// s after a buy  = s + quoteIn / L[j]
 /// </code>
 /// <para>
 /// Every path visits every bin using only minima and maxima, so no per-path lookup is needed. The price crosses gaps at
@@ -49,10 +53,10 @@ internal sealed class LiquidityGrid
         var bins = _depths.Length;
         _inverses = [.. _edges.Select(s => 1 / s)];
         double[] inverseDepths = [.. _depths.Select(d => d > 0 ? 1 / d : GapInverseDepth)];
-        double[] rises = [.. Enumerable.Range(0, bins).Select(j => _edges[j + 1] - _edges[j])];
-        double[] falls = [.. Enumerable.Range(0, bins).Select(j => _inverses[j] - _inverses[j + 1])];
-        _quote = new CumulativeBins(_edges[0], rises, _depths, inverseDepths);
-        _base = new CumulativeBins(_inverses[^1], falls.Reverse(), _depths.Reverse(), inverseDepths.Reverse());
+        double[] quoteWidths = [.. Enumerable.Range(0, bins).Select(j => _edges[j + 1] - _edges[j])];
+        double[] baseWidths = [.. Enumerable.Range(0, bins).Select(j => _inverses[j] - _inverses[j + 1])];
+        _quote = new CumulativeBins(_edges[0], quoteWidths, _depths, inverseDepths);
+        _base = new CumulativeBins(_inverses[^1], baseWidths.Reverse(), _depths.Reverse(), inverseDepths.Reverse());
         var first = Array.FindIndex(_depths, d => d > 0);
         Low = _edges[first];
         High = _edges[Array.FindLastIndex(_depths, d => d > 0) + 1];
@@ -142,10 +146,10 @@ internal sealed class LiquidityGrid
     {
         var held = HeldAt(isBase, root);
         var target = Vec.Max(held - amount, 0);
-        var reached = RootOf(isBase, target, isOut: true);
-        var far = Vec.Select(target < held, isBase ? Vec.Max(reached, root) : Vec.Min(reached, root), root);
-        var paid = HeldAt(!isBase, far) - HeldAt(!isBase, root);
-        return new GridSwap(far, Vec.Max(paid, 0), held - target);
+        var reached = RootOf(isBase, target, isPaidOut: true);
+        var endRoot = Vec.Select(target < held, isBase ? Vec.Max(reached, root) : Vec.Min(reached, root), root);
+        var paid = HeldAt(!isBase, endRoot) - HeldAt(!isBase, root);
+        return new GridSwap(endRoot, Vec.Max(paid, 0), held - target);
     }
 
     /// <summary>Trades to a target square-root price, or as far as there is liquidity.</summary>
@@ -176,17 +180,17 @@ internal sealed class LiquidityGrid
         ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
     {
         List<double> starts = [edges[0]];
-        List<double> kept = [depths[0]];
+        List<double> mergedDepths = [depths[0]];
         for (var j = 1; j < depths.Length; j++)
         {
-            if (depths[j] != kept[^1])
+            if (depths[j] != mergedDepths[^1])
             {
                 starts.Add(edges[j]);
-                kept.Add(depths[j]);
+                mergedDepths.Add(depths[j]);
             }
         }
 
-        return ([.. starts, edges[^1]], [.. kept]);
+        return ([.. starts, edges[^1]], [.. mergedDepths]);
     }
 
     private static void Validate(ReadOnlySpan<double> edges, ReadOnlySpan<double> depths)
@@ -197,10 +201,10 @@ internal sealed class LiquidityGrid
                 $"{depths.Length} bins need {depths.Length + 1} positive edges, and there must be at least one bin");
         }
 
-        var any = false;
+        var hasLiquidity = false;
         for (var j = 0; j < depths.Length; j++)
         {
-            any |= depths[j] > 0;
+            hasLiquidity |= depths[j] > 0;
             if (!(edges[j + 1] > edges[j]) || !(depths[j] >= 0))
             {
                 throw new ArgumentException($"bin {j} from {edges[j]} to {edges[j + 1]} has depth {depths[j]}; "
@@ -208,7 +212,7 @@ internal sealed class LiquidityGrid
             }
         }
 
-        if (!any)
+        if (!hasLiquidity)
         {
             throw new ArgumentException("no bin has liquidity", nameof(depths));
         }
@@ -236,13 +240,13 @@ internal sealed class LiquidityGrid
     {
         var held = HeldAt(isSell, root);
         Vec target = Vec.Min(held + input, isSell ? MaxBase : MaxQuote);
-        var reached = RootOf(isSell, target, isOut: false);
-        var far = isSell ? Vec.Min(reached, root) : Vec.Max(reached, root);
-        var given = HeldAt(!isSell, root) - HeldAt(!isSell, far);
+        var reached = RootOf(isSell, target, isPaidOut: false);
+        var endRoot = isSell ? Vec.Min(reached, root) : Vec.Max(reached, root);
+        var paidOut = HeldAt(!isSell, root) - HeldAt(!isSell, endRoot);
         return new GridSwap(
-            Vec.Select(staysInBin, inBin.Root, far),
+            Vec.Select(staysInBin, inBin.Root, endRoot),
             Vec.Select(staysInBin, input, Vec.Clamp(target - held, 0, input)),
-            Vec.Select(staysInBin, inBin.Out, Vec.Max(given, 0)));
+            Vec.Select(staysInBin, inBin.Out, Vec.Max(paidOut, 0)));
     }
 
     private Vec HeldAt(bool isBase, Vec root) => isBase ? BaseAt(root) : QuoteAt(root);
@@ -251,14 +255,15 @@ internal sealed class LiquidityGrid
     /// Returns the square-root price at which the pool holds the given amount of a token. At a gap, this is the near
     /// edge if the token is paid in, and the far edge if it is paid out.
     /// </summary>
-    private Vec RootOf(bool isBase, Vec held, bool isOut)
+    private Vec RootOf(bool isBase, Vec held, bool isPaidOut)
     {
         var bins = isBase ? _base : _quote;
-        var at = bins.At(held, isOut);
-        var isEnd = isOut ? held <= 0 : held >= bins.All;
+        var position = bins.At(held, isPaidOut);
+        var isEnd = isPaidOut ? held <= 0 : held >= bins.All;
 
         // Rounding can put the sum over the bins just beyond the last edge.
-        return Vec.Select(isEnd, isOut == isBase ? High : Low, Vec.Clamp(isBase ? 1 / at : at, Low, High));
+        var root = Vec.Clamp(isBase ? 1 / position : position, Low, High);
+        return Vec.Select(isEnd, isPaidOut == isBase ? High : Low, root);
     }
 
     /// <summary>The square-root prices at the edges of a bin, and its depth.</summary>
@@ -272,7 +277,7 @@ internal sealed class LiquidityGrid
     {
         private readonly double _start;
         private readonly double[] _widths;
-        private readonly double[] _before;
+        private readonly double[] _heldBeforeBin;
         private readonly double[] _inverseDepths;
 
         /// <summary>
@@ -285,10 +290,10 @@ internal sealed class LiquidityGrid
             _start = start;
             _widths = [.. widths];
             _inverseDepths = [.. inverseDepths];
-            _before = new double[_widths.Length];
+            _heldBeforeBin = new double[_widths.Length];
             foreach (var (bin, depth) in depths.Index())
             {
-                _before[bin] = All;
+                _heldBeforeBin[bin] = All;
                 All += depth * _widths[bin];
             }
         }
@@ -297,17 +302,17 @@ internal sealed class LiquidityGrid
         public double All { get; }
 
         /// <summary>Returns the position at which the given amount is held.</summary>
-        public Vec At(Vec held, bool isOut)
+        public Vec At(Vec held, bool isPaidOut)
         {
-            Vec at = _start;
+            Vec position = _start;
             for (var bin = 0; bin < _widths.Length; bin++)
             {
-                var above = held - _before[bin];
-                var rest = isOut ? Vec.Where(above >= 0, Vec.Max(above, TinyAmount)) : Vec.Max(above, 0);
-                at += Vec.Min(rest * _inverseDepths[bin], _widths[bin]);
+                var above = held - _heldBeforeBin[bin];
+                var rest = isPaidOut ? Vec.Where(above >= 0, Vec.Max(above, TinyAmount)) : Vec.Max(above, 0);
+                position += Vec.Min(rest * _inverseDepths[bin], _widths[bin]);
             }
 
-            return at;
+            return position;
         }
     }
 }

@@ -5,10 +5,15 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// proportion to the depth.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Z is a standard normal variate, drawn anew in each equation. The cap is 5 % of the quote amount that raises the
+/// price by 1 %.
+/// </para>
 /// <code>
-/// size  = min(median exp(1.5 z), cap),      cap = 5 % of the quote that lifts the price by 100 bps
+/// size   = min(median * exp(1.5 * Z), cap)
 /// trades ~ Poisson(value / E[size])
-/// sum   = trades E[size] exp(s z - s^2/2),  s^2 = ln(1 + Var[size]/E[size]^2/trades)
+/// s^2    = ln(1 + Var[size] / E[size]^2 / trades)
+/// sum    = trades * E[size] * exp(s * Z - s^2 / 2)
 /// </code>
 /// <para>
 /// The sum is lognormal with the same mean and variance as the sum of the capped sizes (Fenton-Wilkinson
@@ -17,26 +22,26 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </remarks>
 internal readonly record struct NoiseTraderFlow
 {
-    private const double Deviation = 1.5;
-    private const double ShareOfDepth = 0.05;
+    private const double LogSizeStdDev = 1.5;
+    private const double CapShareOfDepth = 0.05;
 
-    private readonly double _mean;
-    private readonly double _spread;
+    private readonly double _meanSize;
+    private readonly double _relativeVariance;
 
     /// <param name="reserveQuote">Quote reserve that determines the cap, positive.</param>
     /// <param name="median">Median trade size before the cap, in quote; positive.</param>
     /// <param name="value">Mean value of the side's trades in one tick, in quote, at least 0.</param>
     public NoiseTraderFlow(double reserveQuote, double median, double value)
     {
-        var ratio = ShareOfDepth * ConstantProduct.BuyDepth(reserveQuote) / median;
-        var scaled = LaneMath.Log(ratio) / Deviation;
-        const double S = Deviation;
-        var mean = LaneMath.Exp(0.5 * S * S) * Gaussian.Cdf(scaled - S) + ratio * Gaussian.Cdf(-scaled);
-        var square = LaneMath.Exp(2 * S * S) * Gaussian.Cdf(scaled - 2 * S)
-            + ratio * ratio * Gaussian.Cdf(-scaled);
-        _mean = mean * median;
-        _spread = Math.Max(square / (mean * mean) - 1, 0);
-        Trades = value / _mean;
+        var capToMedian = CapShareOfDepth * ConstantProduct.BuyDepth(reserveQuote) / median;
+        var capScore = LaneMath.Log(capToMedian) / LogSizeStdDev;
+        const double S = LogSizeStdDev;
+        var mean = LaneMath.Exp(0.5 * S * S) * Gaussian.Cdf(capScore - S) + capToMedian * Gaussian.Cdf(-capScore);
+        var meanSquare = LaneMath.Exp(2 * S * S) * Gaussian.Cdf(capScore - 2 * S)
+            + capToMedian * capToMedian * Gaussian.Cdf(-capScore);
+        _meanSize = mean * median;
+        _relativeVariance = Math.Max(meanSquare / (mean * mean) - 1, 0);
+        Trades = value / _meanSize;
     }
 
     /// <summary>Mean number of trades of the side in one tick.</summary>
@@ -51,17 +56,17 @@ internal readonly record struct NoiseTraderFlow
     {
         (buys, sells) = Counts.Poisson(buys, words.Coarse0, sells, words.Coarse1);
         var trades = buys + sells;
-        var any = (trades > 0).Any;
-        buy = any ? Sum(buys, words.Coarse2) : 0;
-        sell = any ? Sum(sells, words.Coarse3) : 0;
+        var hasTrades = (trades > 0).Any;
+        buy = hasTrades ? Sum(buys, words.Coarse2) : 0;
+        sell = hasTrades ? Sum(sells, words.Coarse3) : 0;
         return trades;
     }
 
     /// <summary>Draws the total quote value of an integer number of trades, which is 0 for no trades.</summary>
     public Vec Sum(Vec trades, Vec uniform)
     {
-        var variance = LaneMath.Log1p(_spread / Vec.Max(trades, 1));
+        var variance = LaneMath.Log1p(_relativeVariance / Vec.Max(trades, 1));
         var z = Gaussian.Inverse(uniform);
-        return trades * _mean * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
+        return trades * _meanSize * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
     }
 }

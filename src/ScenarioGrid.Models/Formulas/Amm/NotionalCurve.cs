@@ -10,10 +10,14 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// to the pool (or buys them if s is negative) at an exchange rate of E tokens per unit of the asset.
 /// </para>
 /// <code>
-/// scalar = scalarRoot / T,   anchor = exp(r T) - ln(N/A) / scalar
-/// E(s)   = ln((N + s) / (A - s)) / scalar + anchor                  the whole trade is made at this price
-/// r'     = ln(ln(N'/A') / scalar + anchor) / T                      with the pool's balances after the trade
+/// scalar   = scalarRoot / T
+/// anchor   = exp(r * T) - ln(N / A) / scalar
+/// E        = ln((N + s) / (A - s)) / scalar + anchor
+/// new rate = ln(ln(new N / new A) / scalar + anchor) / T
 /// </code>
+/// <para>
+/// The scalar sets how flat the curve is, and the anchor sets its level. The whole trade is made at the rate E.
+/// </para>
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol. Tokens may make up at most 96 % of the pool.</para>
 /// </remarks>
 /// <param name="tokens">Principal tokens held.</param>
@@ -68,9 +72,9 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     /// Returns the number of tokens sold in a single trade at the exchange rate E, capped at the amount that the pool
     /// accepts. A negative result is a purchase.
     /// </summary>
-    public readonly Vec SoldAt(Vec exchange)
+    public readonly Vec SoldAt(Vec exchangeRate)
     {
-        var share = 1 / (1 + LaneMath.Exp(-Exponent(exchange)));
+        var share = 1 / (1 + LaneMath.Exp(-Exponent(exchangeRate)));
         return Vec.Min(share, MaxTokenShare) * (Tokens + Asset) - Tokens;
     }
 
@@ -79,7 +83,7 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     /// </summary>
     public readonly Vec BoughtFor(Vec paid, Vec maxTokens)
     {
-        // Newton's method on d = paid E(-d), from above.
+        // Solve bought = paid * ExchangeRateFor(-bought) by Newton's method, starting above the solution.
         var bought = Vec.Min(paid * ExchangeRate, maxTokens);
         for (var k = 0; k < Iterations; k++)
         {
@@ -94,10 +98,10 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
     /// Returns the result of many small trades that end at the exchange rate E: the tokens sold (negative if bought)
     /// and their average price in the asset.
     /// </summary>
-    public readonly (Vec Sold, Vec Price) MoveTo(Vec exchange)
+    public readonly (Vec Sold, Vec Price) MoveTo(Vec exchangeRate)
     {
-        var price = 0.5 / ExchangeRate + 0.5 / exchange;
-        var ratio = LaneMath.Exp(Exponent(exchange));
+        var price = 0.5 / ExchangeRate + 0.5 / exchangeRate;
+        var ratio = LaneMath.Exp(Exponent(exchangeRate));
         var maxTokens = MaxTokenShare * (Tokens + Asset) - Tokens;
         return (Vec.Min((ratio * Asset - Tokens) / (1 + ratio * price), maxTokens), price);
     }
@@ -116,8 +120,8 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
         var anchor = Anchor;
         Tokens = Tokens + sold;
         Asset = Asset - paid;
-        var exchange = Vec.Max(LaneMath.Log(Tokens / Asset) / _scalar + anchor, 1);
-        Rate = Vec.Select(trades, LaneMath.Log(exchange) / years, Rate);
+        var exchangeRate = Vec.Max(LaneMath.Log(Tokens / Asset) / _scalar + anchor, 1);
+        Rate = Vec.Select(trades, LaneMath.Log(exchangeRate) / years, Rate);
     }
 
     /// <summary>Adds liquidity, or removes it if the amounts are negative, without changing the rate.</summary>
@@ -127,6 +131,6 @@ internal struct NotionalCurve(Vec tokens, Vec asset, Vec rate, Vec years, Vec sc
         Asset = Asset + asset;
     }
 
-    private readonly Vec Exponent(Vec exchange) =>
-        Vec.Clamp((exchange - Anchor) * _scalar, -MaxExponent, MaxExponent);
+    private readonly Vec Exponent(Vec exchangeRate) =>
+        Vec.Clamp((exchangeRate - Anchor) * _scalar, -MaxExponent, MaxExponent);
 }

@@ -5,15 +5,29 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// the same balance y/m.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The invariant D and the amplification Ann are defined in <see cref="StableSwap"/>. G measures the imbalance of the
+/// pool, and is 1 when all balances are equal.
+/// </para>
 /// <code>
-/// Ann (x + y) + D = Ann D + D G                     G = D^n / (n x (n y/m)^m)
-/// price      = (Ann + D G/x) / (Ann + D G m/y)
-/// x given y  : a quadratic, as in the contract
-/// y given x  : Newton's method from below, which never overshoots because the function is concave
-/// x, y given the price, in units of D:
-///   with u = Ann x/G, w = Ann y/(m G):   price = (1 + 1/u)/(1 + 1/w),   u + m w = 1 + (Ann - 1)/G
-///   a quadratic gives u and w for each G, and Newton's method in ln G solves G n x (n y/m)^m = 1
+/// G                 = D^n / (n * x * (n * y / m)^m)
+/// Ann * (x + y) + D = Ann * D + D * G
+/// price             = (Ann + D * G / x) / (Ann + D * G * m / y)
 /// </code>
+/// <para>
+/// Given y, the balance x is the root of a quadratic, as in Curve's contract. Given x, Newton's method finds y from
+/// below, and never overshoots because the function is concave. Given the price, and with x and y in units of D:
+/// </para>
+/// <code>
+/// u         = Ann * x / G
+/// w         = Ann * y / (m * G)
+/// price     = (1 + 1/u) / (1 + 1/w)
+/// u + m * w = 1 + (Ann - 1) / G
+/// </code>
+/// <para>
+/// For a trial value of G, the last two equations give u and w, and therefore x and y. Newton's method in ln G finds
+/// the value at which these balances satisfy the definition of G.
+/// </para>
 /// <para>Source: derived for this project from the invariant of <see cref="StableSwap"/>.</para>
 /// </remarks>
 internal readonly struct StableBasket(double ann, int coins) : IStableCurve<StableBasket>
@@ -21,8 +35,8 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
     /// <summary>Share of a balance below which a difference of two balances loses at least one digit.</summary>
     private const double SmallShare = 0.1;
 
-    private readonly int _others = coins - 1;
-    private readonly double _even = coins / (coins - 1.0);
+    private readonly int _otherCoins = coins - 1;
+    private readonly double _coinsPerOther = coins / (coins - 1.0);
 
     public static StableBasket Create(double ann, int coins) => new(ann, coins);
 
@@ -33,11 +47,11 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
         var isActive = x > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
-            var dp = d * Product(x, y, d);
+            var dp = d * Imbalance(x, y, d);
             var next = (sum + coins * dp) * d / ((ann - 1) * d + (coins + 1) * dp);
-            var isLast = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
+            var hasConverged = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
             d = Vec.Select(isActive, next, d);
-            isActive &= !isLast;
+            isActive &= !hasConverged;
         }
 
         return Vec.Select(isActive | !(x > 0), double.NaN, d);
@@ -45,43 +59,43 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
 
     public Vec Price(Vec x, Vec y, Vec d)
     {
-        var dp = d * Product(x, y, d);
-        return (ann + dp / x) / (ann + dp * _others / y);
+        var dp = d * Imbalance(x, y, d);
+        return (ann + dp / x) / (ann + dp * _otherCoins / y);
     }
 
-    public Vec FirstBalance(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, Constant(y, d));
+    public Vec FirstBalance(Vec y, Vec d) => StableSwap.PositiveRoot(y + d * (1 / ann) - d, ConstantTerm(y, d));
 
     public Vec OtherBalances(Vec x, Vec d)
     {
-        // With y the balance of one other coin in units of D, solve rise y + shift - c / y^m = 0, which is concave.
+        // Here y is the balance of one other coin, in units of D. Solve slope * y + shift - c / y^m = 0.
         var share = x / d;
-        Vec rise = ann * _others;
+        Vec slope = ann * _otherCoins;
         var shift = ann * (share - 1) + 1;
         var c = 1 / (share * Power(coins, coins));
-        var y = LowerBound(rise, shift, c);
+        var y = LowerBound(slope, shift, c);
         var isActive = x > 0;
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
-            var pull = c / Power(y, _others);
-            var next = y - (rise * y + shift - pull) / (rise + _others * pull / y);
-            var isLast = Vec.Abs(next - y) <= StableSwap.Tolerance * next;
+            var powerTerm = c / Power(y, _otherCoins);
+            var next = y - (slope * y + shift - powerTerm) / (slope + _otherCoins * powerTerm / y);
+            var hasConverged = Vec.Abs(next - y) <= StableSwap.Tolerance * next;
             y = Vec.Select(isActive, next, y);
-            isActive &= !isLast;
+            isActive &= !hasConverged;
         }
 
-        return Vec.Select(isActive, double.NaN, y * _others * d);
+        return Vec.Select(isActive, double.NaN, y * _otherCoins * d);
     }
 
     public (Vec Out, Vec Left) Sell(Vec input, Vec x, Vec y, Vec d)
     {
-        // The share s that is paid out solves s = input (Ann + DG/(x + input)) / weight(s). One fixed-point step
-        // recovers the digits lost in the subtraction.
+        // Subtracting the new balance from y loses digits for a small trade. One fixed-point step of the invariant,
+        // solved for the share of y that is paid out, recovers them.
         var after = x + input;
         var left = OtherBalances(after, d);
         var share = 1 - left / y;
         var kept = 1 - share;
-        var dp = d * Product(x, y, d);
-        var weight = ann * y + dp * x * Series(kept) / (after * Power(kept, _others));
+        var dp = d * Imbalance(x, y, d);
+        var weight = ann * y + dp * x * GeometricSum(kept) / (after * Power(kept, _otherCoins));
         var smallOutput = input * (ann + dp / after) / weight * y;
         var isSmall = share < SmallShare;
         return (Vec.Select(isSmall, smallOutput, y - left), Vec.Select(isSmall, y - smallOutput, left));
@@ -91,7 +105,7 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
     {
         var after = y + input;
         var paid = StableSwap.SmallRoot(
-            2 * x + after + d * (1 / ann) - d, input * (x + Constant(y, d) * Series(y / after) / after));
+            2 * x + after + d * (1 / ann) - d, input * (x + ConstantTerm(y, d) * GeometricSum(y / after) / after));
         var isSmall = paid < 0.5 * x;
         var left = FirstBalance(after, d);
         return (Vec.Select(isSmall, paid, x - left), Vec.Select(isSmall, x - paid, left));
@@ -107,7 +121,7 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
         for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
         {
             var (x, y, slope) = ComputeTrialPoint(price, g);
-            var change = LaneMath.Log(Product(x, y, 1) / g) / slope;
+            var change = LaneMath.Log(Imbalance(x, y, 1) / g) / slope;
             g = Vec.Select(isActive, g * LaneMath.Exp(change), g);
             isActive &= Vec.Abs(change) > StableSwap.Tolerance;
         }
@@ -119,31 +133,34 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
 
     public Vec Elasticity(Vec x, Vec y)
     {
-        var g = Product(x, y, 1);
-        var one = y / _others;
+        // fx and fy are the derivatives of the invariant's equation with respect to the first coin and one other coin.
+        // dfx and dfy are their derivatives along the curve.
+        var g = Imbalance(x, y, 1);
+        var otherBalance = y / _otherCoins;
         var fx = ann + g / x;
-        var fy = ann + g / one;
+        var fy = ann + g / otherBalance;
         var price = fx / fy;
-        var dfx = g / x * (price / one - 2 / x);
-        var dfy = g / one * (_even * price / one - 1 / x);
+        var dfx = g / x * (price / otherBalance - 2 / x);
+        var dfy = g / otherBalance * (_coinsPerOther * price / otherBalance - 1 / x);
         return -fx / (dfx - price * dfy);
     }
 
     /// <summary>
-    /// Returns a starting point that is below the root of rise y + shift = c/y^m and within a factor of two of it.
+    /// Returns a starting point that is below the root of slope * y + shift = c / y^m and within a factor of two of it.
     /// </summary>
-    private Vec LowerBound(Vec rise, Vec shift, Vec c)
+    private Vec LowerBound(Vec slope, Vec shift, Vec c)
     {
         var log = LaneMath.Log(c);
-        var steep = LaneMath.Exp((log - LaneMath.Log(rise)) * (1.0 / coins));
+        var rootWithoutShift = LaneMath.Exp((log - LaneMath.Log(slope)) * (1.0 / coins));
         var isScarce = shift > 0;
         if (isScarce.None)
         {
-            return Vec.Max(-shift / rise, steep);
+            return Vec.Max(-shift / slope, rootWithoutShift);
         }
 
-        var flat = LaneMath.Exp((log - LaneMath.Log(Vec.Select(isScarce, shift, 1))) * (1.0 / _others));
-        return Vec.Select(isScarce, 0.5 * Vec.Min(steep, flat), Vec.Max(-shift / rise, steep));
+        var rootWithoutSlope = LaneMath.Exp((log - LaneMath.Log(Vec.Select(isScarce, shift, 1))) * (1.0 / _otherCoins));
+        var scarceBound = 0.5 * Vec.Min(rootWithoutShift, rootWithoutSlope);
+        return Vec.Select(isScarce, scarceBound, Vec.Max(-shift / slope, rootWithoutShift));
     }
 
     /// <summary>
@@ -155,33 +172,35 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
         var isCheap = price < 1;
         var k = Vec.Select(isCheap, price, 1 / price);
         var gap = 1 - k;
-        var many = Vec.Select(isCheap, 1, _others);
-        var few = Vec.Select(isCheap, _others, 1);
+        var abundantCoins = Vec.Select(isCheap, 1, _otherCoins);
+        var scarceCoins = Vec.Select(isCheap, _otherCoins, 1);
         var excess = (ann - 1) / g;
         var sum = 1 + excess;
-        var b = many + few * k - sum * gap;
-        var root = Vec.Sqrt(b * b + 4 * many * gap * sum);
-        var more = Vec.Select(b > 0, 2 * sum / (root + b), 0.5 * (root - b) / (many * gap));
-        var inverse = 1 / (1 + gap * more);
-        var less = k * more * inverse;
-        var slope = coins + 1 - (many + few * inverse) * excess / (many * more + few * less * inverse);
+        var b = abundantCoins + scarceCoins * k - sum * gap;
+        var root = Vec.Sqrt(b * b + 4 * abundantCoins * gap * sum);
+        var abundant = Vec.Select(b > 0, 2 * sum / (root + b), 0.5 * (root - b) / (abundantCoins * gap));
+        var inverse = 1 / (1 + gap * abundant);
+        var scarce = k * abundant * inverse;
+        var denominator = abundantCoins * abundant + scarceCoins * scarce * inverse;
+        var slope = coins + 1 - (abundantCoins + scarceCoins * inverse) * excess / denominator;
         var scale = g * (1 / ann);
-        var first = Vec.Select(isCheap, more, less) * scale;
-        var others = Vec.Select(isCheap, less, more) * _others * scale;
+        var first = Vec.Select(isCheap, abundant, scarce) * scale;
+        var others = Vec.Select(isCheap, scarce, abundant) * _otherCoins * scale;
         return new TrialPoint(first, others, slope);
     }
 
-    /// <summary>Returns D^n / (n x (n y/m)^m), which is 1 when all balances are equal.</summary>
-    private Vec Product(Vec x, Vec y, Vec d) => d / (coins * x) * Power(d / (_even * y), _others);
+    /// <summary>Returns G, the imbalance of the pool.</summary>
+    private Vec Imbalance(Vec x, Vec y, Vec d) => d / (coins * x) * Power(d / (_coinsPerOther * y), _otherCoins);
 
     /// <summary>Returns the constant term of the quadratic in the first balance.</summary>
-    private Vec Constant(Vec y, Vec d) => d * d * (1 / (coins * ann)) * Power(d / (_even * y), _others);
+    private Vec ConstantTerm(Vec y, Vec d) =>
+        d * d * (1 / (coins * ann)) * Power(d / (_coinsPerOther * y), _otherCoins);
 
     /// <summary>Returns 1 + r + ... + r^(m-1), which equals (1 - r^m)/(1 - r).</summary>
-    private Vec Series(Vec r)
+    private Vec GeometricSum(Vec r)
     {
         Vec sum = 1;
-        for (var k = 1; k < _others; k++)
+        for (var k = 1; k < _otherCoins; k++)
         {
             sum = sum * r + 1;
         }

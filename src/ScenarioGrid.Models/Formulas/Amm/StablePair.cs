@@ -3,6 +3,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <summary>
 /// The StableSwap curve for two coins, which uses closed forms and a specialised search for everything except D.
 /// </summary>
+/// <remarks>The invariant D and the amplification Ann are defined in <see cref="StableSwap"/>.</remarks>
 internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
 {
     public static StablePair Create(double ann, int coins) => new(ann);
@@ -17,9 +18,9 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
         {
             var dp = d * d * d * quarter;
             var next = Vec.Fma(2, dp, sum) * d / Vec.Fma(3, dp, (ann - 1) * d);
-            var isLast = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
+            var hasConverged = Vec.Abs(next - d) <= StableSwap.Tolerance * next;
             d = Vec.Select(isActive, next, d);
-            isActive &= !isLast;
+            isActive &= !hasConverged;
         }
 
         return Vec.Select(isActive | !(x > 0), double.NaN, d);
@@ -38,7 +39,10 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
     public Vec OtherBalances(Vec x, Vec d) => FirstBalance(x, d);
 
     /// <inheritdoc/>
-    /// <remarks>With o paid out and i paid in, o^2 - o B + q = 0 for B = 2 y + b + i, q = i (y + c/(x + i)).</remarks>
+    /// <remarks>
+    /// The output is the smaller root of a quadratic, which is solved directly so that small trades keep full
+    /// precision.
+    /// </remarks>
     public (Vec Out, Vec Left) Sell(Vec input, Vec x, Vec y, Vec d)
     {
         var after = x + input;
@@ -53,29 +57,39 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
 
     /// <inheritdoc/>
     /// <remarks>
-    /// With x and y in units of D, g = 1/(4 x y) = 1 + e, s = x + y = 1 + e/Ann and d = x - y = sqrt(s^2 - 1/g), the
-    /// price is (h + y)/(h + x) for h = Ann/(4 g^2). So d = k (s + Ann/(2 g^2)) with k = (1 - price)/(1 + price), an
-    /// equation in e alone. Its left side minus its right side increases with e. It is solved for v = sqrt(e), where d
-    /// = v sqrt(2/Ann + e/Ann^2 + 1/g), by Newton's method with bisection whenever a step leaves the bracket. The
-    /// method was derived for this project.
+    /// <para>With the balances x and y in units of D, define:</para>
+    /// <code>
+    /// e = 1 / (4 * x * y) - 1
+    /// v = sqrt(e)
+    /// s = x + y = 1 + e / Ann
+    /// d = |x - y| = v * sqrt(2 / Ann + e / Ann^2 + 1 / (1 + e))
+    /// k = |1 - price| / (1 + price)
+    /// </code>
+    /// <para>
+    /// The pool has the given price where d = k * (s + Ann / (2 * (1 + e)^2)), which is an equation in v alone. Its
+    /// left side minus its right side increases with v. It is solved by Newton's method, with bisection whenever a step
+    /// leaves the bracket. The method was derived for this project.
+    /// </para>
     /// </remarks>
     public (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio)
     {
         price = Vec.Clamp(price, StableSwap.MinPrice, StableSwap.MaxPrice);
-        var slope = (1 - price) / (1 + price);
-        var v = Solve(Vec.Abs(slope), ref ratio);
+        var signedK = (1 - price) / (1 + price);
+        var v = Solve(Vec.Abs(signedK), ref ratio);
         var e = v * v;
         var inverse = 1 / (1 + e);
         var s = 1 + e * (1 / ann);
         var d = v * Vec.Sqrt(2 / ann + e * (1 / (ann * ann)) + inverse);
-        var more = 0.5 * (s + d);
-        var less = 0.5 * inverse / (s + d);
-        var isCheap = slope > 0;
-        return (Vec.Select(isCheap, more, less), Vec.Select(isCheap, less, more));
+        var abundant = 0.5 * (s + d);
+        var scarce = 0.5 * inverse / (s + d);
+        var isCheap = signedK > 0;
+        return (Vec.Select(isCheap, abundant, scarce), Vec.Select(isCheap, scarce, abundant));
     }
 
     public Vec Elasticity(Vec x, Vec y)
     {
+        // fx and fy are the derivatives of the invariant's equation with respect to x and y. dfx and dfy are their
+        // derivatives along the curve.
         var dp = 0.25 / (x * y);
         var fx = ann + dp / x;
         var fy = ann + dp / y;
@@ -85,14 +99,16 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
         return -fx / (dfx - price * dfy);
     }
 
+    /// <summary>Returns v for a given k, both as defined in <see cref="BalancesAtPrice"/>.</summary>
     private Vec Solve(Vec k, ref Vec ratio)
     {
-        // For large Ann g^4 - g^3 = c^2, whose root is near 1 + c^2 for small c and near sqrt(c) for large c.
-        var share = 1 / ann;
-        var twice = 2 * share;
-        var square = share * share;
-        var half = 0.5 * ann;
-        var c = k * (half + 1);
+        // For a large Ann, g = 1 + e solves g^4 - g^3 = c^2. The initial guess matches the root for both small c (about
+        // 1 + c^2) and large c (about sqrt(c)).
+        var inverseAnn = 1 / ann;
+        var twoOverAnn = 2 * inverseAnn;
+        var inverseAnnSquared = inverseAnn * inverseAnn;
+        var halfAnn = 0.5 * ann;
+        var c = k * (halfAnn + 1);
         var root = Vec.Sqrt(1 + c * c);
         var fourth = Vec.Sqrt(root);
         var guess = c / (fourth * Vec.Sqrt(fourth));
@@ -104,19 +120,20 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
         {
             var e = v * v;
             var inverse = 1 / (1 + e);
-            var squared = inverse * inverse;
-            var s = 1 + e * share;
-            var w = Vec.Sqrt(twice + e * square + inverse);
-            var gap = v * w - k * (s + half * squared);
-            var rise = twice * s + squared - 2 * w * v * k * (share - ann * squared * inverse);
-            low = Vec.Select(gap < 0, v, low);
-            high = Vec.Select(gap < 0, high, v);
-            var next = v - gap * w / rise;
+            var inverseSquared = inverse * inverse;
+            var s = 1 + e * inverseAnn;
+            var w = Vec.Sqrt(twoOverAnn + e * inverseAnnSquared + inverse);
+            var residual = v * w - k * (s + halfAnn * inverseSquared);
+            var derivative = twoOverAnn * s + inverseSquared
+                - 2 * w * v * k * (inverseAnn - ann * inverseSquared * inverse);
+            low = Vec.Select(residual < 0, v, low);
+            high = Vec.Select(residual < 0, high, v);
+            var next = v - residual * w / derivative;
             var middle = Vec.Select(high < double.PositiveInfinity, 0.5 * (low + high), 2 * v);
             next = Vec.Select((next >= low) & (next <= high), next, middle);
-            var isLast = (Vec.Abs(next - v) <= StableSwap.Tolerance * v) | Vec.Equal(gap, 0);
+            var hasConverged = (Vec.Abs(next - v) <= StableSwap.Tolerance * v) | Vec.Equal(residual, 0);
             v = Vec.Select(isActive, next, v);
-            isActive &= !isLast;
+            isActive &= !hasConverged;
         }
 
         v = Vec.Select(isActive, double.NaN, v);

@@ -5,16 +5,28 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// becomes steep as one coin runs out.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The pool has the balances x[i], with the sum S and the product P. The invariant D is the total balance that the pool
+/// would have if all balances were equal. The amplification Ann is Curve's parameter A times n, and a higher value
+/// flattens the curve.
+/// </para>
 /// <code>
-/// Ann S + D = Ann D + D^(n+1) / (n^n product of x)         S = sum of x,  Ann = A n,  D_P = D^(n+1)/(n^n product of x)
-/// D by Newton    D &lt;- (Ann S + n D_P) D / ((Ann - 1) D + (n + 1) D_P)
-/// one balance    y^2 + b y = c,   b = S' + D/Ann - D,   c = D^(n+1) / (n^n product of x' Ann)     (' without y)
-/// price of i in j = (Ann + D_P/x_i) / (Ann + D_P/x_j)                                            before fee
+/// D_P                       = D^(n+1) / (n^n * P)
+/// Ann * S + D               = Ann * D + D_P
+/// next D in Newton's method = (Ann * S + n * D_P) * D / ((Ann - 1) * D + (n + 1) * D_P)
+/// price of coin i in coin j = (Ann + D_P / x[i]) / (Ann + D_P / x[j])
 /// </code>
 /// <para>
-/// A follows Curve's convention and is stored as A n^(n-1). The contract solves the quadratic for y by Newton's method,
-/// and the closed form used here gives the same result. The iteration for D is above the root after at most one step
-/// and then converges from above. If it has not converged after <see cref="MaxIterations"/> steps, the result is NaN.
+/// Prices are before fees. Given D, and the sum S' and product P' of all other balances, one balance y solves:
+/// </para>
+/// <code>
+/// y^2 + (S' + D / Ann - D) * y = D^(n+1) / (n^n * P' * Ann)
+/// </code>
+/// <para>
+/// As in Curve's contracts, A is the white paper's coefficient times n^(n-1). The contract solves the quadratic for y
+/// by Newton's method, and the closed form used here gives the same result. The iteration for D is above the root after
+/// at most one step and then converges from above. If it has not converged after <see cref="MaxIterations"/> steps, the
+/// result is NaN.
 /// </para>
 /// <para>Source: Egorov, "StableSwap" (2019); curve-contract @574f4402, tests/simulation.py.</para>
 /// </remarks>
@@ -36,7 +48,7 @@ internal static class StableSwap
     /// <summary>Upper limit of prices. Above it, there is effectively nothing left to trade.</summary>
     internal const double MaxPrice = 1e12;
 
-    /// <summary>Returns the positive root of y^2 + b y = c.</summary>
+    /// <summary>Returns the positive root y of y^2 + b * y = c.</summary>
     public static Vec PositiveRoot(Vec b, Vec c)
     {
         var root = Vec.Sqrt(b * b + 4 * c);
@@ -44,7 +56,7 @@ internal static class StableSwap
     }
 
     /// <summary>
-    /// Returns the smaller root of o^2 - sum o + product = 0, with full precision even when it is tiny.
+    /// Returns the smaller root x of x^2 - sum * x + product = 0, with full precision even when it is tiny.
     /// </summary>
     public static Vec SmallRoot(Vec sum, Vec product) =>
         2 * product / (sum + Vec.Sqrt(Vec.Max(sum * sum - 4 * product, 0)));
@@ -56,7 +68,7 @@ internal static class StableSwap
     public static Vec PricePerShare<TCurve>(this TCurve curve, Vec x, Vec y, Vec price)
         where TCurve : struct, IStableCurve<TCurve>
     {
-        var all = x + y;
-        return price / curve.Elasticity(x, y) * all * all / (y + price * x);
+        var total = x + y;
+        return price / curve.Elasticity(x, y) * total * total / (y + price * x);
     }
 }

@@ -1,21 +1,21 @@
 namespace ScenarioGrid.Models.Formulas.Amm;
 
-/// <summary>
-/// Formulas for a weighted (geometric mean) pool with reserves B and weights w that sum to 1. The fee phi is charged on
-/// the input, and g = 1 - phi.
-/// </summary>
+/// <summary>Formulas for a weighted pool, which keeps the weighted geometric mean of its reserves constant.</summary>
 /// <remarks>
+/// <para>
+/// The base token has the weight w, and the quote token 1 - w. The fee is charged on the input, and gamma = 1 - fee.
+/// The power is the weight of the input token divided by that of the output token.
+/// </para>
 /// <code>
-/// invariant = product of B^w
-/// out(a)  = B_o (1 - (B_i / (B_i + g a))^(w_i/w_o))         in(o) = B_i/g ((B_o / (B_o - o))^(w_o/w_i) - 1)
-/// spot of i in o = (B_o/w_o) / (B_i/w_i)
-/// along the curve, when the price of the base is multiplied by m:   base x m^(w - 1),   quote y m^w
-/// loss versus rebalancing = w (1 - w) sigma^2 / 2 of the value per year
-/// impermanent loss at price ratio r = r^w / (w r + 1 - w) - 1
+/// spot             = (reserveQuote / (1 - w)) / (reserveBase / w)
+/// output           = reserveOut * (1 - (reserveIn / (reserveIn + gamma * input))^power)
+/// input            = reserveIn / gamma * ((reserveOut / (reserveOut - output))^(1 / power) - 1)
+/// loss rate        = w * (1 - w) * volatility^2 / 2
+/// impermanent loss = ratio^w / (w * ratio + 1 - w) - 1
 /// </code>
 /// <para>
-/// Without an index, w is the weight of the base. Powers are computed with log1p and expm1, so small trades keep full
-/// precision.
+/// A trade that multiplies the spot price by m multiplies the base reserve by m^(w - 1) and the quote reserve by m^w.
+/// Powers are computed with log1p and expm1, so small trades keep full precision.
 /// </para>
 /// <para>Sources: Martinelli and Mushegian, "Balancer" (2019); Balancer v2 WeightedMath; arbitrage:
 /// CFMMRouter.jl @5932e42e (geom_arb), Evans, "Liquidity provider returns in geometric mean markets" (2020).</para>
@@ -24,7 +24,7 @@ internal static class WeightedPool
 {
     /// <summary>
     /// Returns the output for an input of at least 0 that includes the fee. The output is below the reserve. The
-    /// reserves must be positive, and the power is w_i/w_o.
+    /// reserves must be positive.
     /// </summary>
     public static Vec AmountOut(Vec input, Vec reserveIn, Vec reserveOut, double power, Vec gamma) =>
         -reserveOut * LaneMath.Expm1(-power * LaneMath.Log1p(gamma * input / reserveIn));
@@ -41,7 +41,7 @@ internal static class WeightedPool
 
     /// <summary>
     /// Computes the profit-maximising arbitrage trade against a fair price. The trade is zero inside the no-arbitrage
-    /// band [g spot, spot/g]. The reserves and the price must be positive.
+    /// band [gamma * spot, spot / gamma]. The reserves and the price must be positive.
     /// </summary>
     public static Arbitrage ArbitrageTo(Vec reserveBase, Vec reserveQuote, double weightBase, Vec gamma, Vec fair)
     {

@@ -7,14 +7,14 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <para>Bids for block space are lognormal around the price of a standard bid, as before EIP-1559. The number of
 /// bidders in a sealed auction is Poisson.</para>
 /// <para>
-/// Source: derived for this project; the inclusion probability follows the specification's model of March 2020. On 12
-/// March 2020, 36 % of Maker auctions were won by zero bids (whiterabbit, "Black Thursday for MakerDAO").
+/// Source: derived for this project. The inclusion probability models the fee market of March 2020. On 12 March 2020,
+/// 36 % of Maker auctions were won by zero bids (whiterabbit, "Black Thursday for MakerDAO").
 /// </para>
 /// </remarks>
 internal static class Bids
 {
     /// <summary>
-    /// Returns the probability that a bid for block space is included: Phi(ln(bid / price) / spread).
+    /// Returns the probability that a bid for block space is included.
     /// </summary>
     /// <param name="logOverPrice">ln(bid / price).</param>
     /// <param name="spread">Standard deviation across blocks of the log of the lowest included bid; above 0.</param>
@@ -30,20 +30,24 @@ internal static class Bids
     {
         var included = Vec.Clamp(share, 1e-12, 1 - 1e-12);
         var z = Gaussian.Inverse(included);
+        // The constant is 1 / sqrt(2 * pi), which makes this the normal density at z.
         return LaneMath.Exp(-0.5 * z * z) * (0.3989422804014327 / spread) / included;
     }
 
     /// <summary>
-    /// Returns the expected second-lowest of n uniform margins, 2/(n + 1), averaged over a Poisson number n of bidders,
-    /// given that there are at least two.
+    /// Returns the expected second-lowest profit margin that bidders demand, given that there are at least two bidders.
+    /// Each margin is uniform on [0, 1], and the number of bidders is Poisson.
     /// </summary>
-    /// <remarks><code>
-    /// sum over n >= 2 of e^-l l^n/n! 2/(n+1) = (2/l) (1 - e^-l (1 + l + l^2/2)), divided by 1 - e^-l (1 + l)
-    /// </code></remarks>
+    /// <remarks>
+    /// With n bidders, the expected value is 2 / (n + 1). Its average over n, for a mean of m bidders, is:
+    /// <code>
+    /// (2 / m) * (1 - exp(-m) * (1 + m + m^2 / 2)) / (1 - exp(-m) * (1 + m))
+    /// </code>
+    /// </remarks>
     public static Vec ExpectedSecondLowestMargin(Vec bidders)
     {
-        var l = Vec.Max(bidders, 0.01);
-        var noBidders = LaneMath.Exp(-l);
-        return Vec.Min(2 / l * (1 - noBidders * (1 + l + 0.5 * l * l)) / (1 - noBidders * (1 + l)), 2.0 / 3);
+        var m = Vec.Max(bidders, 0.01);
+        var noBidders = LaneMath.Exp(-m);
+        return Vec.Min(2 / m * (1 - noBidders * (1 + m + 0.5 * m * m)) / (1 - noBidders * (1 + m)), 2.0 / 3);
     }
 }

@@ -3,14 +3,20 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// <summary>The EIP-4844 blob base fee under demand that falls as the fee rises.</summary>
 /// <remarks>
 /// <para>
-/// y is the log of the fee in wei, equal to excess / updateFraction. T is the target and M the maximum number of blobs
-/// per block, and m = M/T. G is the gas per blob, p the share of slots with a block, and a = T G p/updateFraction.
+/// A slot is one block interval. Let y be the log of the fee in wei, p the share of slots with a block, and u the
+/// demand for blobs divided by the target. The fee cannot fall below one wei, so y is at least 0.
 /// </para>
 /// <code>
-/// u     = (D/p) (fee/f0)^-e                             demand for blobs divided by the target
-/// dy/ds = a (min(u, m) - 1),  y at least 0              per slot: excess' = excess + used - target
-/// full blocks while u > m:   ln(u/m) / (e a (m - 1)) slots, y rises by a (m - 1) in each
-/// afterwards:                y' = y + ln(u + (1 - u) exp(-e a s)) / e       u = 1 in the end, fee = f0 (D/p)^(1/e)
+/// u                    = (demand / p) * (fee / reference)^(-elasticity)
+/// m                    = maxBlobs / target
+/// a                    = target * BlobGas * p / updateFraction
+/// change of y per slot = a * (min(u, m) - 1)
+/// </code>
+/// <para>Blocks are full while u is above m. After that, u approaches 1 along a logistic curve:</para>
+/// <code>
+/// slots with full blocks  = ln(u / m) / (elasticity * a * (m - 1))
+/// y after s further slots = y + ln(u + (1 - u) * exp(-elasticity * a * s)) / elasticity
+/// equilibrium fee         = reference * (demand / p)^(1 / elasticity)
 /// </code>
 /// <para>
 /// The protocol updates the fee once per block. This model uses continuous time, which gives the same equilibrium and
@@ -22,9 +28,9 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// </remarks>
 /// <param name="target">Blobs per block at which the fee is unchanged.</param>
 /// <param name="maxBlobs">Maximum blobs per block, above <paramref name="target"/>.</param>
-/// <param name="updateFraction">Excess blob gas that multiplies the fee by e.</param>
-/// <param name="elasticity">The exponent e.</param>
-/// <param name="reference">The fee f0 in gwei, at least one wei.</param>
+/// <param name="updateFraction">Excess blob gas that raises the log of the fee by 1.</param>
+/// <param name="elasticity">Price elasticity of the demand for blobs, positive.</param>
+/// <param name="reference">Fee at which demand is specified, in gwei; at least one wei.</param>
 internal sealed class BlobMarket(
     double target, double maxBlobs, double updateFraction, double elasticity, double reference)
 {
@@ -34,7 +40,7 @@ internal sealed class BlobMarket(
     private const double GweiPerWei = 1e-9;
 
     private readonly double _logReference = LaneMath.Log(reference / GweiPerWei);
-    private readonly double _rise = target * BlobGas / updateFraction;
+    private readonly double _logFeeStep = target * BlobGas / updateFraction;
     private readonly double _maxUsage = maxBlobs / target;
 
     /// <summary>Converts the log of a fee in wei to the fee in gwei.</summary>
@@ -53,10 +59,10 @@ internal sealed class BlobMarket(
     {
         var hasBlocks = proposing > 0;
         var blocks = Vec.Select(hasBlocks, proposing, 1);
-        var a = _rise * blocks;
+        var a = _logFeeStep * blocks;
         var logUsage = elasticity * (_logReference - logFee) + LaneMath.Log(Vec.Max(demand / blocks, 1e-300));
-        var toFull = (logUsage - LaneMath.Log(_maxUsage)) / (elasticity * (_maxUsage - 1) * a);
-        var fullSlots = Vec.Clamp(toFull, 0, slots);
+        var slotsUntilNotFull = (logUsage - LaneMath.Log(_maxUsage)) / (elasticity * (_maxUsage - 1) * a);
+        var fullSlots = Vec.Clamp(slotsUntilNotFull, 0, slots);
         var usage = Vec.Min(LaneMath.Exp(Vec.Min(logUsage, 100)), _maxUsage);
         var decay = LaneMath.Exp(-elasticity * (a * (slots - fullSlots)));
         var change = a * fullSlots * (_maxUsage - 1) + LaneMath.Log(usage + (1 - usage) * decay) / elasticity;

@@ -8,17 +8,22 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// fee rises.
 /// </summary>
 /// <remarks>
-/// <para>Gas is measured in multiples of one block's gas target, and p is the share of slots that carry a block.</para>
+/// <para>
+/// A slot is one block interval, and p is the share of slots that carry a block. Gas is measured in multiples of one
+/// block's gas target. In each slot:
+/// </para>
 /// <code>
-/// want = d (b/b0)^-e + Q,     used = min(elasticity p, want)
-/// b'   = b (1 + (used - p)/denominator),  at least feeMin
-/// Q'   = (want - used) min(1, (b'/b)^-e) keep       all other unserved demand is dropped
+/// demanded    = demand * (fee / reference)^(-demandElasticity) + backlog
+/// used        = min(elasticity * p, demanded)
+/// new fee     = max(fee * (1 + (used - p) / denominator), feeMin)
+/// new backlog = (demanded - used) * min(1, (new fee / fee)^(-demandElasticity)) * keep
 /// </code>
+/// <para>Unserved demand that does not enter the backlog is dropped.</para>
 /// <para>
 /// Ticks of up to <see cref="MaxExactSlots"/> slots simulate every slot. In longer ticks, a path with no backlog whose
-/// usage is within 0.5 % of the target covers its remaining slots in one step. Near equilibrium, the ratio u of usage
-/// to target satisfies u' - 1 = (u - 1)(1 - e p/denominator) to first order, which gives the fee to 1e-4. A path that
-/// stays at the minimum fee is also advanced in one step.
+/// usage is within 0.5 % of the target covers its remaining slots in one step. Near equilibrium, each slot multiplies
+/// the distance between usage and target by about 1 - demandElasticity * p / denominator, which gives the fee to 1e-4.
+/// A path that stays at the minimum fee is also advanced in one step.
 /// </para>
 /// <para>
 /// Source: EIP-1559 without the rounding to whole wei. The demand and backlog equations were derived for this project.
@@ -26,8 +31,8 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// </remarks>
 /// <param name="elasticity">Gas limit divided by gas target.</param>
 /// <param name="denominator">Base fee change denominator, at least 8 times (elasticity - 1).</param>
-/// <param name="demandElasticity">The exponent e.</param>
-/// <param name="reference">The fee b0 in gwei.</param>
+/// <param name="demandElasticity">Price elasticity of the demand for gas, positive.</param>
+/// <param name="reference">Fee at which demand is specified, in gwei.</param>
 /// <param name="keep">Share of the backlog that is still waiting after a slot.</param>
 /// <param name="feeMin">Minimum base fee in gwei, at least <see cref="ProtocolMinFee"/>.</param>
 internal sealed class FeeMarket(
@@ -46,7 +51,7 @@ internal sealed class FeeMarket(
     private const double MinDemand = 1e-12;
 
     private readonly double[] _series = PowerSeries.ComputeCoefficients(-demandElasticity);
-    private readonly double _maxWilling = LaneMath.Pow(feeMin / reference, -demandElasticity);
+    private readonly double _maxDemandFactor = LaneMath.Pow(feeMin / reference, -demandElasticity);
     private readonly double _step = 1 / denominator;
 
     /// <summary>State of a vector of paths, with their totals over the slots of a tick.</summary>
@@ -85,7 +90,7 @@ internal sealed class FeeMarket(
         return new State
         {
             Fee = Vec.Max(reference * LaneMath.Pow(positiveDemand, 1 / demandElasticity), feeMin),
-            DemandFactor = Vec.Min(1 / positiveDemand, _maxWilling),
+            DemandFactor = Vec.Min(1 / positiveDemand, _maxDemandFactor),
         };
     }
 
@@ -103,25 +108,25 @@ internal sealed class FeeMarket(
         }
 
         var fee = state.Fee;
-        var willing = state.DemandFactor;
+        var demandFactor = state.DemandFactor;
         var waiting = state.Waiting;
         Vec used = 0;
-        Vec want = 0;
+        Vec totalDemanded = 0;
         Vec paid = 0;
         for (var slot = 0; slot < slots; slot++)
         {
-            var before = fee;
-            ClearSlot(ref fee, ref willing, ref waiting, demand, proposing, out var filled, out var demanded);
+            var feeBefore = fee;
+            ClearSlot(ref fee, ref demandFactor, ref waiting, demand, proposing, out var filled, out var demanded);
             used += filled;
-            want += demanded;
-            paid += before * filled;
+            totalDemanded += demanded;
+            paid += feeBefore * filled;
         }
 
         state.Fee = fee;
-        state.DemandFactor = willing;
+        state.DemandFactor = demandFactor;
         state.Waiting = waiting;
         state.Used = used;
-        state.Demanded = want;
+        state.Demanded = totalDemanded;
         state.Paid = paid;
     }
 
@@ -135,19 +140,19 @@ internal sealed class FeeMarket(
         for (var slot = 1; slot <= slots && running.Any; slot++)
         {
             var fee = state.Fee;
-            var willing = state.DemandFactor;
+            var demandFactor = state.DemandFactor;
             var waiting = state.Waiting;
-            ClearSlot(ref fee, ref willing, ref waiting, demand, proposing, out var filled, out var demanded);
+            ClearSlot(ref fee, ref demandFactor, ref waiting, demand, proposing, out var filled, out var demanded);
 
             // Usage that is near the target only because a backlog was cleared does not indicate equilibrium.
             var noBacklog = Vec.Equal(state.Waiting + waiting, 0) & running & hasBlocks;
             var atMinFee = noBacklog & Vec.Equal(fee, feeMin) & Vec.Equal(state.Fee, feeMin);
             if (atMinFee.Any)
             {
-                var times = Vec.Where(atMinFee, slots - slot);
-                state.Used += filled * times;
-                state.Demanded += demanded * times;
-                state.Paid += fee * filled * times;
+                var skippedSlots = Vec.Where(atMinFee, slots - slot);
+                state.Used += filled * skippedSlots;
+                state.Demanded += demanded * skippedSlots;
+                state.Paid += fee * filled * skippedSlots;
             }
 
             state.Used += Vec.Where(running, filled);
@@ -155,11 +160,11 @@ internal sealed class FeeMarket(
             state.Paid += Vec.Where(running, state.Fee * filled);
             state.Dropped += Vec.Where(running, demanded - filled - waiting);
             state.Fee = Vec.Select(running, fee, state.Fee);
-            state.DemandFactor = Vec.Select(running, willing, state.DemandFactor);
+            state.DemandFactor = Vec.Select(running, demandFactor, state.DemandFactor);
             state.Waiting = Vec.Select(running, waiting, state.Waiting);
-            var near = noBacklog & (Vec.Abs(filled - proposing) <= EquilibriumTolerance * proposing);
-            slotsLeft = Vec.Select(near, slots - slot, slotsLeft);
-            running &= !(near | atMinFee);
+            var isNearEquilibrium = noBacklog & (Vec.Abs(filled - proposing) <= EquilibriumTolerance * proposing);
+            slotsLeft = Vec.Select(isNearEquilibrium, slots - slot, slotsLeft);
+            running &= !(isNearEquilibrium | atMinFee);
         }
 
         SkipRemainingSlots(ref state, slotsLeft, demand, proposing);
@@ -167,15 +172,15 @@ internal sealed class FeeMarket(
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ClearSlot(
-        ref Vec fee, ref Vec willing, ref Vec waiting, Vec demand, Vec proposing, out Vec filled, out Vec demanded)
+        ref Vec fee, ref Vec demandFactor, ref Vec waiting, Vec demand, Vec proposing, out Vec filled, out Vec demanded)
     {
-        demanded = Vec.Fma(demand, willing, waiting);
+        demanded = Vec.Fma(demand, demandFactor, waiting);
         filled = Vec.Min(proposing * elasticity, demanded);
-        var z = (filled - proposing) * _step;
-        var demandFactor = PowerSeries.Evaluate(_series, z);
-        fee = Vec.Max(Vec.Fma(fee, z, fee), feeMin);
-        willing = Vec.Min(willing * demandFactor, _maxWilling);
-        waiting = (demanded - filled) * Vec.Min(demandFactor, 1) * keep;
+        var feeChange = (filled - proposing) * _step;
+        var demandChange = PowerSeries.Evaluate(_series, feeChange);
+        fee = Vec.Max(Vec.Fma(fee, feeChange, fee), feeMin);
+        demandFactor = Vec.Min(demandFactor * demandChange, _maxDemandFactor);
+        waiting = (demanded - filled) * Vec.Min(demandChange, 1) * keep;
     }
 
     /// <summary>Advances the paths that are near equilibrium through their remaining slots in one step.</summary>
@@ -187,22 +192,24 @@ internal sealed class FeeMarket(
             return;
         }
 
-        var fall = proposing * (demandElasticity * _step);
-        var power = LaneMath.Pow(1 - fall, slotsLeft);
-        var u = demand * state.DemandFactor / proposing;
-        var ratio = (1 + (u - 1) * power) / u;
+        var convergenceRate = proposing * (demandElasticity * _step);
+        var remainingShare = LaneMath.Pow(1 - convergenceRate, slotsLeft);
+        var usage = demand * state.DemandFactor / proposing;
+        var ratio = (1 + (usage - 1) * remainingShare) / usage;
         var fee = state.Fee * LaneMath.Pow(ratio, -1 / demandElasticity);
 
         // Usage approaches the target, and the fee its equilibrium, geometrically. These are the sums of both series.
-        var slotsAway = (1 - power) / fall;
-        var surplus = (u - 1) * slotsAway;
+        var geometricSum = (1 - remainingShare) / convergenceRate;
+        var surplus = (usage - 1) * geometricSum;
         var used = proposing * (slotsLeft + surplus);
-        var level = (fee - state.Fee * power) / (1 - power);
-        var paid = proposing * (level * (slotsLeft + surplus) + (state.Fee - level) * slotsAway);
+        var equilibriumFee = (fee - state.Fee * remainingShare) / (1 - remainingShare);
+        var paid = proposing
+            * (equilibriumFee * (slotsLeft + surplus) + (state.Fee - equilibriumFee) * geometricSum);
         state.Used += Vec.Where(skips, used);
         state.Demanded += Vec.Where(skips, used);
         state.Paid += Vec.Where(skips, paid);
         state.Fee = Vec.Select(skips, Vec.Max(fee, feeMin), state.Fee);
-        state.DemandFactor = Vec.Select(skips, Vec.Min(state.DemandFactor * ratio, _maxWilling), state.DemandFactor);
+        var demandFactor = Vec.Min(state.DemandFactor * ratio, _maxDemandFactor);
+        state.DemandFactor = Vec.Select(skips, demandFactor, state.DemandFactor);
     }
 }

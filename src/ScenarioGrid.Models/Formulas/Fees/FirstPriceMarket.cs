@@ -5,16 +5,21 @@ namespace ScenarioGrid.Models.Formulas.Fees;
 /// the equivalent of one EIP-1559 gas target.
 /// </summary>
 /// <remarks>
-/// <para>Gas is measured in multiples of one block's gas target, and p is the share of slots that carry a block.</para>
+/// <para>
+/// A slot is one block interval, and p is the share of slots that carry a block. Gas is measured in multiples of one
+/// block's gas target. The first block of a tick also clears the backlog, which built up at the previous price. Outbid
+/// transactions leave, so a backlog only grows while the chain is halted.
+/// </para>
 /// <code>
-/// d (g/b0)^-e + Q (g/g0)^-e = p           the first block clears the backlog Q that built up at the price g0
-/// d (g/b0)^-e = p                         all later blocks: g = b0 (d/p)^(1/e)
-/// Q' = (d (g/b0)^-e + Q) keep             per slot during a halt; otherwise outbid transactions leave and Q' = 0
+/// new demand            = demand * (previous price / reference)^(-demandElasticity)
+/// price of first block  = previous price * ((new demand + backlog) / p)^(1 / demandElasticity)
+/// price of later blocks = reference * (demand / p)^(1 / demandElasticity)
+/// backlog after a halted slot = (new demand + backlog) * keep
 /// </code>
 /// <para>Source: derived for this project. See <see cref="Bids"/> for the probability that a bid is included.</para>
 /// </remarks>
-/// <param name="demandElasticity">The exponent e.</param>
-/// <param name="reference">The price b0 in gwei.</param>
+/// <param name="demandElasticity">Price elasticity of the demand for gas, positive.</param>
+/// <param name="reference">Price at which demand is specified, in gwei.</param>
 /// <param name="keep">Share of the backlog that is still waiting after a slot; below 1.</param>
 internal sealed class FirstPriceMarket(double demandElasticity, double reference, double keep)
 {
@@ -33,22 +38,22 @@ internal sealed class FirstPriceMarket(double demandElasticity, double reference
     public void Clear(ref FeeMarket.State state, int slots, Vec demand, Vec proposing)
     {
         var hasBlocks = proposing > 0;
-        var willing = demand * LaneMath.Pow(state.Fee / reference, -demandElasticity);
+        var newDemand = demand * LaneMath.Pow(state.Fee / reference, -demandElasticity);
         var kept = LaneMath.Exp(_logKeep * slots);
-        var halted = state.Waiting * kept + willing * (keep * (1 - kept) / (1 - keep));
+        var backlogIfHalted = state.Waiting * kept + newDemand * (keep * (1 - kept) / (1 - keep));
         var blocks = Vec.Select(hasBlocks, proposing, 1);
-        var first = ClearingPrice(state.Fee, (willing + state.Waiting) / blocks);
-        var steady = ClearingPrice(reference, demand / blocks);
-        var firstDemand = (willing + state.Waiting) * LaneMath.Pow(first / state.Fee, -demandElasticity);
-        var steadyDemand = demand * LaneMath.Pow(steady / reference, -demandElasticity);
+        var firstPrice = ClearingPrice(state.Fee, (newDemand + state.Waiting) / blocks);
+        var steadyPrice = ClearingPrice(reference, demand / blocks);
+        var firstDemand = (newDemand + state.Waiting) * LaneMath.Pow(firstPrice / state.Fee, -demandElasticity);
+        var steadyDemand = demand * LaneMath.Pow(steadyPrice / reference, -demandElasticity);
         var firstUsed = Vec.Min(firstDemand, proposing);
         var steadyUsed = Vec.Min(steadyDemand, proposing);
         state.Used = Vec.Where(hasBlocks, firstUsed + (slots - 1) * steadyUsed);
-        state.Paid = Vec.Where(hasBlocks, first * firstUsed + (slots - 1) * (steady * steadyUsed));
-        state.Demanded = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * willing);
-        state.Dropped = Vec.Where(!hasBlocks, state.Demanded - halted);
-        state.Fee = Vec.Select(hasBlocks, slots > 1 ? steady : first, state.Fee);
-        state.Waiting = Vec.Where(!hasBlocks, halted);
+        state.Paid = Vec.Where(hasBlocks, firstPrice * firstUsed + (slots - 1) * (steadyPrice * steadyUsed));
+        state.Demanded = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * newDemand);
+        state.Dropped = Vec.Where(!hasBlocks, state.Demanded - backlogIfHalted);
+        state.Fee = Vec.Select(hasBlocks, slots > 1 ? steadyPrice : firstPrice, state.Fee);
+        state.Waiting = Vec.Where(!hasBlocks, backlogIfHalted);
     }
 
     /// <summary>

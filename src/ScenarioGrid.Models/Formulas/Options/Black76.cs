@@ -5,16 +5,21 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// (1976).</remarks>
 internal static class Black76
 {
-    /// <summary>Returns the option price w (F N(w d1) - K N(w d2)).</summary>
+    /// <summary>Returns the price of an option.</summary>
     /// <remarks>
-    /// The formula prices the out-of-the-money option. The in-the-money option follows by put-call parity.
+    /// <code>
+    /// d1    = logMoneyness / stdDev + stdDev / 2
+    /// price = w * (F * N(w * d1) - K * N(w * (d1 - stdDev)))
+    /// </code>
+    /// N is the standard normal distribution function. The formula is applied to the out-of-the-money option, and the
+    /// in-the-money option follows by put-call parity.
     /// </remarks>
     /// <param name="forward">Forward F.</param>
     /// <param name="strike">Strike K.</param>
     /// <param name="logMoneyness">ln(F / K).</param>
     /// <param name="stdDev">Standard deviation of the log of the price at expiry, positive.</param>
     /// <param name="callPutSign">w: 1 for a call, -1 for a put.</param>
-    /// <param name="delta">Receives the forward delta, w N(w d1).</param>
+    /// <param name="delta">Receives the forward delta, w * N(w * d1).</param>
     public static Vec Price(Vec forward, Vec strike, Vec logMoneyness, Vec stdDev, Vec callPutSign, out Vec delta)
     {
         var d1 = logMoneyness / stdDev + 0.5 * stdDev;

@@ -41,26 +41,37 @@ internal readonly ref struct DeriveMarket(
 /// <summary>An account: a portfolio of options, and the effect of its perpetuals and collateral.</summary>
 /// <param name="Portfolio">Index of its portfolio of options, which accounts may share.</param>
 /// <param name="Exposure">Value that moves one to one with the underlying.</param>
-/// <param name="MaintenanceAddOn">Contingencies that are part of both margins.</param>
-/// <param name="InitialAddOn">Further contingencies in the initial margin.</param>
+/// <param name="MaintenanceAddOn">Margin outside the scenarios that is part of both margins.</param>
+/// <param name="InitialAddOn">Further margin outside the scenarios, in the initial margin only.</param>
 internal readonly record struct DeriveAccount(
     int Portfolio, Vec Exposure = default, Vec MaintenanceAddOn = default, Vec InitialAddOn = default);
 
-/// <summary>Derive's portfolio margin (PMRM2): the equity that an account needs, in the settlement coin.</summary>
+/// <summary>
+/// The portfolio margin of the options exchange Derive: the equity that an account needs, in the settlement coin.
+/// </summary>
 /// <remarks>
-/// <para>For expiry e with T years left and rate r, v_e is its discounted Black-76 value and v_ek that in scenario
-/// k:</para>
+/// <para>
+/// The account is revalued in scenarios, each of which moves the underlying and shocks the implied volatility. The
+/// options of one expiry, with T years left and the interest rate r, have a discounted Black-76 value. Its shocked
+/// value is multiplied by a long factor if it is at least 0, and by a short factor otherwise.
+/// </para>
 /// <code>
-/// discount(v) = 0.95 exp(-T (r + 0.08)) for v at least 0,   else min(exp(r T), 1.04 exp(T (r / 2 + 0.08)))
-/// profit_k    = weight_k (exposure move_k + sum_e (v_ek discount(v_ek) - v_e))
-/// up, down    volatility max(sigma (1 + up m), minimum) and sigma (1 - down m),   m = (30 / days)^power
-/// skews       volatility sigma (1 + cap x / width), at most by cap; x = ln(K / F) or its size
-///             every expiry counts as a loss, whatever the sign of its profit
-/// basis       = sum_e (0.5 + 2 T) (largest loss of expiry e when its forward moves by 4.5 %)
-/// worst       = max(basis, max_k -profit_k)
-/// maintenance = 0.8 worst + contingencies on naked shorts, perpetuals and collateral
-/// initial     = (1 + peg term) worst + those contingencies + further ones + confidence terms
+/// long factor     = 0.95 * exp(-T * (r + 0.08))
+/// short factor    = min(exp(r * T), 1.04 * exp(T * (r / 2 + 0.08)))
+/// shock scale     = (30 / days to expiry)^power
+/// volatility up   = max(volatility * (1 + 0.5 * shock scale), 0.4)
+/// volatility down = volatility * (1 - 0.3 * shock scale)
+/// scenario profit = weight * (exposure * move + sum over expiries of (shocked value * factor - value))
+/// basis loss      = sum over expiries of (0.5 + 2 * T) * (largest loss if the forward moves by 4.5 %)
+/// worst loss      = max(basis loss, largest scenario loss)
+/// maintenance     = 0.8 * worst loss + maintenance add-ons
+/// initial         = (1 + 2 * max(0.98 - stablePrice, 0)) * worst loss + maintenance add-ons + initial add-ons
 /// </code>
+/// <para>
+/// Two skew scenarios change the volatility in proportion to ln(strike / forward), or to its absolute value, up to a
+/// cap. In them, every expiry counts as a loss whatever the sign of its profit. Add-ons, which Derive calls
+/// contingencies, apply to naked shorts, perpetuals, collateral and feeds with low confidence.
+/// </para>
 /// <para>In the last 30 minutes only the part of the forward that is not yet settled moves. The numbers are the
 /// defaults of <see cref="DeriveMarginRules"/>.</para>
 /// <para>Source: Derive, v2-core, PMRMLib_2.</para>
@@ -153,17 +164,18 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
     {
         var count = portfolios.Length;
         var terms = ComputeTerms(expiry);
-        Span<Vec> marks = stackalloc Vec[count];
+        Span<Vec> currentValues = stackalloc Vec[count];
         Span<Vec> values = stackalloc Vec[count];
         Span<Vec> valuesDown = stackalloc Vec[count];
-        Revalue(market, expiry, terms, new(0, DeriveVolatilityShock.None), portfolios, marks);
+        Revalue(market, expiry, terms, new(0, DeriveVolatilityShock.None), portfolios, currentValues);
 
         Revalue(market, expiry, terms, new(rules.BasisMoveUp, DeriveVolatilityShock.None), portfolios, values);
         Revalue(market, expiry, terms, new(rules.BasisMoveDown, DeriveVolatilityShock.None), portfolios, valuesDown);
         var basisWeight = rules.BasisWeight + rules.BasisWeightPerYear * expiry.Years;
         for (var k = 0; k < count; k++)
         {
-            basisLosses[k] += basisWeight * Vec.Max(marks[k] - Vec.Min(values[k], valuesDown[k]), 0);
+            var loss = Vec.Max(currentValues[k] - Vec.Min(values[k], valuesDown[k]), 0);
+            basisLosses[k] += basisWeight * loss;
         }
 
         for (var s = 0; s < _scenarios.Length; s++)
@@ -172,7 +184,8 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
             var isSkew = _scenarios[s].Volatility is DeriveVolatilityShock.Linear or DeriveVolatilityShock.Absolute;
             for (var k = 0; k < count; k++)
             {
-                var profit = values[k] * Vec.Select(values[k] >= 0, terms.LongFactor, terms.ShortFactor) - marks[k];
+                var factor = Vec.Select(values[k] >= 0, terms.LongFactor, terms.ShortFactor);
+                var profit = values[k] * factor - currentValues[k];
                 profits[s * count + k] += isSkew ? -Vec.Abs(profit) : profit;
             }
         }
@@ -241,12 +254,12 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
     private DeriveAccount ComputeOptionAddOns(in DeriveMarket market, double[] held)
     {
         var nakedShorts = Vec.Zero;
-        var unreliable = 0.0;
+        var lowConfidenceShare = 0.0;
         foreach (ref readonly var expiry in market.Expiries)
         {
             for (var c = expiry.FirstOption; c < expiry.FirstOption + expiry.OptionCount; c++)
             {
-                unreliable += Math.Abs(held[c]) * ConfidenceShare(expiry.Confidence);
+                lowConfidenceShare += Math.Abs(held[c]) * ConfidenceShare(expiry.Confidence);
                 if (held[c] < 0)
                 {
                     nakedShorts -= held[c] * NakedShare(market, expiry, held, market.Options[c].Strike);
@@ -257,7 +270,7 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
         return new DeriveAccount(
             Portfolio: 0,
             MaintenanceAddOn: market.Spot * nakedShorts * rules.NakedShorts.Maintenance,
-            InitialAddOn: market.Spot * (nakedShorts * rules.NakedShorts.Initial + unreliable));
+            InitialAddOn: market.Spot * (nakedShorts * rules.NakedShorts.Initial + lowConfidenceShare));
     }
 
     /// <summary>Returns the share of the shorts at a strike that the longs at that strike do not cover.</summary>

@@ -31,7 +31,7 @@ internal readonly record struct DeriveScenario(double Move, DeriveVolatilityShoc
 /// <param name="RateAddOn">Rate per year that is added.</param>
 internal readonly record struct DeriveDiscount(double Base, double RateMultiple, double RateAddOn);
 
-/// <summary>A number that depends on the time to expiry T, in years: Constant + Slope sqrt(T).</summary>
+/// <summary>A number that depends on the time to expiry T, in years: Constant + Slope * sqrt(T).</summary>
 internal readonly record struct DeriveTermStructure(double Constant, double Slope)
 {
     /// <summary>Returns the number for the square root of a time to expiry.</summary>
@@ -44,8 +44,10 @@ internal readonly record struct DeriveTermStructure(double Constant, double Slop
 internal readonly record struct DeriveContingency(double Maintenance, double Initial);
 
 /// <summary>The parameters of <see cref="DeriveMargin"/>, which Derive's governance sets.</summary>
-/// <remarks>The scenarios and the volatility shocks are those of Derive's mainnet configuration of PMRM2. The other
-/// defaults are those of Derive's published test cases (v2-core); the deployed values may differ.</remarks>
+/// <remarks>
+/// The scenarios and the volatility shocks are those of Derive's mainnet configuration. The other defaults are those of
+/// Derive's published test cases (v2-core), so the deployed values may differ.
+/// </remarks>
 internal sealed record DeriveMarginRules
 {
     /// <summary>The scenarios.</summary>

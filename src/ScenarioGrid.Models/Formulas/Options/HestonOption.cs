@@ -13,18 +13,26 @@ internal readonly record struct HestonParameters(double Speed, double Mean, doub
 /// European option prices in the Heston stochastic volatility model, with optional jumps (the Bates model).
 /// </summary>
 /// <remarks>
+/// <para>
+/// F is the forward, K the strike, T the years to expiry and v the current variance. J is the log size of a jump, and i
+/// the imaginary unit. The symbols k, m, x and r are defined in <see cref="HestonParameters"/>. The price is an
+/// integral over the characteristic function phi of the log return:
+/// </para>
 /// <code>
-/// call  = F - sqrt(F K) / pi  integral over u from 0 of  Re(e^(i u ln(F/K)) phi(u - i/2)) / (u^2 + 1/4)
-/// u     = sinh(y) / 2, in steps of 0.08 of y
-/// phi   = exp(A + B v + l T (E e^(i u J) - 1 - i u (E e^J - 1)))               v: current variance per year
-/// B     = -n / (b + d) (1 - e^(-dT)) / (1 - g e^(-dT)),   n = i u + u^2,  b = k - r x i u,  d = sqrt(b^2 + x^2 n)
-/// A     = -k m (n T / (b + d) + 2 / x^2 ln((1 - g e^(-dT)) / (1 - g))),                  g = (b - d) / (b + d)
+/// call   = F - sqrt(F * K) / pi * integral over u &gt; 0 of Re(exp(i * u * ln(F/K)) * phi(u - i/2)) / (u^2 + 1/4)
+/// phi(u) = exp(A + B * v + intensity * T * (E[exp(i * u * J)] - 1 - i * u * (E[exp(J)] - 1)))
+/// n      = i * u + u^2
+/// b      = k - r * x * i * u
+/// d      = sqrt(b^2 + x^2 * n)
+/// g      = (b - d) / (b + d)
+/// A      = -k * m * (n * T / (b + d) + 2 / x^2 * ln((1 - g * exp(-d * T)) / (1 - g)))
+/// B      = -n / (b + d) * (1 - exp(-d * T)) / (1 - g * exp(-d * T))
 /// </code>
 /// <para>
-/// Terms that depend only on u are precomputed, so a price costs one exponential and one cosine per node. After the
-/// substitution the integrand decays double-exponentially, which makes the trapezoidal rule nearly exact. Errors are
-/// below 1e-13 of the forward, and below 1e-8 for the most volatile variance or for strikes 8 standard deviations from
-/// the forward.
+/// The substitution u = sinh(y) / 2 makes the integrand decay double-exponentially, so the trapezoidal rule in y is
+/// nearly exact. Terms that depend only on u are precomputed, so a price costs one exponential and one cosine per node.
+/// Errors are below 1e-13 of the forward, and below 1e-8 for the most volatile variance or for strikes 8 standard
+/// deviations from the forward.
 /// </para>
 /// <para>Sources: S. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
 /// Studies 6 (1993), in the form of H. Albrecher and others, "The little Heston trap" (2007), here without its
@@ -54,7 +62,7 @@ internal sealed class HestonOption
             var u = 0.25 * (expY - 1 / expY);
             var coshY = 0.5 * (expY + 1 / expY);
 
-            // z = i (u - i/2). The jump term is compensated by the mean relative jump size.
+            // z = i * (u - i/2). The jump term is compensated by the mean relative jump size.
             var z = new ComplexNumber(0.5, u);
             var (constant, slope) = Exponent(years, z, variance);
             var jump = ComplexNumber.Exp(z * jumps.Mean + z * z * (0.5 * jumps.Deviation * jumps.Deviation));
@@ -73,12 +81,12 @@ internal sealed class HestonOption
     /// </summary>
     public Vec Price(Vec forward, Vec strike, Vec variance, Vec sign)
     {
-        var log = LaneMath.Log(forward / strike);
+        var logMoneyness = LaneMath.Log(forward / strike);
         Vec sum = 0;
         foreach (var node in _nodes)
         {
             var size = LaneMath.Exp(node.Constant.Real + node.Slope.Real * variance);
-            var angle = node.Frequency * log + node.Constant.Imaginary + node.Slope.Imaginary * variance;
+            var angle = node.Frequency * logMoneyness + node.Constant.Imaginary + node.Slope.Imaginary * variance;
             sum += node.Weight * size * Trigonometry.Cos(angle);
         }
 
@@ -86,7 +94,7 @@ internal sealed class HestonOption
         return Vec.Max(Vec.Select(sign > 0, call, call - forward + strike), 0);
     }
 
-    /// <summary>Returns the log of the characteristic function in the form constant + slope v.</summary>
+    /// <summary>Returns A and B, so that the log of the characteristic function without jumps is A + B * v.</summary>
     private static (ComplexNumber Constant, ComplexNumber Slope) Exponent(
         double years, ComplexNumber z, HestonParameters p)
     {
@@ -98,7 +106,7 @@ internal sealed class HestonOption
         var g = -square * n / (sum * sum);
         var decay = ComplexNumber.Exp(-d * years);
 
-        // ln(1 + x^2 y) / x^2, which tends to y as the volatility of the variance tends to 0.
+        // ln(1 + x^2 * y) / x^2, which tends to y as the volatility x of the variance tends to 0.
         var y = -n / (sum * sum) * (1 - decay) / (1 - g);
         var log = square > 0 ? ComplexNumber.Log1p(square * y) / square : y;
         return (-p.Speed * p.Mean * (n * years / sum + 2 * log), -n / sum * (1 - decay) / (1 - g * decay));

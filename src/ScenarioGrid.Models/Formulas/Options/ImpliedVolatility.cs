@@ -4,14 +4,21 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <remarks>
 /// <para>
 /// Let b be the price of the out-of-the-money option, in units of the lower of forward and strike. Let s be the unknown
-/// standard deviation, a = |ln(F / K)|, h = a / s and t = s / 2.
+/// standard deviation, F the forward and K the strike. N is the standard normal distribution function, and N' its
+/// density.
 /// </para>
 /// <code>
-/// b      = N(t - h) - e^a N(-t - h) = N'(t - h) (Y(t - h) - Y(-t - h))
-///          Y(z) = N(z) / N'(z), near the money by its Taylor series
-/// guess  : the normal (Bachelier) deviation times 1 + s^2/24; for b above 1/2, from N(h - t) = (1 - b) / 2
-/// steps  : three third-order Householder steps on ln(b / (1 - b))
+/// a    = |ln(F / K)|
+/// h    = a / s
+/// t    = s / 2
+/// Y(z) = N(z) / N'(z)
+/// b    = N(t - h) - exp(a) * N(-t - h) = N'(t - h) * (Y(t - h) - Y(-t - h))
 /// </code>
+/// <para>
+/// The initial guess is the standard deviation of the normal (Bachelier) model times 1 + s^2/24. For b above 1/2, it
+/// solves N(h - t) = (1 - b) / 2 instead. Three third-order Householder steps on ln(b / (1 - b)) refine the guess. Near
+/// the money, the difference of Y is computed from its Taylor series.
+/// </para>
 /// <para>
 /// On 20,000 random options, the error was below the effect of 5 units in the last place (ulp) of the price, plus 5 ulp
 /// of the result. Strikes may be up to 1e13 times the forward, and prices as low as 1e-290 times the forward.
@@ -45,29 +52,30 @@ internal static class ImpliedVolatility
     {
         var low = Vec.Min(forward, strike);
         var timeValue = price - Vec.Max(sign * (forward - strike), 0);
-        var value = timeValue / low;
-        var rest = (low - timeValue) / low;
+        var b = timeValue / low;
+        var oneMinusB = (low - timeValue) / low;
 
         // Taking the logarithm of the ratio directly would lose precision near the money.
         var gap = Vec.Abs(forward - strike) / low;
-        var log = LaneMath.Log1p(gap);
-        var s = InitialGuess(log, gap, value, rest);
+        var a = LaneMath.Log1p(gap);
+        var s = InitialGuess(a, gap, b, oneMinusB);
         for (var step = 0; step < Steps; step++)
         {
-            s = Refine(s, log, value, rest);
+            s = Refine(s, a, b, oneMinusB);
         }
 
-        var isKnown = (value > 0) & (rest > 0) & (low > 0) & (gap <= MaxGap);
-        var edge = Vec.Select(Vec.Equal(timeValue, 0), 0, Vec.Select(Vec.Equal(timeValue, low), double.PositiveInfinity,
-            double.NaN));
-        return Vec.Select(isKnown, s, Vec.Select(low > 0, edge, double.NaN));
+        var isSolvable = (b > 0) & (oneMinusB > 0) & (low > 0) & (gap <= MaxGap);
+        var isAtUpperBound = Vec.Equal(timeValue, low);
+        var upperEdge = Vec.Select(isAtUpperBound, double.PositiveInfinity, double.NaN);
+        var edge = Vec.Select(Vec.Equal(timeValue, 0), 0, upperEdge);
+        return Vec.Select(isSolvable, s, Vec.Select(low > 0, edge, double.NaN));
     }
 
-    private static Vec InitialGuess(Vec log, Vec gap, Vec value, Vec rest)
+    private static Vec InitialGuess(Vec a, Vec gap, Vec b, Vec oneMinusB)
     {
-        // In the Bachelier model, gap / deviation depends only on value / gap. NormalFit approximates it to 0.2 %.
+        // In the Bachelier model, gap / deviation depends only on b / gap. NormalFit approximates it to 0.2 %.
         gap = Vec.Max(gap, Tiny);
-        var w = LaneMath.Log1p(Vec.Min(gap * Gaussian.DensityAtZero / value, 1e300));
+        var w = LaneMath.Log1p(Vec.Min(gap * Gaussian.DensityAtZero / b, 1e300));
         var x = (w - 6) / (w + 6);
         Vec ratio = NormalFit[^1];
         for (var k = NormalFit.Length - 2; k >= 0; k--)
@@ -75,15 +83,15 @@ internal static class ImpliedVolatility
             ratio = Vec.Fma(ratio, x, NormalFit[k]);
         }
 
-        var normal = Vec.Max(log, Tiny) * Vec.Sqrt(1 + 0.5 * w) / (w * ratio);
+        var normal = Vec.Max(a, Tiny) * Vec.Sqrt(1 + 0.5 * w) / (w * ratio);
 
-        var z = -Gaussian.Inverse(0.5 * rest);
-        return Vec.Select(value < 0.5, normal * (1 + normal * normal / 24), z + Vec.Sqrt(z * z + 2 * log));
+        var z = -Gaussian.Inverse(0.5 * oneMinusB);
+        return Vec.Select(b < 0.5, normal * (1 + normal * normal / 24), z + Vec.Sqrt(z * z + 2 * a));
     }
 
-    private static Vec Refine(Vec s, Vec log, Vec value, Vec rest)
+    private static Vec Refine(Vec s, Vec a, Vec b, Vec oneMinusB)
     {
-        var h = log / s;
+        var h = a / s;
         var t = 0.5 * s;
         var d = t - h;
         var density = Gaussian.Density(d);
@@ -93,16 +101,16 @@ internal static class ImpliedVolatility
         var far = density * Gaussian.Mills(t + h);
         var current = Vec.Select(d > 0, 1 - (tail + far), tail - far);
         var complement = Vec.Select(d > 0, tail + far, 1 - current);
-        var isNear = (t < 0.5) & (log < 1);
+        var isNear = (t < 0.5) & (a < 1);
         if (isNear.Any)
         {
-            current = Vec.Select(isNear, density * Difference(h, t, log), current);
+            current = Vec.Select(isNear, density * Difference(h, t, a), current);
             complement = Vec.Select(isNear, 1 - current, complement);
         }
 
-        // Derivatives with respect to ln s: first those of b divided by its first derivative, then those of ln b - ln(1
-        // - b).
-        var error = Vec.Select(value < 0.5, current - value, rest - complement);
+        // ratio2 and ratio3 are the second and third derivatives of b, relative to its first. The variables first,
+        // second and third are the same for ln(b / (1 - b)). All are scaled by powers of s.
+        var error = Vec.Select(b < 0.5, current - b, oneMinusB - complement);
         var ratio2 = h * h - t * t;
         var ratio3 = ratio2 * ratio2 - 3 * h * h - t * t;
         var p = density * s / current;
@@ -110,20 +118,20 @@ internal static class ImpliedVolatility
         var first = p + q;
         var second = (p * (ratio2 - p) + q * (ratio2 + q)) / first;
         var third = (p * (ratio3 - 3 * p * ratio2 + 2 * p * p) + q * (ratio3 + 3 * q * ratio2 + 2 * q * q)) / first;
-        var newton = -LaneMath.Log1p(error / (value * complement)) / first;
+        var newton = -LaneMath.Log1p(error / (b * complement)) / first;
         return s + s * newton * (1 + 0.5 * second * newton) / (1 + newton * (second + third * newton / 6));
     }
 
     /// <summary>
     /// Computes Y(t - h) - Y(-t - h) as twice the odd terms of the Taylor series around -h. The derivatives follow from
-    /// the recurrence Y' = 1 + z Y.
+    /// the recurrence Y' = 1 + z * Y.
     /// </summary>
-    private static Vec Difference(Vec h, Vec t, Vec log)
+    private static Vec Difference(Vec h, Vec t, Vec a)
     {
         var even = Gaussian.Mills(h);
         var odd = t * (1 - h * even);
         var sum = odd;
-        var half = 0.5 * log;
+        var half = 0.5 * a;
         var square = t * t;
         for (var n = 1; n < 21; n += 2)
         {

@@ -23,10 +23,14 @@ public enum OnChainLibrary
 /// Black-76 pricing in the integer arithmetic of a smart contract, with its gas cost and its numerical error.
 /// </summary>
 /// <remarks>
+/// <para>F is the forward, K the strike, D the discount factor and N the standard normal distribution function.</para>
 /// <code>
-/// s = volatility sqrt(T),  m = K/F,  d = (s^2/2 - ln m) / s
-/// call = D F (N(d) - m N(d - s)),   put = D F (call/(D F) + m - 1),   each at least 0 and at most D F and D K
+/// s    = volatility * sqrt(years to expiry)
+/// d    = (s^2 / 2 - ln(K / F)) / s
+/// call = D * (F * N(d) - K * N(d - s))
+/// put  = call + D * (K - F)
 /// </code>
+/// <para>The call is clamped to [0, D * F], and the put to [0, D * K].</para>
 /// <para>
 /// Prices match Black76.sol of lyra-utils to the last digit. Gas is for one call and one put, as the median over 432
 /// options. It was measured on the bytecode for lyra-utils (4746) and Premia v2 (20,400). For Solady it is the sum of
@@ -48,6 +52,7 @@ internal static class OnChainBlack76
     public static double Gas(OnChainLibrary library) => library switch
     {
         OnChainLibrary.LyraUtils => 4746,
+        // Each of two normal probabilities needs one exp and one sqrt. Then come one ln, one sqrt and the rest.
         OnChainLibrary.Solady => (2 * (403 + 381)) + 520 + 381 + 800,
         _ => 20_400,
     };

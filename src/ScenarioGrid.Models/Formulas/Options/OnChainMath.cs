@@ -6,12 +6,15 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// Fixed-point functions with 18 decimals that match their smart contract implementations to the last digit.
 /// </summary>
 /// <remarks>
-/// <code>
-/// exp      x = k ln 2 + r;  a rational approximation of exp(r), 2^k by a shift
-/// ln       x = 2^k m;       a rational approximation of ln(m) + k ln 2
-/// normal   density(x) times a rational approximation up to 7.07, then a continued fraction
-/// approximate normal = density(x) / (0.226 + 0.64 x + 0.33 sqrt(x^2 + 3)) below 0
-/// </code>
+/// <list type="bullet">
+/// <item>exp splits x into k * ln(2) + r with an integer k. It approximates exp(r) by a rational function and
+/// multiplies by 2^k with a bit shift.</item>
+/// <item>ln splits x into 2^k * m. It approximates ln(m) by a rational function and adds k * ln(2).</item>
+/// <item>The normal distribution function is the density times a rational function up to |x| = 7.07, and uses a
+/// continued fraction beyond that.</item>
+/// <item>Its cheaper approximation is density(x) / (0.226 + 0.64 * |x| + 0.33 * sqrt(x^2 + 3)) for x below 0.</item>
+/// </list>
+/// <para>The long integer constants are copied from the contracts.</para>
 /// <para>These functions are exact but slow. Use them to precompute tables, never within a tick.</para>
 /// <para>Sources: R. Bloemen, "2π.com: Numbers in fixed point" (exp, ln of Solady @ab96a830 and lyra-utils); J. F.
 /// Hart, "Computer Approximations" (1968), in the form of G. West, "Better approximations to cumulative normal
@@ -182,7 +185,9 @@ internal static class OnChainMath
 
     private static BigInteger HalfSquare(BigInteger x) => (x >> 1) * x / Unit;
 
-    /// <summary>Reduces x to r + k ln 2. Returns the remainder r in binary fixed point, and the integer k.</summary>
+    /// <summary>
+    /// Splits x into r + k * ln(2). Returns the remainder r in binary fixed point, and the integer k.
+    /// </summary>
     private static (BigInteger Remainder, int Exponent) Reduce(BigInteger x)
     {
         var binary = (x << 78) / FiveTo18;

@@ -2,9 +2,13 @@ namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>The Black-Scholes value of a European option and its sensitivities to price, volatility and time.</summary>
 /// <remarks>
+/// <para>
+/// N is the standard normal distribution function. The other symbols are the parameters of <see cref="Compute"/>.
+/// </para>
 /// <code>
-/// value = w e^(-qT) S N(w d1) - w e^(-rT) K N(w d2)
-/// d1    = (ln(S/K) + (r - q) T) / (v sqrt T) + v sqrt(T) / 2,   d2 = d1 - v sqrt T
+/// d1    = (ln(S / K) + (r - q) * T) / (v * sqrt(T)) + v * sqrt(T) / 2
+/// d2    = d1 - v * sqrt(T)
+/// value = w * (exp(-q * T) * S * N(w * d1) - exp(-r * T) * K * N(w * d2))
 /// </code>
 /// <para>Sources: F. Black and M. Scholes, "The pricing of options and corporate liabilities" (1973);
 /// E. G. Haug, "The Complete Guide to Option Pricing Formulas" (2007), chapter 2.</para>

@@ -5,9 +5,10 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// price, up to a maximum distance called the reach.
 /// </summary>
 /// <remarks>
+/// <para>Distances are shares of the best price.</para>
 /// <code>
-/// Q(d) = A d^b,   d = distance from the best price as a share of it, at most the reach R
-/// with u = d/R and the depth N = A R^b of the whole side:   Q = N u^b
+/// u                         = min(distance / reach, 1)
+/// depth within the distance = depth of the whole side * u^b
 /// </code>
 /// <para>
 /// With b = 2, marginal price impact follows the square-root law. Source: Alfonsi, Fruth and Schied, "Optimal execution

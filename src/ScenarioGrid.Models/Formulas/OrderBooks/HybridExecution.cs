@@ -7,16 +7,15 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// <para>
 /// The order swaps an input asset for an output asset: base for quote against bids, or quote for base against asks.
 /// Each book level accepts input up to its capacity at a fixed rate (output per input). The curve has an input reserve
-/// R and an output reserve Q. With g = 1 - fee, its marginal rate is g Q/R.
+/// R and an output reserve Q. With gamma = 1 - fee, its marginal rate is gamma * Q / R.
 /// </para>
-/// <code>
-/// at each level, best rate first:
-///   curve   takes input until R reaches sqrt(g R Q / rate), where its marginal rate is that of the level
-///   level   takes the remaining input, up to its capacity
-/// finally   input that remains after the last level goes to the curve, until the curve has no output left
-/// </code>
 /// <para>
-/// Fees are held outside the reserves, so R Q is constant. The reserves may be virtual (concentrated liquidity), in
+/// Levels are visited in order, best rate first. At each level, the curve takes input until its marginal rate equals
+/// the level's rate, which is when R reaches sqrt(gamma * R * Q / rate). The level then takes the remaining input, up
+/// to its capacity. Input that remains after the last level goes to the curve, until the curve has no output left.
+/// </para>
+/// <para>
+/// Fees are held outside the reserves, so R * Q is constant. The reserves may be virtual (concentrated liquidity), in
 /// which case the curve ends when R reaches the given maximum. Zero reserves mean that there is no curve.
 /// </para>
 /// <para>
@@ -95,9 +94,9 @@ public struct HybridExecution
     {
         get
         {
-            var curve = Vec.Where(CurveIn > 0, LastCurveRate);
-            return Vec.Select(BookIn > 0,
-                Vec.Select(CurveIn > 0, Vec.Min(_worstBookRate, curve), _worstBookRate), curve);
+            var curveRate = Vec.Where(CurveIn > 0, LastCurveRate);
+            var rateWithBook = Vec.Select(CurveIn > 0, Vec.Min(_worstBookRate, curveRate), _worstBookRate);
+            return Vec.Select(BookIn > 0, rateWithBook, curveRate);
         }
     }
 
@@ -149,17 +148,18 @@ public struct HybridExecution
         }
 
         var wanted = Remaining * _gamma;
-        var isAll = wanted <= room;
-        var net = Vec.Where(trades, Vec.Select(isAll, wanted, room));
-        var gross = Vec.Where(trades, Vec.Select(isAll, Remaining, Vec.Min(room * _inverseGamma, Remaining)));
+        var fillsRemainder = wanted <= room;
+        var net = Vec.Where(trades, Vec.Select(fillsRemainder, wanted, room));
+        var gross = Vec.Where(trades, Vec.Select(fillsRemainder, Remaining, Vec.Min(room * _inverseGamma, Remaining)));
         var output = Vec.Where(
             trades, _isPosted ? _orders.Output(ReserveIn, net) : ReserveOut * net / (ReserveIn + net));
 
         // If the output reserve is almost drained, the subtraction loses precision, so use the invariant instead.
         var rest = Vec.Max(ReserveOut - output, 0);
-        var isExploited = (output > 0) & (rest <= DrainedShare * ReserveOut);
-        ReserveOut = isExploited.None
-            ? rest : Vec.Select(isExploited, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
+        var isDrained = (output > 0) & (rest <= DrainedShare * ReserveOut);
+        ReserveOut = isDrained.None
+            ? rest
+            : Vec.Select(isDrained, ReserveOut * (ReserveIn / (ReserveIn + net)), rest);
         ReserveIn += net;
         Remaining -= gross;
         CurveIn += gross;
@@ -169,9 +169,10 @@ public struct HybridExecution
 
     /// <summary>Fills against the curve and one side of a book with a continuous depth profile.</summary>
     /// <remarks>
-    /// Sixty bisection steps on every path find the smallest share u of the reach at which curve(price(u)) + book(u)
-    /// covers the remaining input. The rounding remainder goes to the leg whose price it moves less. If the book is
-    /// exhausted, <see cref="FillRemainderOnCurve"/> sends the remaining input to the curve.
+    /// The reach is the distance from the best price to the last quote. Sixty bisection steps find the smallest share u
+    /// of the reach at whose price the curve and the book together absorb the remaining input. The rounding remainder
+    /// goes to the leg whose price it moves less. If the book is exhausted, <see cref="FillRemainderOnCurve"/> sends
+    /// the remaining input to the curve.
     /// </remarks>
     /// <param name="side">The bids for an order that pays base, or the asks for an order that pays quote.</param>
     /// <returns>Base amount traded against the book.</returns>
@@ -181,20 +182,20 @@ public struct HybridExecution
         var price = side.PriceAt(u);
         var target = TargetAt(side, price);
         var inputToU = InputTo(side, u);
-        var all = InputTo(side, 1);
+        var bookCapacity = InputTo(side, 1);
         var perUnit = side.IsAsk ? price : new Vec(1.0);
         var isBookSteep = (side.Slope(u) * perUnit > 0.5 * side.Reach * u * target * _inverseGamma)
             | (target >= _maxReserveIn);
         TradeOnCurve(Vec.Where(isBookSteep, target - ReserveIn));
-        var fill = Vec.Min(Remaining, Vec.Select(isBookSteep, all, Vec.Where(!isCurveAlone, inputToU)));
-        var mean = side.MeanPrice(u);
-        var traded = side.IsAsk ? Vec.Min(fill / mean, side.Base) : fill;
+        var fill = Vec.Min(Remaining, Vec.Select(isBookSteep, bookCapacity, Vec.Where(!isCurveAlone, inputToU)));
+        var meanPrice = side.MeanPrice(u);
+        var traded = side.IsAsk ? Vec.Min(fill / meanPrice, side.Base) : fill;
         Remaining -= fill;
         BookIn += fill;
-        BookOut += side.IsAsk ? traded : fill * mean;
+        BookOut += side.IsAsk ? traded : fill * meanPrice;
         var rate = side.IsAsk ? 1 / price : price;
         _worstBookRate = Vec.Select(fill > 0, rate, _worstBookRate);
-        _restingBookRate = Vec.Where(fill < all, rate);
+        _restingBookRate = Vec.Where(fill < bookCapacity, rate);
         return traded;
     }
 

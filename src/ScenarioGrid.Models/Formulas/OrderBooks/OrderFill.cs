@@ -3,9 +3,10 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// <summary>Pro-rata allocation of a venue's fills among the orders sent to it.</summary>
 /// <remarks>
 /// <code>
-/// share = min(filled / offered, 1)      0 if nothing is offered, 1 if only a rounding error is unfilled
-/// given = order share                   exchanged at the average price
+/// share       = min(filled / offered, 1)
+/// amount paid = order * share
 /// </code>
+/// <para>The share is 0 if nothing is offered, and 1 if only a rounding error is unfilled.</para>
 /// <para>
 /// Every sender has the same share of its order filled at the same average price, so the senders' fills add up to the
 /// venue's. Source: derived for this project.

@@ -6,12 +6,15 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// <remarks>
 /// <para>
 /// When the orders are placed, the input reserve is R(0) and the product of the reserves is P. There are K orders,
-/// whose prices differ by a factor of 1 + s.
+/// whose prices differ by a factor of 1 + s. R(k) is the input reserve after k orders are filled, and gamma = 1 - fee.
 /// </para>
 /// <code>
-/// R(k) = R(0) (1 + s)^(k/2)       order k takes R(k+1) - R(k) of input at the rate g P / (R(k) R(k+1)), g = 1 - fee
-/// output reserve at R(k) = P/R(k), interpolated linearly in between
+/// R(k)                   = R(0) * (1 + s)^(k / 2)
+/// input of order k       = R(k+1) - R(k)
+/// rate of order k        = gamma * P / (R(k) * R(k+1))
+/// output reserve at R(k) = P / R(k)
 /// </code>
+/// <para>A rate is output per input. Within an order, the output reserve is interpolated linearly.</para>
 /// <para>
 /// A complete fill moves the pool from one point of its curve to the next. A partial fill leaves the pool above the
 /// curve, so the product never falls below P. As s tends to 0, the orders converge to the curve. A position within 1e-9
@@ -60,9 +63,9 @@ public readonly struct PostedOrders
     /// </summary>
     public Vec ReserveAtRate(Vec rate)
     {
-        var halves = LaneMath.Log(_gamma * _product / (rate * _origin * _origin)) * (1 / _step);
-        var orders = Vec.Clamp(-Vec.Floor(IndexTolerance - 0.5 * (halves - 1)), 0, _count);
-        return Vec.Min(NodeOf(orders), MaxReserveIn);
+        var steps = LaneMath.Log(_gamma * _product / (rate * _origin * _origin)) * (1 / _step);
+        var orders = Vec.Clamp(-Vec.Floor(IndexTolerance - 0.5 * (steps - 1)), 0, _count);
+        return Vec.Min(ReserveAtOrder(orders), MaxReserveIn);
     }
 
     /// <summary>Returns the output for a net input.</summary>
@@ -71,8 +74,8 @@ public readonly struct PostedOrders
         var after = reserve + net;
         var first = Vec.Floor(IndexOf(reserve) + IndexTolerance);
         var last = Vec.Floor(IndexOf(after) - IndexTolerance);
-        var across = OutputAt(reserve, first) - OutputAt(after, last);
-        return Vec.Select(last <= first, net * (RateOf(first) / _gamma), across);
+        var acrossOrders = OutputAt(reserve, first) - OutputAt(after, last);
+        return Vec.Select(last <= first, net * (RateOf(first) / _gamma), acrossOrders);
     }
 
     /// <summary>Returns the net input needed for an output, or infinity if that much is not available.</summary>
@@ -83,26 +86,26 @@ public readonly struct PostedOrders
         var isAvailable = after > 0;
         var end = _product / Vec.Select(isAvailable, after, 1);
         var last = Vec.Max(Vec.Floor(IndexOf(end) + IndexTolerance), first);
-        var node = NodeOf(last);
-        var across = node + (_product / node - after) * _gamma / RateOf(last) - reserve;
+        var orderStart = ReserveAtOrder(last);
+        var acrossOrders = orderStart + (_product / orderStart - after) * _gamma / RateOf(last) - reserve;
         var withinOrder = output * _gamma / RateOf(first);
-        var input = Vec.Select(Vec.Equal(last, first), withinOrder, across);
+        var input = Vec.Select(Vec.Equal(last, first), withinOrder, acrossOrders);
         return Vec.Select(isAvailable, input, double.PositiveInfinity);
     }
 
     private Vec IndexOf(Vec reserve) => LaneMath.Log(reserve / _origin) * (1 / _step);
 
-    private Vec NodeOf(Vec index) => _origin * LaneMath.Exp(index * _step);
+    private Vec ReserveAtOrder(Vec index) => _origin * LaneMath.Exp(index * _step);
 
     private Vec RateOf(Vec order)
     {
-        var node = NodeOf(order);
-        return _gamma * _product / (node * node * LaneMath.Exp(_step));
+        var orderStart = ReserveAtOrder(order);
+        return _gamma * _product / (orderStart * orderStart * LaneMath.Exp(_step));
     }
 
     private Vec OutputAt(Vec reserve, Vec order)
     {
-        var node = NodeOf(order);
-        return _product / node - (reserve - node) * (RateOf(order) / _gamma);
+        var orderStart = ReserveAtOrder(order);
+        return _product / orderStart - (reserve - orderStart) * (RateOf(order) / _gamma);
     }
 }

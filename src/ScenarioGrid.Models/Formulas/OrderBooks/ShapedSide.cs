@@ -5,10 +5,14 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// its best quotes.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A position u is a share of the reach, which is the distance from the best price to the last quote. The exponent b is
+/// that of the shape. In the last equation, the sign is + for asks and - for bids.
+/// </para>
 /// <code>
-/// E = N - left    base consumed and not yet replenished; the best remaining quote is at the distance Q^-1(E)
-/// base(u)         N u^b - E                                      from that quote to the share u of the reach
-/// mean(u)         top (1 +- R b/(b+1) (u^(b+1) - from^(b+1)) / (u^b - from^b))        + for asks, - for bids
+/// From         = (1 - remaining / size)^(1 / b)
+/// BaseTo(u)    = size * (u^b - From^b)
+/// MeanPrice(u) = top * (1 +- reach * b / (b + 1) * (u^(b+1) - From^(b+1)) / (u^b - From^b))
 /// </code>
 /// <para>Source: see <see cref="DepthShape"/>. The mean price is the integral of the price over the depth.</para>
 /// </remarks>
@@ -17,7 +21,7 @@ public readonly struct ShapedSide
     private readonly DepthShape _shape;
     private readonly Vec _fromShare;
 
-    /// <summary>Creates a side with a full size N of at least 0 and a remaining base amount in [0, N].</summary>
+    /// <summary>Creates a side with a full size of at least 0 and a remaining base amount in [0, size].</summary>
     public ShapedSide(DepthShape shape, Vec top, Vec size, Vec remaining)
     {
         _shape = shape;

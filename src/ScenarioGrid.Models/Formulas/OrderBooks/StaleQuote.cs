@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Formulas.OrderBooks;
 /// <summary>The loss of a stale quote to traders who observe the price earlier (latency arbitrage).</summary>
 /// <remarks>
 /// <code>
-/// E|dS|/S = sigma sqrt(latency) sqrt(2/pi)
+/// mean absolute relative move = volatility * sqrt(latency in years) * sqrt(2 / pi)
 /// </code>
 /// <para>Source: mean absolute value of a normal log-return over the latency.</para>
 /// </remarks>

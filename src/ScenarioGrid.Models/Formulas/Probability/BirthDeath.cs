@@ -12,9 +12,12 @@ internal static class BirthDeath
     /// <param name="failureRate">Failure rate f of a working unit, above 0.</param>
     /// <param name="repairRate">Repair rate r of a failed unit, at least 0.</param>
     /// <remarks>
-    /// The mean time from i to i + 1 failed units is t_i = 1/((n-i) f) + i r/((n-i) f) t_(i-1). All terms are positive,
-    /// so there is no cancellation. Source: Karlin and Taylor, "A First Course in Stochastic Processes", chapter 4,
-    /// section 7.
+    /// The mean time t(i) from i to i + 1 failed units follows a recurrence without subtraction, so there is no
+    /// cancellation:
+    /// <code>
+    /// t(i) = (1 + i * r * t(i - 1)) / ((n - i) * f)
+    /// </code>
+    /// Source: Karlin and Taylor, "A First Course in Stochastic Processes", chapter 4, section 7.
     /// </remarks>
     public static double MeanFirstPassageTime(int n, int k, double failureRate, double repairRate)
     {

@@ -6,14 +6,18 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// <remarks>
 /// <para>
 /// The attacker produces a share q of all blocks and starts one block ahead. The honest share is p = 1 - q, and z is
-/// the number of confirmations.
+/// the number of confirmations. C is the binomial coefficient, and I the regularised incomplete beta function. An
+/// attacker with q of at least 1/2 always succeeds.
 /// </para>
 /// <code>
-/// success(q, z) = 2 q^z sum over k below z of C(z + k - 1, k) p^k       1 if q is at least 1/2
-///               = I_4pq(z, 1/2)
-/// time(A, z)    = z + E[attacker's deficit after z] / (A - 1)           A = q/p above 1; in honest block times
-/// delayed q     = q / (q + p / (1 + p delay))                           competing honest blocks are orphaned
+/// success probability = 2 * q^z * (sum over k below z of C(z + k - 1, k) * p^k) = I(4 * p * q; z, 1/2)
+/// duration            = z + E[attacker's deficit after z honest blocks] / (q / p - 1)
+/// effective share     = q / (q + p / (1 + p * blocksPerDelay))
 /// </code>
+/// <para>
+/// The duration applies to a majority attack, and is in honest block intervals. The effective share exceeds q because
+/// honest blocks that are found within one propagation delay orphan each other.
+/// </para>
 /// <para>Sources: Rosenfeld, "Analysis of hashrate-based double spending", arXiv:1402.2009; Grunspan and Perez-Marco,
 /// "Double spend races", arXiv:1702.02867; Budish, "Trust at scale" (2022), for the majority attack, whose mean
 /// duration was derived for this project; Dembo and others, arXiv:2005.10484, for the delay.</para>
@@ -81,7 +85,7 @@ internal static class BlockRace
         return share / (share + honest / (1 + honest * blocksPerDelay));
     }
 
-    /// <summary>Returns C(2n, n) x^n for n = z - 1. The result is at most 1 for x up to 1/4.</summary>
+    /// <summary>Returns C(2n, n) * x^n for n = z - 1. The result is at most 1 for x up to 1/4.</summary>
     private static Vec LastTerm(Vec x, int z)
     {
         Vec term = 1;

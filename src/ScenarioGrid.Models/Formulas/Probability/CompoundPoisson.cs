@@ -5,9 +5,14 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// claims.
 /// </summary>
 /// <remarks>
+/// <para>
+/// P and Q are the lower and upper regularised incomplete gamma functions. The sums run over k from 1, and p(k) is the
+/// probability of k claims.
+/// </para>
 /// <code>
-/// P(S &lt;= x)    = p(0) + sum p(k) P(k, x / mu)                            p(k) = exp(-n) n^k / k!
-/// E max(S-d, 0) = sum p(k) (k mu Q(k + 1, d / mu) - d Q(k, d / mu))      P, Q the incomplete gamma functions
+/// p(k)             = exp(-n) * n^k / k!
+/// Pr[S &lt;= x]       = p(0) + sum of p(k) * P(k, x / mu)
+/// E[max(S - x, 0)] = sum of p(k) * (k * mu * Q(k + 1, x / mu) - x * Q(k, x / mu))
 /// </code>
 /// <para>Source: Klugman, Panjer and Willmot, "Loss Models", chapter 9.</para>
 /// </remarks>
@@ -21,8 +26,9 @@ internal sealed class CompoundPoisson(double count, double claim)
     public double Cdf(double value) => Expect(1, k => IncompleteGamma.Lower(k, value / claim));
 
     /// <summary>Returns the expected excess of the sum over a value (the stop-loss premium).</summary>
-    public double ExpectedExcess(double value) => Expect(0, k => k * claim * IncompleteGamma.Upper(k + 1, value / claim)
-        - value * IncompleteGamma.Upper(k, value / claim));
+    public double ExpectedExcess(double value) => Expect(
+        atZero: 0,
+        k => k * claim * IncompleteGamma.Upper(k + 1, value / claim) - value * IncompleteGamma.Upper(k, value / claim));
 
     /// <summary>Returns the quantile of the sum for a probability below 1.</summary>
     public double Quantile(double probability)

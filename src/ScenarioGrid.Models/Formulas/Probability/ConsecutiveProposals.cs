@@ -4,9 +4,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// Runs of consecutive blocks by one proposer, who is chosen for each slot independently with the same probability.
 /// </summary>
 /// <remarks>
-/// <code>
-/// the length of a run is geometric: at least k with probability share^k
-/// </code>
+/// <para>A slot is one block interval. A run lasts for at least k slots with the probability share^k.</para>
 /// <para>
 /// Source: Mackinga, Nadahalli and Wattenhofer (2022), section on multi-block extraction. The extension to ticks of
 /// several slots was derived for this project.
@@ -29,15 +27,15 @@ internal static class ConsecutiveProposals
 
         // After the first slot of a tick, a run can only start if another proposer had the previous slot.
         var logShare = LaneMath.Log(share);
-        var free = slots - slotsToSkip;
-        var canStart = free > 0;
+        var freeSlots = slots - slotsToSkip;
+        var canStart = freeSlots > 0;
         var runProbability = LaneMath.Exp(length * logShare);
         var noRun = (1 - runProbability)
-            * LaneMath.Exp(Vec.Max(free - 1, 0) * LaneMath.Log1p(runProbability * (share - 1)));
-        var isLong = canStart & (u < 1 - noRun);
-        var rest = runProbability + (1 - runProbability) * Vec.Max(u - (1 - noRun), 0) / noRun;
-        var run = Vec.Floor(LaneMath.Log(rest) / logShare);
-        slotsToSkip = Vec.Select(canStart, Vec.Where(!isLong, run), slotsToSkip - slots);
-        return isLong;
+            * LaneMath.Exp(Vec.Max(freeSlots - 1, 0) * LaneMath.Log1p(runProbability * (share - 1)));
+        var isLongEnough = canStart & (u < 1 - noRun);
+        var rescaledUniform = runProbability + (1 - runProbability) * Vec.Max(u - (1 - noRun), 0) / noRun;
+        var shortRunLength = Vec.Floor(LaneMath.Log(rescaledUniform) / logShare);
+        slotsToSkip = Vec.Select(canStart, Vec.Where(!isLongEnough, shortRunLength), slotsToSkip - slots);
+        return isLongEnough;
     }
 }

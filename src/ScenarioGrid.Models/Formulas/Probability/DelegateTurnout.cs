@@ -5,8 +5,9 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// the same probability.
 /// </summary>
 /// <remarks>
+/// <para>Let P(j, s) be the probability that the first j delegates cast votes with a total weight of s.</para>
 /// <code>
-/// P_j(sum = s) = (1 - p) P_(j-1)(sum = s) + p P_(j-1)(sum = s - weight_j)         over the first j delegates
+/// P(j, s) = (1 - p) * P(j - 1, s) + p * P(j - 1, s - weight[j])
 /// </code>
 /// <para>Weights are integers, in thousandths of all votes. Source: derived for this project.</para>
 /// </remarks>
@@ -23,14 +24,16 @@ internal sealed class DelegateTurnout
     {
         Weights = new int[shares.Length];
         var sum = 0.0;
-        var before = 0;
+        var previousWeight = 0;
         _probabilities[0] = 1;
         for (var j = 0; j < shares.Length; j++)
         {
             sum += shares[j];
-            var upTo = j == shares.Length - 1 ? TotalWeight : (int)(sum * TotalWeight + 0.5);
-            var weight = Weights[j] = upTo - before;
-            for (var votes = before = upTo; votes >= 0; votes--)
+            var cumulativeWeight = j == shares.Length - 1 ? TotalWeight : (int)(sum * TotalWeight + 0.5);
+            var weight = cumulativeWeight - previousWeight;
+            Weights[j] = weight;
+            previousWeight = cumulativeWeight;
+            for (var votes = cumulativeWeight; votes >= 0; votes--)
             {
                 var withVote = votes < weight ? 0 : voteProbability * _probabilities[votes - weight];
                 _probabilities[votes] = (1 - voteProbability) * _probabilities[votes] + withVote;

@@ -7,12 +7,16 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// A Brownian bridge that generates the ticks within a price bar, passing through the bar's high and low to its close.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Prices are log ratios to the open, and a bar has n ticks. The path passes through three nodes: the two extremes, at
+/// ticks drawn uniformly from 1 to n - 1, and the close. The extreme that is nearer to the open comes first. Let x be
+/// the current price, X the next node, m the number of ticks until that node, and Z a standard normal variate.
+/// </para>
 /// <code>
-/// nodes     (k1, X1), (k2, X2), (n, r)     of n ticks; k1 &lt; k2 uniform among 1 .. n-1
-///           X1, X2 = low, high when the low is nearer to the open, else high, low
-/// x'        = x + (X - x)/m + sigma sqrt((m-1)/m / n) Z,     m ticks to the next node X;  clamped to [low, high]
-/// sigma     = (high - low)/sqrt(4 ln 2)                      range-based volatility of the bar (Parkinson 1980)
+/// sigma  = (high - low) / sqrt(4 * ln(2))
+/// next x = clamp(x + (X - x) / m + sigma * sqrt((m - 1) / m / n) * Z, low, high)
 /// </code>
+/// <para>Sigma is the range-based volatility of the bar (Parkinson 1980).</para>
 /// <para>
 /// If a bar has fewer than three ticks, or the series has only closing prices, the bridge runs directly to the close.
 /// Sigma is then the root mean square return of the series.
@@ -77,14 +81,14 @@ internal readonly record struct BarVec(Vec Return, Vec High, Vec Low)
     /// <summary>Reads the bar at each path's index in the series.</summary>
     public static BarVec Read(PriceSeries series, Vec bars)
     {
-        Span<double> r = stackalloc double[Vec.Width];
+        Span<double> returns = stackalloc double[Vec.Width];
         Span<double> high = stackalloc double[Vec.Width];
         Span<double> low = stackalloc double[Vec.Width];
         for (var path = 0; path < Vec.Width; path++)
         {
-            (r[path], high[path], low[path]) = series[(int)bars[path]];
+            (returns[path], high[path], low[path]) = series[(int)bars[path]];
         }
 
-        return new BarVec(Vec.Load(r, 0), Vec.Load(high, 0), Vec.Load(low, 0));
+        return new BarVec(Vec.Load(returns, 0), Vec.Load(high, 0), Vec.Load(low, 0));
     }
 }

@@ -2,14 +2,19 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Transition probabilities and stationary distributions of small continuous-time Markov chains.</summary>
 /// <remarks>
+/// <para>
+/// Q is the generator matrix, t the time and I the identity matrix. The time is halved s times, until the largest exit
+/// rate of a state times t / 2^s, called r, is at most 1/2.
+/// </para>
 /// <code>
-/// P(t) = exp(Q t) = (exp(Q t / 2^s))^(2^s),   s so that every exit rate times t / 2^s is at most 1/2
-/// exp(A) = exp(-r) (I + B + B^2/2! + ... + B^20/20!),   B = A + r I,   r the largest exit rate in A
+/// B                 = Q * t / 2^s + r * I
+/// exp(Q * t / 2^s)  = exp(-r) * (I + B + B^2/2! + ... + B^20/20!)
+/// transition matrix = exp(Q * t / 2^s)^(2^s)
 /// </code>
 /// <para>
 /// The series has no negative terms (uniformisation), so no probability is negative and each row adds up to 1 within
-/// rounding error. The stationary distribution is computed by the GTH algorithm, which eliminates states one by one
-/// without subtraction.
+/// rounding error. The stationary distribution is computed by the Grassmann-Taksar-Heyman algorithm, which eliminates
+/// states one by one without subtraction.
 /// </para>
 /// <para>Source: C. Moler and C. Van Loan, "Nineteen dubious ways to compute the exponential of a matrix", SIAM Review
 /// 45 (2003), method 3; W. K. Grassmann, M. I. Taksar and D. P. Heyman, "Regenerative analysis and steady state
@@ -117,7 +122,8 @@ internal static class MarkovGenerator
             }
         }
 
-        var sum = result[0] = 1;
+        result[0] = 1;
+        var sum = 1.0;
         for (var state = 1; state < n; state++)
         {
             result[state] = 0;

@@ -2,9 +2,13 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>Price jumps with normally distributed log sizes, and their sum over a tick.</summary>
 /// <remarks>
+/// <para>
+/// Given the number N of jumps, the diffusion and the jumps together are one normal variate. Let s be the standard
+/// deviation of the diffusion over the tick, and Z a standard normal variate.
+/// </para>
 /// <code>
-/// N ~ Poisson(mean),   J = N m + sqrt(N) d Z'
-/// s Z + J = N m + sqrt(s^2 + N d^2) Z                given N, diffusion plus jumps is a single normal variate
+/// N          ~ Poisson(expected number of jumps)
+/// log return = N * Mean + sqrt(s^2 + N * Deviation^2) * Z
 /// </code>
 /// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
 /// Economics 3 (1976).</para>
@@ -23,8 +27,8 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     public double Variance => Mean * Mean + Deviation * Deviation;
 
     /// <summary>
-    /// Returns true if no path in the vector can have a jump. It tests u &lt;= 1 - mean - 1e-15, a bound that is below
-    /// e^-mean even after rounding.
+    /// Returns true if no path in the vector can have a jump. It compares the uniform variate with 1 - mean - 1e-15,
+    /// which is below the probability exp(-mean) of no jumps even after rounding.
     /// </summary>
     public static bool HasNoJumps(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
 
@@ -47,14 +51,14 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// <param name="normal">Standard normal of the tick.</param>
     public Vec LogReturn(Vec deviation, Vec jumps, Vec normal)
     {
-        var any = jumps > 0;
-        if (any.None)
+        var hasJumps = jumps > 0;
+        if (hasJumps.None)
         {
             return deviation * normal;
         }
 
-        var both = Vec.Sqrt(deviation * deviation + jumps * (Deviation * Deviation));
-        return jumps * Mean + Vec.Select(any, both, deviation) * normal;
+        var totalDeviation = Vec.Sqrt(deviation * deviation + jumps * (Deviation * Deviation));
+        return jumps * Mean + Vec.Select(hasJumps, totalDeviation, deviation) * normal;
     }
 
     /// <summary>Draws the sum of the log jump sizes in a tick.</summary>

@@ -8,21 +8,36 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The variance follows dV = k (theta - V) dt + xi sqrt(V) dW and has the correlation rho with the price. The step is D
-/// years long, U is uniform, Z is standard normal, and c is a multiplier on the volatility of the price.
+/// The variance follows dV = k * (theta - V) * dt + xi * sqrt(V) * dW and has the correlation rho with the price. The
+/// step is D years long, U is uniform, Z is standard normal, and c is a multiplier on the volatility of the price. The
+/// next variance V' has the mean m and the variance s2:
 /// </para>
 /// <code>
-/// e  = exp(-k D),  m = theta + (V - theta) e,  s2 = V xi^2 e (1-e)/k + theta xi^2 (1-e)^2/(2k),  psi = s2/m^2
-/// psi at most 1.5:  b2 = 2/psi - 1 + sqrt(2/psi) sqrt(2/psi - 1),  a = m/(1 + b2),  V' = a (b + Ninv(U))^2
-/// psi above 1.5:    q = (psi-1)/(psi+1),  beta = (1-q)/m,  V' = 0 if U at most q, else ln((1-q)/(1-U))/beta
-/// K1 = c D k rho/(2 xi) - c^2 D/4 - c rho/xi,   K2 = the same + 2 c rho/xi,   K3 = K4 = c^2 D (1 - rho^2)/2
-/// A  = K2 + K4/2,   K0 = -ln M - (K1 + K3/2) V,   M = E exp(A V') :
-///      exp(A b2 a/(1 - 2 A a))/sqrt(1 - 2 A a)   or   q + beta (1-q)/(beta - A)
-/// x' = x + K0 + K1 V + K2 V' + sqrt(K3 V + K4 V') Z                so that E exp(x' - x) = 1
+/// decay = exp(-k * D)
+/// m     = theta + (V - theta) * decay
+/// s2    = V * xi^2 * decay * (1 - decay) / k + theta * xi^2 * (1 - decay)^2 / (2 * k)
+/// psi   = s2 / m^2
+/// </code>
+/// <para>For psi up to 1.5, V' is the square of a shifted normal variate:</para>
+/// <code>
+/// b2 = 2 / psi - 1 + sqrt(2 / psi) * sqrt(2 / psi - 1)
+/// V' = m / (1 + b2) * (sqrt(b2) + normal quantile of U)^2
+/// </code>
+/// <para>For a larger psi, V' is 0 with the probability q, and is otherwise exponential:</para>
+/// <code>
+/// q  = (psi - 1) / (psi + 1)
+/// V' = max(ln((1 - q) / (1 - U)), 0) * m / (1 - q)
+/// </code>
+/// <para>The change of the log price is corrected so that the expected price stays the same:</para>
+/// <code>
+/// K2     = c * rho * (D * k / 2 + 1) / xi - c^2 * D / 4
+/// K3     = c^2 * D * (1 - rho^2) / 2
+/// A      = K2 + K3 / 2
+/// change = K2 * V' - ln(E[exp(A * V')]) - K3 * V / 2 + sqrt(K3 * (V + V')) * Z
 /// </code>
 /// <para>
-/// If A is so large that the expected price is infinite (rho above 0, k D above 10 and a large multiplier), the result
-/// is NaN and the simulation of the configuration fails.
+/// If A is so large that the expected price is infinite (rho above 0, k * D above 10 and a large multiplier), the
+/// result is NaN and the simulation of the configuration fails.
 /// </para>
 /// <para>Source: L. Andersen, "Simple and efficient simulation of the Heston stochastic volatility model", Journal of
 /// Computational Finance 11 (2008), sections 3.2 and 4.3. The multiplier applies the same scheme to c^2 V, whose
@@ -34,13 +49,13 @@ internal readonly struct QuadraticExponential
     private const double CriticalPsi = 1.5;
 
     private readonly double _decay;
-    private readonly double _mean;
-    private readonly double _spread;
-    private readonly double _floor;
-    private readonly double _slope;
+    private readonly double _meanIntercept;
+    private readonly double _s2Slope;
+    private readonly double _s2Intercept;
+    private readonly double _rhoOverXi;
     private readonly double _drift;
-    private readonly double _pull;
-    private readonly double _noise;
+    private readonly double _quarterStep;
+    private readonly double _unitK3;
 
     /// <summary>Precomputes the coefficients for a step of the given length.</summary>
     /// <param name="years">Length of the step, above 0.</param>
@@ -54,13 +69,13 @@ internal readonly struct QuadraticExponential
         var decay = 1 - reverted;
         var variance = volatility * volatility;
         _decay = decay;
-        _mean = mean * reverted;
-        _spread = variance * decay * reverted / reversion;
-        _floor = mean * variance * reverted * reverted / (2 * reversion);
-        _slope = correlation / volatility;
+        _meanIntercept = mean * reverted;
+        _s2Slope = variance * decay * reverted / reversion;
+        _s2Intercept = mean * variance * reverted * reverted / (2 * reversion);
+        _rhoOverXi = correlation / volatility;
         _drift = years * reversion * correlation / (2 * volatility);
-        _pull = years / 4;
-        _noise = years * (1 - correlation * correlation) / 2;
+        _quarterStep = years / 4;
+        _unitK3 = years * (1 - correlation * correlation) / 2;
     }
 
     /// <summary>Advances the variance by one step and returns the change of the log price.</summary>
@@ -74,10 +89,10 @@ internal readonly struct QuadraticExponential
     {
         var v = variance;
         var varianceMultiple = multiple * multiple;
-        var k2 = multiple * (_drift + _slope) - varianceMultiple * _pull;
-        var k3 = varianceMultiple * _noise;
-        var m = _mean + _decay * v;
-        var psi = (_spread * v + _floor) / (m * m);
+        var k2 = multiple * (_drift + _rhoOverXi) - varianceMultiple * _quarterStep;
+        var k3 = varianceMultiple * _unitK3;
+        var m = _meanIntercept + _decay * v;
+        var psi = (_s2Slope * v + _s2Intercept) / (m * m);
         var next = Draw(m, psi, uniform, k2 + 0.5 * k3, out var logMoment);
         variance = next;
         return k2 * next - logMoment - 0.5 * k3 * v + Vec.Sqrt(k3 * (v + next) + jumpVariance) * normal;
@@ -93,24 +108,24 @@ internal readonly struct QuadraticExponential
             return DrawQuadratic(m, psi, uniform, a, out logMoment);
         }
 
-        var high = DrawExponential(m, psi, uniform, a, out logMoment);
+        var exponential = DrawExponential(m, psi, uniform, a, out logMoment);
         if (isQuadratic.None)
         {
-            return high;
+            return exponential;
         }
 
-        var low = DrawQuadratic(m, Vec.Min(psi, CriticalPsi), uniform, a, out var logLow);
-        logMoment = Vec.Select(isQuadratic, logLow, logMoment);
-        return Vec.Select(isQuadratic, low, high);
+        var quadratic = DrawQuadratic(m, Vec.Min(psi, CriticalPsi), uniform, a, out var quadraticLogMoment);
+        logMoment = Vec.Select(isQuadratic, quadraticLogMoment, logMoment);
+        return Vec.Select(isQuadratic, quadratic, exponential);
     }
 
     private static Vec DrawQuadratic(Vec m, Vec psi, Vec uniform, Vec a, out Vec logMoment)
     {
-        var two = 2 / psi;
-        var b2 = two - 1 + Vec.Sqrt(two) * Vec.Sqrt(two - 1);
+        var twoOverPsi = 2 / psi;
+        var b2 = twoOverPsi - 1 + Vec.Sqrt(twoOverPsi) * Vec.Sqrt(twoOverPsi - 1);
         var scale = m / (1 + b2);
-        var left = 1 - 2 * a * scale;
-        logMoment = a * b2 * scale / left - 0.5 * LaneMath.Log(left);
+        var denominator = 1 - 2 * a * scale;
+        logMoment = a * b2 * scale / denominator - 0.5 * LaneMath.Log(denominator);
         var root = Vec.Sqrt(b2) + Gaussian.Inverse(uniform);
         return scale * root * root;
     }

@@ -23,6 +23,7 @@ internal static class SortingNetwork
 
         for (var step = top; step > 0 && rows > 1; step /= 2)
         {
+            // q and r are named as in Knuth's algorithm.
             var q = top;
             var r = 0;
             var distance = step;

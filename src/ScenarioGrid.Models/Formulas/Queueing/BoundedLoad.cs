@@ -5,8 +5,7 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// </summary>
 /// <remarks>
 /// <code>
-/// capacity of a server = ceil(c m / n),   c = 1 + epsilon, m requests in flight including the new one, n servers
-/// weighted:              ceil(c m w_i / sum w)
+/// capacity of a server = ceil(factor * inFlight * weight / totalWeight)
 /// </code>
 /// <para>
 /// A request goes to the first server that is below its capacity, clockwise from the request's position on the hash
@@ -20,7 +19,7 @@ internal static class BoundedLoad
     /// <param name="inFlight">Requests in flight, the new one included.</param>
     /// <param name="weight">Weight of the server.</param>
     /// <param name="totalWeight">Total weight of all servers.</param>
-    /// <param name="factor">Balance factor c, above 1.</param>
+    /// <param name="factor">Largest allowed multiple of a server's fair share, above 1.</param>
     public static Vec Capacity(Vec inFlight, Vec weight, Vec totalWeight, double factor) =>
         -Vec.Floor(-(factor * inFlight / totalWeight * weight));
 }

@@ -4,8 +4,10 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// A gamma approximation of a duration with known mean and variance, using the Wilson-Hilferty transformation.
 /// </summary>
 /// <remarks>
+/// <para>Let k be the shape of the gamma distribution, and z the standard normal quantile of the probability.</para>
 /// <code>
-/// k = mean^2/variance,   quantile = mean (1 - 1/(9k) + z/(3 sqrt k))^3,   z the normal quantile
+/// k        = mean^2 / variance
+/// quantile = mean * (1 - 1 / (9 * k) + z / (3 * sqrt(k)))^3
 /// </code>
 /// <para>
 /// A sum of identical exponential service times is exactly gamma distributed. For k = 1 (exponential), the
@@ -26,8 +28,8 @@ internal static class GammaTime
     /// <param name="z">Normal quantile of the probability.</param>
     public static Vec Quantile(Vec mean, Vec variance, Vec z)
     {
-        var spread = Vec.Max(variance, 1e-300);
-        var shape = Vec.Clamp(mean * mean / spread, MinShape, 1e12);
+        var positiveVariance = Vec.Max(variance, 1e-300);
+        var shape = Vec.Clamp(mean * mean / positiveVariance, MinShape, 1e12);
         var root = 1 - 1 / (9 * shape) + z / (3 * Vec.Sqrt(shape));
         var scale = Vec.Max(mean, 0);
         return Vec.Where(root > 0, scale * root * root * root);

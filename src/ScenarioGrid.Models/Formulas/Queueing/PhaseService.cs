@@ -6,17 +6,23 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A random number N of exponential phases, each with the rate E N, has mean 1 and a squared coefficient of variation
-/// c^2 = (Var N + E N)/(E N)^2. For c^2 up to 1, N is k - 1 or k. Otherwise, N is 1 or 1 + x.
+/// The service consists of a random number N of exponential phases, each with the rate E[N], so its mean is 1. Its
+/// squared coefficient of variation is v = (Var[N] + E[N]) / E[N]^2. For v up to 1, N is k - 1 or k:
 /// </para>
 /// <code>
-/// c^2 in [1/k, 1/(k - 1)]:  P(k - 1) = (k c^2 - sqrt(k (1 + c^2) - k^2 c^2))/(1 + c^2)
-/// c^2 above 1:              P(1 + x) = (b - sqrt(b^2 - 4 C (C - 2)))/(2 C x),
-///                           C = c^2 + 1,  x = ceil(4 C),  b = x + 3 - 2 C
+/// k            = ceil(1 / v)
+/// P(N = k - 1) = (k * v - sqrt(k * (1 + v) - k^2 * v)) / (1 + v)
+/// </code>
+/// <para>For v above 1, N is 1 or 1 + extra:</para>
+/// <code>
+/// c                = v + 1
+/// extra            = ceil(4 * c)
+/// b                = extra + 3 - 2 * c
+/// P(N = 1 + extra) = (b - sqrt(b^2 - 4 * c * (c - 2))) / (2 * c * extra)
 /// </code>
 /// <para>
-/// Source: Tijms, "A first course in stochastic models" (2003), appendix B. The case of c^2 above 1 was derived for
-/// this project.
+/// Source: Tijms, "A first course in stochastic models" (2003), appendix B. The case of v above 1 was derived for this
+/// project.
 /// </para>
 /// </remarks>
 internal readonly struct PhaseService

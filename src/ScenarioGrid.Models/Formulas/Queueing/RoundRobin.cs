@@ -4,8 +4,9 @@ namespace ScenarioGrid.Models.Formulas.Queueing;
 /// Round-robin load balancing, in which each of N servers receives every N-th arrival of a Poisson stream.
 /// </summary>
 /// <remarks>
+/// <para>The probability sigma that a request finds its server busy is the smallest root of:</para>
 /// <code>
-/// sigma = (N rho / (N rho + 1 - sigma))^N,  the smallest root
+/// sigma = (N * load / (N * load + 1 - sigma))^N
 /// </code>
 /// <para>
 /// Each server is a GI/M/1 queue with Erlang-N arrivals. N = 1 gives M/M/1, and the limit for large N is D/M/1. The

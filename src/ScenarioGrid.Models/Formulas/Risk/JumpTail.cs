@@ -7,10 +7,19 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// the same mean and variance.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Given n jumps, which has the probability w(n), the log return is normal with the mean m(n) and the standard
+/// deviation s(n). N is the standard normal distribution function, and N' its density. The quantile x is the return at
+/// which the distribution function equals the tail probability q.
+/// </para>
 /// <code>
-/// P(r &lt; x) = sum_n w_n N(z_n),  w_n = e^(-l h) (l h)^n / n!,  z_n = (x - m_n) / s_n
-/// m_n      = (-sigma^2/2 - l k) h + n m,   s_n^2 = sigma^2 h + n d^2
-/// shortfall = -sum_n w_n (m_n N(z_n) - s_n N'(z_n)) / q   at the x with P(r &lt; x) = q
+/// count     = intensity * years
+/// w(n)      = exp(-count) * count^n / n!
+/// m(n)      = -volatility^2 * years / 2 - count * jumps.Growth + n * jumps.Mean
+/// s(n)^2    = volatility^2 * years + n * jumps.Deviation^2
+/// z(n)      = (x - m(n)) / s(n)
+/// q         = sum over n of w(n) * N(z(n))
+/// shortfall = -(sum over n of w(n) * (m(n) * N(z(n)) - s(n) * N'(z(n)))) / q
 /// </code>
 /// <para>
 /// Source: derived for this project from the mixture of normals in R. C. Merton, "Option pricing when underlying stock
@@ -25,9 +34,9 @@ internal sealed class JumpTail
     private readonly double _mean;
     private readonly double _deviation;
 
-    /// <param name="years">Horizon h of the return, positive.</param>
-    /// <param name="volatility">Volatility sigma of the diffusion alone.</param>
-    /// <param name="intensity">Expected jumps l per year.</param>
+    /// <param name="years">Horizon of the return, positive.</param>
+    /// <param name="volatility">Volatility of the diffusion alone.</param>
+    /// <param name="intensity">Expected jumps per year.</param>
     /// <param name="jumps">Distribution of the jump sizes.</param>
     public JumpTail(double years, double volatility, double intensity, NormalJumps jumps)
     {

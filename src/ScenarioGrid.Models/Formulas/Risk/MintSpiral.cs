@@ -4,9 +4,15 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// The fall in a token's price when a stablecoin is redeemed for newly minted tokens that are sold immediately.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A redemption of X dollars mints tokens at the price that results from selling them. The log price falls by the
+/// impact times the share of the supply that is sold. With z = ln(new price / price):
+/// </para>
 /// <code>
-/// minted = X / P',   ln(P'/P) = -impact minted / supply        with q = impact X / (P supply):
-/// z = ln(P'/P) = -q e^(-z),   so z e^z = -q,   z in [-1, 0]
+/// minted     = X / new price
+/// z          = -impact * minted / supply
+/// q          = impact * X / (price * supply)
+/// z * exp(z) = -q
 /// </code>
 /// <para>
 /// A lower price means that more tokens are minted and sold per dollar redeemed. Above q = 1/e, no price clears the
@@ -39,8 +45,9 @@ internal static class MintSpiral
 
         for (var n = 0; n < Iterations; n++)
         {
-            var e = LaneMath.Exp(z);
-            z = Vec.Max(z - (z * e + pressure) / Vec.Max(e * (1 + z), 1e-12), -1.0);
+            var priceRatio = LaneMath.Exp(z);
+            var derivative = Vec.Max(priceRatio * (1 + z), 1e-12);
+            z = Vec.Max(z - (z * priceRatio + pressure) / derivative, -1.0);
         }
 
         return Vec.Min(z, 0);

@@ -5,16 +5,22 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// value, insurance fund and auto-deleveraging.
 /// </summary>
 /// <remarks>
-/// <para>An account has a quote balance Q (negative if it is in debt) and signed position sizes s.</para>
+/// <para>
+/// The symbols are defined on the parameters of the methods. Sizes and values are negative for short positions. The
+/// bankruptcy value is the proceeds at which closing a position uses up exactly its share of the account's collateral.
+/// Closing changes N by dN and M by dM.
+/// </para>
 /// <code>
-/// liquidation price           (Q - M') / (|s| f - s)         f maintenance fraction, M' maintenance of other positions
-/// adjusted bankruptcy rating  r = clip(a (1 - C/M), 0, 1)                   C net collateral, M maintenance of all
-/// fillable price              (N - r s m) / size                            N notional, m maintenance of the position
-/// bankruptcy value            -dN - C |dM| / M                              dN, dM: changes by closing
-/// insurance                   min(fill - bankruptcy, maxFee |fill|) where fill is at least bankruptcy,
-///                             else fill - bankruptcy, which the fund pays
-/// deleveraging                if the fund cannot pay, opposite positions are closed at the bankruptcy price
+/// liquidation price = (Q - M') / (|size| * f - size)
+/// rating            = clamp(a * (1 - C / M), 0, 1)
+/// fillable price    = (N - rating * s * m) / size
+/// bankruptcy value  = -dN - C * |dM| / M
+/// insurance change  = min(fill - bankruptcy value, maxFee * |fill|)
 /// </code>
+/// <para>
+/// The insurance fund pays a negative change. If it cannot, opposite positions are closed at the bankruptcy price,
+/// which is called auto-deleveraging.
+/// </para>
 /// <para>Source: dYdX v4 (x/subaccounts and x/clob liquidations): GetFillablePrice, GetBankruptcyPriceInQuoteQuantums,
 /// GetLiquidationInsuranceFundDelta, OffsetSubaccountPerpetualPosition; its documentation of liquidations for the
 /// liquidation price. Ranking by price gain times leverage: Hyperliquid.</para>

@@ -4,12 +4,21 @@ namespace ScenarioGrid.Models.Formulas.Risk;
 /// Risk budgeting: portfolio weights at which each token contributes a given share of the portfolio's risk.
 /// </summary>
 /// <remarks>
+/// <para>
+/// S is the covariance matrix, and b holds the risk shares. The vector x minimises the convex objective below. At the
+/// minimum, x[i] * (S * x)[i] = b[i], so the weights x / sum(x) have the required risk shares. The search starts from
+/// the previous solution, scaled to a volatility of 1.
+/// </para>
 /// <code>
-/// x         minimises x'Sx / 2 - sum b ln x,   so that x_i (Sx)_i = b_i;   w = x / sum x has the risk shares b
-/// start     x / sqrt(x'Sx), the best point on the ray from 0 through the previous solution
-/// gradient  g = b / x - Sx,   Newton step d = (S + diag(b / x^2))^-1 g,   l^2 = g'd / min b
-/// x'        = x + d,   or the damped step x + d / (1 + l) if l is above 1/4; both keep x above 0
+/// objective = dot(x, S * x) / 2 - sum of b[i] * ln(x[i])
+/// gradient  = b / x - S * x
+/// step      = inverse(S + diag(b / x^2)) * gradient
+/// decrement = sqrt(dot(gradient, step) / min(b))
 /// </code>
+/// <para>
+/// The gradient is stored with its sign reversed. If the decrement is above 1/4, the step is divided by 1 + decrement,
+/// which keeps x positive.
+/// </para>
 /// <para>
 /// Each path stops iterating on its own criterion, so its result does not depend on other paths. Matrices are stored in
 /// row-major order.
@@ -46,10 +55,10 @@ internal static class RiskBudget
             minBudget = Math.Min(minBudget, budget);
         }
 
-        var size = Volatility(covariance, x);
+        var startVolatility = Volatility(covariance, x);
         for (var a = 0; a < n; a++)
         {
-            x[a] /= size;
+            x[a] /= startVolatility;
         }
 
         var steps = 0;
@@ -60,7 +69,8 @@ internal static class RiskBudget
             for (var a = 0; a < n; a++)
             {
                 hessian[a * n + a] += budgets[a] / (x[a] * x[a]);
-                gradient[a] = step[a] = budgets[a] / x[a] - MultiplyRow(covariance, x, a);
+                gradient[a] = budgets[a] / x[a] - MultiplyRow(covariance, x, a);
+                step[a] = gradient[a];
             }
 
             SolveLinearSystem(hessian, step);
@@ -108,7 +118,7 @@ internal static class RiskBudget
         }
     }
 
-    /// <summary>Returns the volatility of a portfolio, sqrt(w'Sw).</summary>
+    /// <summary>Returns the volatility of a portfolio.</summary>
     public static Vec Volatility(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {
         var variance = Vec.Zero;
@@ -121,7 +131,7 @@ internal static class RiskBudget
     }
 
     /// <summary>
-    /// Returns the largest risk contribution w_a (Sw)_a of any token, as a share of the portfolio's variance.
+    /// Returns the largest risk contribution of any token, as a share of the portfolio's variance.
     /// </summary>
     public static Vec MaxRiskContribution(ReadOnlySpan<Vec> covariance, ReadOnlySpan<Vec> weights)
     {

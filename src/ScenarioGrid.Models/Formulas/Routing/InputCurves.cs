@@ -4,11 +4,19 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// The input that each venue absorbs before its marginal price falls to 1/w^2, as a piecewise linear function of w.
 /// </summary>
 /// <remarks>
-/// <para>Here w = 1/sqrt(marginal output per input, net of fees).</para>
+/// <para>
+/// Here w = 1 / sqrt(marginal output per input, net of fees), and gamma = 1 - fee. A curve consists of bins, each with
+/// a start and a slope. A bin of a <see cref="LiquidityLadder"/> keeps its start and its liquidity, both divided by
+/// sqrt(gamma). A constant-product pool is one bin without an end:
+/// </para>
 /// <code>
-/// bin of liquidity L from u to u' (LiquidityLadder), g = 1 - fee:   B = L/sqrt(g), from u/sqrt(g) to u'/sqrt(g)
-/// constant-product pool:   one bin, B = sqrt(R Q/g), from sqrt(R/(g Q)) to infinity
-/// input a(w) = sum B (clip(w) - from),   output = sum t/(from (from + t/B)) for the input t of each bin
+/// start = sqrt(reserveIn / (gamma * reserveOut))
+/// slope = sqrt(reserveIn * reserveOut / gamma)
+/// </code>
+/// <para>For a value of w within a bin:</para>
+/// <code>
+/// input  = slope * (w - start)
+/// output = input / (start * w)
 /// </code>
 /// <para>Source: see <see cref="WaterFilling"/>.</para>
 /// </remarks>
@@ -42,8 +50,8 @@ internal readonly ref struct InputCurves
     public Span<Vec> Usable { get; }
 
     /// <summary>
-    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma = 1
-    /// - fee must be in (0, 1].
+    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma must
+    /// be in (0, 1].
     /// </summary>
     public void SetPool(int venue, Vec reserveIn, Vec reserveOut, Vec gamma, Mask usable)
     {
@@ -61,8 +69,7 @@ internal readonly ref struct InputCurves
     }
 
     /// <summary>
-    /// Sets a venue to a liquidity ladder on the paths of <paramref name="isLadder"/>. Gamma = 1 - fee must be in (0,
-    /// 1].
+    /// Sets a venue to a liquidity ladder on the paths of <paramref name="isLadder"/>. Gamma must be in (0, 1].
     /// </summary>
     public void SetLadder(int venue, LiquidityLadder ladder, Vec gamma, Mask isLadder)
     {
@@ -113,10 +120,10 @@ internal readonly ref struct InputCurves
         {
             var from = BinStart(venue, bin);
             var slope = _slope[venue * Bins + bin];
-            var into = Vec.Min(remaining, BinCapacity(venue, bin));
-            remaining -= into;
-            var pays = (into > 0) & (slope > 0);
-            total += Vec.Where(pays, into / (from * (from + into / slope)));
+            var binInput = Vec.Min(remaining, BinCapacity(venue, bin));
+            remaining -= binInput;
+            var hasOutput = (binInput > 0) & (slope > 0);
+            total += Vec.Where(hasOutput, binInput / (from * (from + binInput / slope)));
         }
 
         return total;
@@ -149,12 +156,13 @@ internal readonly ref struct InputCurves
             var from = BinStart(venue, bin);
             var slope = _slope[venue * Bins + bin];
             var capacity = BinCapacity(venue, bin);
-            var into = Vec.Min(remaining, capacity);
-            remaining -= into;
-            var at = from + into / slope;
-            last = Vec.Select((into > slack) & (slope > 0), at, last);
-            var open = (capacity - into > slack) & (slope > 0) & Vec.Equal(next, double.PositiveInfinity);
-            next = Vec.Select(open, at, next);
+            var binInput = Vec.Min(remaining, capacity);
+            remaining -= binInput;
+            var wAfter = from + binInput / slope;
+            last = Vec.Select((binInput > slack) & (slope > 0), wAfter, last);
+            var hasRoom = (capacity - binInput > slack) & (slope > 0);
+            var isFirstWithRoom = hasRoom & Vec.Equal(next, double.PositiveInfinity);
+            next = Vec.Select(isFirstWithRoom, wAfter, next);
         }
 
         next = Vec.Select(amount < _limit[venue], next, double.PositiveInfinity);
@@ -194,9 +202,9 @@ internal readonly ref struct InputCurves
             for (var bin = 0; bin < Bins; bin++)
             {
                 var from = BinStart(v, bin);
-                var counts = usable & (from < double.PositiveInfinity);
-                low = Vec.Select(counts & (from < low), from, low);
-                high = Vec.Select(counts & (from > high), from, high);
+                var isBreakpoint = usable & (from < double.PositiveInfinity);
+                low = Vec.Select(isBreakpoint & (from < low), from, low);
+                high = Vec.Select(isBreakpoint & (from > high), from, high);
             }
 
             var end = Vec.Select(usable, LimitRoot(v), 0);
@@ -221,8 +229,8 @@ internal readonly ref struct InputCurves
         {
             var slope = _slope[venue * Bins + bin];
             var capacity = BinCapacity(venue, bin);
-            var ends = (slope > 0) & (remaining <= capacity) & (remaining < double.PositiveInfinity);
-            var isFirst = ends & Vec.Equal(root, double.PositiveInfinity);
+            var reachesLimit = (slope > 0) & (remaining <= capacity) & (remaining < double.PositiveInfinity);
+            var isFirst = reachesLimit & Vec.Equal(root, double.PositiveInfinity);
             root = Vec.Select(isFirst, BinStart(venue, bin) + remaining / slope, root);
             var isFinite = remaining < double.PositiveInfinity;
             remaining = Vec.Select(isFinite, remaining - Vec.Min(remaining, capacity), remaining);
@@ -239,10 +247,10 @@ internal readonly ref struct InputCurves
         Vec slope = 0;
         for (var v = 0; v < Venues; v++)
         {
-            var one = At(v, w);
-            total += one.Total;
-            intercept += one.Intercept;
-            slope += one.Slope;
+            var point = At(v, w);
+            total += point.Total;
+            intercept += point.Intercept;
+            slope += point.Slope;
         }
 
         return new InputCurvePoint(total, intercept, slope);
@@ -265,16 +273,16 @@ internal readonly ref struct InputCurves
             }
 
             var hasLiquidity = binSlope > 0;
-            var into = Vec.Where(hasLiquidity, Filled(venue, bin, w));
-            var isIn = (w >= from) & hasLiquidity;
+            var binInput = Vec.Where(hasLiquidity, Filled(venue, bin, w));
+            var isInBin = (w >= from) & hasLiquidity;
             if (bin < Bins - 1)
             {
-                isIn &= w < BinStart(venue, bin + 1);
+                isInBin &= w < BinStart(venue, bin + 1);
             }
 
-            total += into;
-            intercept += Vec.Select(isIn, -(binSlope * from), into);
-            slope += Vec.Where(isIn, binSlope);
+            total += binInput;
+            intercept += Vec.Select(isInBin, -(binSlope * from), binInput);
+            slope += Vec.Where(isInBin, binSlope);
         }
 
         var usable = Usable[venue] > 0;

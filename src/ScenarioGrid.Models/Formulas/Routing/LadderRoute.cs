@@ -1,16 +1,19 @@
 namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>
-/// A two-hop route through two liquidity ladders, treated as one ladder. The output of the first is the input of the
-/// second.
+/// A two-hop route through two venues, each described by a <see cref="LiquidityLadder"/>, treated as one ladder. The
+/// output of the first is the input of the second.
 /// </summary>
 /// <remarks>
 /// <para>
-/// With the u of each ladder divided by its starting value, the route has U = u1 u2, because prices multiply. For an
-/// input x to the first ladder, as long as both ladders stay within one bin:
+/// Let u1 and u2 be the square-root price coordinates of the two ladders, each divided by its starting value. The route
+/// has U = u1 * u2, because prices multiply. Suppose that both ladders stay within one bin. These bins start at s1 and
+/// s2 and have the liquidities L1 and L2. For an input x, and c units of second input per unit of first output:
 /// </para>
 /// <code>
-/// u1 = s1 + x/L1,   u2 = s2 + c L1 (1/s1 - 1/u1)/L2   so   U = u1 (s2 + c L1/(L2 s1)) - c L1/L2
+/// u1 = s1 + x / L1
+/// u2 = s2 + c * L1 * (1/s1 - 1/u1) / L2
+/// U  = u1 * (s2 + c * L1 / (L2 * s1)) - c * L1 / L2
 /// </code>
 /// <para>
 /// U is linear in x, so two bins of constant liquidity in series act as one such bin. The points of the two ladders
@@ -21,7 +24,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 internal static class LadderRoute
 {
     private const int Bins = LiquidityLadder.ExtendedBins;
-    private const int Ends = 2 * Bins + 1;
+    private const int Breakpoints = 2 * Bins + 1;
 
     /// <summary>Computes the net input to the first ladder that moves the price of the route to each point.</summary>
     /// <param name="first">Extended ladder that receives the input.</param>
@@ -34,30 +37,29 @@ internal static class LadderRoute
     public static void InputsUntil(
         in LiquidityLadder first, in LiquidityLadder second, Vec exchange, ReadOnlySpan<double> roots, Span<Vec> inputs)
     {
-        Span<Vec> filled = stackalloc Vec[Ends];
-        Span<Vec> moved = stackalloc Vec[Ends];
-        ComputeBreakpoints(first, second, exchange, filled, moved);
+        Span<Vec> breakInputs = stackalloc Vec[Breakpoints];
+        Span<Vec> breakRoots = stackalloc Vec[Breakpoints];
+        ComputeBreakpoints(first, second, exchange, breakInputs, breakRoots);
         for (var point = 0; point < roots.Length; point++)
         {
-            // Both lists increase with the input, so the bracket is the largest end below the root and the smallest
-            // above.
+            // Both lists increase with the input, so interpolate between the nearest breakpoints below and above.
             Vec root = roots[point];
             Vec low = 1;
             Vec from = 0;
             Vec high = double.PositiveInfinity;
             Vec to = double.PositiveInfinity;
-            for (var end = 0; end < Ends; end++)
+            for (var end = 0; end < Breakpoints; end++)
             {
-                var isBelow = moved[end] < root;
-                low = Vec.Select(isBelow, Vec.Max(low, moved[end]), low);
-                from = Vec.Select(isBelow, Vec.Max(from, filled[end]), from);
-                high = Vec.Select(isBelow, high, Vec.Min(high, moved[end]));
-                to = Vec.Select(isBelow, to, Vec.Min(to, filled[end]));
+                var isBelow = breakRoots[end] < root;
+                low = Vec.Select(isBelow, Vec.Max(low, breakRoots[end]), low);
+                from = Vec.Select(isBelow, Vec.Max(from, breakInputs[end]), from);
+                high = Vec.Select(isBelow, high, Vec.Min(high, breakRoots[end]));
+                to = Vec.Select(isBelow, to, Vec.Min(to, breakInputs[end]));
             }
 
             // An infinite end means that there is no more liquidity.
-            var more = Vec.Max(to - from, 0) * ((root - low) / (high - low));
-            inputs[point] = from + Vec.Where(high < double.PositiveInfinity, more);
+            var extraInput = Vec.Max(to - from, 0) * ((root - low) / (high - low));
+            inputs[point] = from + Vec.Where(high < double.PositiveInfinity, extraInput);
         }
     }
 
@@ -65,44 +67,48 @@ internal static class LadderRoute
     public static Vec InputFor(in LiquidityLadder ladder, Vec output)
     {
         Span<Vec> inverse = stackalloc Vec[Bins + 1];
-        Span<Vec> paid = stackalloc Vec[Bins + 1];
-        ComputeOutputs(ladder, inverse, paid);
-        return InvertOutput(output, ladder, inverse, paid).Input;
+        Span<Vec> outputs = stackalloc Vec[Bins + 1];
+        ComputeOutputs(ladder, inverse, outputs);
+        return InvertOutput(output, ladder, inverse, outputs).Input;
     }
 
     /// <summary>Computes the input and U at every point of both ladders.</summary>
     private static void ComputeBreakpoints(
-        in LiquidityLadder first, in LiquidityLadder second, Vec exchange, Span<Vec> filled, Span<Vec> moved)
+        in LiquidityLadder first,
+        in LiquidityLadder second,
+        Vec exchange,
+        Span<Vec> breakInputs,
+        Span<Vec> breakRoots)
     {
         Span<Vec> inverse = stackalloc Vec[Bins + 1];
-        Span<Vec> paid = stackalloc Vec[Bins + 1];
+        Span<Vec> outputs = stackalloc Vec[Bins + 1];
         var start = 1 / (first.Knots[0] * second.Knots[0]);
-        var back = 1 / exchange;
-        ComputeOutputs(first, inverse, paid);
+        var inverseExchange = 1 / exchange;
+        ComputeOutputs(first, inverse, outputs);
         for (var end = 0; end <= Bins; end++)
         {
-            filled[end] = first.Filled[end];
-            moved[end] = first.Knots[end] * second.RootAfter(paid[end] * exchange) * start;
+            breakInputs[end] = first.Filled[end];
+            breakRoots[end] = first.Knots[end] * second.RootAfter(outputs[end] * exchange) * start;
         }
 
         for (var bin = 0; bin < Bins; bin++)
         {
-            var output = second.Filled[bin + 1] * back;
-            var (input, root) = InvertOutput(output, first, inverse, paid);
-            filled[Bins + 1 + bin] = input;
-            moved[Bins + 1 + bin] = root * second.Knots[bin + 1] * start;
+            var output = second.Filled[bin + 1] * inverseExchange;
+            var (input, root) = InvertOutput(output, first, inverse, outputs);
+            breakInputs[Bins + 1 + bin] = input;
+            breakRoots[Bins + 1 + bin] = root * second.Knots[bin + 1] * start;
         }
     }
 
     /// <summary>Computes 1/u and the cumulative output at every point.</summary>
-    private static void ComputeOutputs(in LiquidityLadder ladder, Span<Vec> inverse, Span<Vec> paid)
+    private static void ComputeOutputs(in LiquidityLadder ladder, Span<Vec> inverse, Span<Vec> outputs)
     {
         inverse[0] = 1 / ladder.Knots[0];
-        paid[0] = Vec.Zero;
+        outputs[0] = Vec.Zero;
         for (var bin = 0; bin < Bins; bin++)
         {
             inverse[bin + 1] = 1 / ladder.Knots[bin + 1];
-            paid[bin + 1] = paid[bin] + ladder.Liquidity[bin] * (inverse[bin] - inverse[bin + 1]);
+            outputs[bin + 1] = outputs[bin] + ladder.Liquidity[bin] * (inverse[bin] - inverse[bin + 1]);
         }
     }
 
@@ -111,19 +117,20 @@ internal static class LadderRoute
     /// Beyond the last point, u is infinite.
     /// </summary>
     private static (Vec Input, Vec Root) InvertOutput(
-        Vec output, in LiquidityLadder ladder, ReadOnlySpan<Vec> inverse, ReadOnlySpan<Vec> paid)
+        Vec output, in LiquidityLadder ladder, ReadOnlySpan<Vec> inverse, ReadOnlySpan<Vec> outputs)
     {
         Vec input = 0;
         var root = ladder.Knots[0];
         for (var bin = 0; bin < Bins; bin++)
         {
-            var isIn = (output >= paid[bin]) & (paid[bin + 1] > paid[bin]);
-            var into = Vec.Min(output, paid[bin + 1]) - paid[bin];
-            var after = 1 / (inverse[bin] - into / ladder.Liquidity[bin]);
-            root = Vec.Select(isIn, after, root);
-            input = Vec.Select(isIn, ladder.Filled[bin] + ladder.Liquidity[bin] * (after - ladder.Knots[bin]), input);
+            var isInBin = (output >= outputs[bin]) & (outputs[bin + 1] > outputs[bin]);
+            var binOutput = Vec.Min(output, outputs[bin + 1]) - outputs[bin];
+            var after = 1 / (inverse[bin] - binOutput / ladder.Liquidity[bin]);
+            root = Vec.Select(isInBin, after, root);
+            var inputAfter = ladder.Filled[bin] + ladder.Liquidity[bin] * (after - ladder.Knots[bin]);
+            input = Vec.Select(isInBin, inputAfter, input);
         }
 
-        return (input, Vec.Select(output > paid[Bins], double.PositiveInfinity, root));
+        return (input, Vec.Select(output > outputs[Bins], double.PositiveInfinity, root));
     }
 }

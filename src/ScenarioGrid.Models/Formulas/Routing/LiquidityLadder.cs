@@ -13,12 +13,14 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// push the price up, u = sqrt(price). Bin j, between two adjacent points, has constant liquidity:
 /// </para>
 /// <code>
-/// L_j    = (D_j - D_j-1) / (u_j - u_j-1)          the last L also applies beyond the last point
-/// input  = L_j (u' - u),   output = L_j (1/u - 1/u') = input / (u u')
+/// L[j]   = (D[j] - D[j-1]) / (u[j] - u[j-1])
+/// input  = L[j] * (u after - u before)
+/// output = input / (u before * u after)
 /// </code>
 /// <para>
-/// A constant-product pool has L = sqrt(x y) in every bin, so its ladder reproduces it exactly. A bin without liquidity
-/// is a gap that the price jumps over. Input beyond all liquidity receives no output.
+/// The last liquidity also applies beyond the last point. A constant-product pool has the same L in every bin, so its
+/// ladder reproduces it exactly. A bin without liquidity is a gap that the price jumps over. Input beyond all liquidity
+/// receives no output.
 /// </para>
 /// <para>
 /// Ordinary orders stay within these points. Components that move the price further use the extended (long) ladder,
@@ -125,9 +127,9 @@ public readonly ref struct LiquidityLadder
         for (var bin = 0; bin < _liquidity.Length; bin++)
         {
             var u = _knots[bin];
-            var into = InputInBin(bin, input);
+            var binInput = InputInBin(bin, input);
             var liquidity = _liquidity[bin];
-            total += Vec.Where((into > 0) & (liquidity > 0), into / (u * (u + into / liquidity)));
+            total += Vec.Where((binInput > 0) & (liquidity > 0), binInput / (u * (u + binInput / liquidity)));
         }
 
         return total;
@@ -139,8 +141,8 @@ public readonly ref struct LiquidityLadder
         var root = _knots[0];
         for (var bin = 0; bin < _liquidity.Length; bin++)
         {
-            var into = InputInBin(bin, input);
-            root = Vec.Select(into > 0, _knots[bin] + into / _liquidity[bin], root);
+            var binInput = InputInBin(bin, input);
+            root = Vec.Select(binInput > 0, _knots[bin] + binInput / _liquidity[bin], root);
         }
 
         return root;

@@ -4,21 +4,29 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 
 /// <summary>The split of one order across venues that maximises its total output.</summary>
 /// <remarks>
-/// <para>Venue v pays out(a) = g a Q / (R + g a) for the input a, with reserves R (in) and Q (out):</para>
+/// <para>
+/// A leg is the part of the order that goes to one venue. For a constant-product pool, let gamma = 1 - fee. At the
+/// optimum, all active pools end at the same marginal price mu, in output per input. A pool is active if its initial
+/// price is above mu. Sums run over the active pools.
+/// </para>
 /// <code>
-/// w = R/g,  b = sqrt(R Q/g),  initial marginal price r = (b/w)^2 = g Q/R
-/// optimum:   sqrt(mu) = sum b / (X + sum w),  a = b/sqrt(mu) - w   over the active venues, those with r above mu
-/// total output of an active set:  sum Q - (sum b)^2 / (X + sum w)
-/// gain from one of its venues:    (a sum b)^2 / (w (X + sum w) (X + sum of the other w))
+/// weight          = reserveIn / gamma
+/// root            = sqrt(reserveIn * reserveOut / gamma)
+/// initial price   = (root / weight)^2
+/// depth           = order + sum of weight
+/// sqrt(mu)        = (sum of root) / depth
+/// input of a leg  = root / sqrt(mu) - weight
+/// gain from a leg = (input * sum of root)^2 / (weight * depth * (depth - weight))
 /// </code>
 /// <para>
-/// Removing a venue whose r is below mu raises mu. Repeated removal therefore finds the exact active set in at most one
-/// pass per venue. With gas costs, the leg whose gain falls furthest short of its gas is dropped and the split is
-/// solved again, until every leg covers its gas. This is a heuristic, so another set of legs may earn slightly more.
+/// Removing a pool whose initial price is below mu raises mu. Repeated removal therefore finds the exact active set in
+/// at most one pass per venue. With gas costs, the leg whose gain falls furthest short of its gas is dropped and the
+/// split is solved again, until every leg covers its gas. This is a heuristic, so another set of legs may earn slightly
+/// more.
 /// </para>
 /// <para>
-/// If any venue is a liquidity ladder or has an input limit, <see cref="WaterFilling"/> solves the split for all
-/// venues. Paths without such venues use the closed form.
+/// If any venue is a <see cref="LiquidityLadder"/> or has an input limit, <see cref="WaterFilling"/> solves the split
+/// for all venues. Paths without such venues use the closed form.
 /// </para>
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
@@ -81,8 +89,8 @@ public readonly ref struct OptimalSplit
     public ReadOnlySpan<Vec> ReserveIn => _reserveIn;
 
     /// <summary>
-    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma = 1
-    /// - fee must be in (0, 1].
+    /// Sets a venue to a constant-product pool. The reserves must be positive where the venue is usable, and gamma must
+    /// be in (0, 1].
     /// </summary>
     public void Set(int venue, Vec reserveIn, Vec reserveOut, Vec gamma, Mask usable)
     {
@@ -96,7 +104,8 @@ public readonly ref struct OptimalSplit
         if (_isGeneral)
         {
             _filling.Curves.SetPool(venue, reserveIn, reserveOut, gamma, usable);
-            _isLadder[venue] = _needsFilling[venue] = 0;
+            _needsFilling[venue] = 0;
+            _isLadder[venue] = 0;
         }
     }
 
@@ -122,24 +131,26 @@ public readonly ref struct OptimalSplit
     /// <summary>Returns the output of one venue for an input.</summary>
     public Vec AmountOut(int venue, Vec amount)
     {
-        var pool = ConstantProduct.AmountOut(amount, _reserveIn[venue], _reserveOut[venue], _gamma[venue]);
+        var poolResult = ConstantProduct.AmountOut(amount, _reserveIn[venue], _reserveOut[venue], _gamma[venue]);
         return _isGeneral
-            ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.AmountOut(venue, amount), pool)
-            : pool;
+            ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.AmountOut(venue, amount), poolResult)
+            : poolResult;
     }
 
     /// <summary>Returns the marginal output per input before the trade, or 0 where the venue is not usable.</summary>
     public Vec Price(int venue)
     {
-        var pool = _gamma[venue] * _reserveOut[venue] / _reserveIn[venue];
-        return _isGeneral ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.Price(venue), pool) : pool;
+        var poolResult = _gamma[venue] * _reserveOut[venue] / _reserveIn[venue];
+        return _isGeneral ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.Price(venue), poolResult) : poolResult;
     }
 
     /// <summary>Returns the input, at least 0, that lowers the marginal price of a venue to 1/w^2.</summary>
     public Vec InputUntil(int venue, Vec w)
     {
-        var pool = Vec.Where(_usable[venue] > 0, Vec.Max(_root[venue] * w - _weight[venue], 0));
-        return _isGeneral ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.InputUntil(venue, w), pool) : pool;
+        var poolResult = Vec.Where(_usable[venue] > 0, Vec.Max(_root[venue] * w - _weight[venue], 0));
+        return _isGeneral
+            ? Vec.Select(_isLadder[venue] > 0, _filling.Curves.InputUntil(venue, w), poolResult)
+            : poolResult;
     }
 
     /// <summary>Returns the total output of all venues for <see cref="Amounts"/>.</summary>
@@ -202,8 +213,8 @@ public readonly ref struct OptimalSplit
             for (var v = 0; v < Venues; v++)
             {
                 var active = Amounts[v] > 0;
-                var moved = sumRoot * Amounts[v];
-                var benefit = moved * moved / (_weight[v] * depth * (depth - _weight[v]));
+                var scaledInput = sumRoot * Amounts[v];
+                var benefit = scaledInput * scaledInput / (_weight[v] * depth * (depth - _weight[v]));
                 worst.Add(v, Vec.Where(active, gas - benefit));
                 legs += active.ToIndicator();
             }
@@ -263,14 +274,14 @@ public readonly ref struct OptimalSplit
         var rootFloor = Vec.Sqrt(best * (1 - limit));
         for (var v = 0; v < Venues; v++)
         {
-            var reach = Vec.Select(rootFloor > 0, _root[v] / rootFloor - _weight[v], double.PositiveInfinity);
+            var maxInput = Vec.Select(rootFloor > 0, _root[v] / rootFloor - _weight[v], double.PositiveInfinity);
             if (_isGeneral)
             {
-                reach = Vec.Select(_isLadder[v] > 0, _filling.Curves.InputUntil(v, 1 / rootFloor), reach);
-                reach = Vec.Min(reach, _filling.Curves.Limit(v));
+                maxInput = Vec.Select(_isLadder[v] > 0, _filling.Curves.InputUntil(v, 1 / rootFloor), maxInput);
+                maxInput = Vec.Min(maxInput, _filling.Curves.Limit(v));
             }
 
-            Amounts[v] = Vec.Where(_usable[v] > 0, Vec.Clamp(Amounts[v], 0, Vec.Max(reach, 0)));
+            Amounts[v] = Vec.Where(_usable[v] > 0, Vec.Clamp(Amounts[v], 0, Vec.Max(maxInput, 0)));
         }
     }
 

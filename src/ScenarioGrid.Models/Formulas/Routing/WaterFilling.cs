@@ -6,12 +6,13 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Let w = 1/sqrt(marginal output per input, net of fees). Each venue absorbs an input a(w) that is piecewise linear in
-/// w (see <see cref="InputCurves"/>). At the optimum, all venues in use end at the same w, and the dual price is mu =
-/// 1/w^2.
+/// Let w = 1 / sqrt(marginal output per input, net of fees). Each venue absorbs an input that is piecewise linear in w
+/// (see <see cref="InputCurves"/>). A leg is the part of the order that goes to one venue. At the optimum, the legs add
+/// up to the order, and all end at the same w and at the marginal price mu = 1/w^2. With sums over the bins that are
+/// partly filled:
 /// </para>
 /// <code>
-/// optimum:  sum over venues of a(w) = X;   on the bins in use   w = (X - full bins + sum B from)/sum B
+/// w = (order - input of the full bins + sum of slope * start) / (sum of slope)
 /// </code>
 /// <para>
 /// A bracketed Newton search finds the active bins. Each step applies the closed form to the current bins, so the last
@@ -79,34 +80,34 @@ internal readonly ref struct WaterFilling
     public Vec Solve(Vec order)
     {
         var w = FindWaterLevel(order);
-        Span<Vec> open = stackalloc Vec[Venues];
+        Span<Vec> slopes = stackalloc Vec[Venues];
         Vec total = 0;
-        Vec slopes = 0;
+        Vec totalSlope = 0;
         for (var v = 0; v < Venues; v++)
         {
             var amount = Vec.Where((Curves.Usable[v] > 0) & (order > 0), Curves.InputUntil(v, w));
             Amounts[v] = Vec.Min(amount, Curves.Limit(v));
             total += Amounts[v];
-            open[v] = Curves.At(v, w).Slope;
-            slopes += open[v];
+            slopes[v] = Curves.At(v, w).Slope;
+            totalSlope += slopes[v];
         }
 
         // Small legs are differences of large numbers. Give the rounding remainder to the venues that would take the
         // next unit, and then rescale those legs so that all legs add up to the order.
-        var remainder = Vec.Where((slopes > 0) & (order > 0), (order - total) / slopes);
-        Vec inOpen = 0;
-        Vec inClosed = 0;
+        var remainder = Vec.Where((totalSlope > 0) & (order > 0), (order - total) / totalSlope);
+        Vec inputWithRoom = 0;
+        Vec inputWithoutRoom = 0;
         for (var v = 0; v < Venues; v++)
         {
-            Amounts[v] = Vec.Clamp(Amounts[v] + remainder * open[v], 0, Curves.Limit(v));
-            inOpen += Vec.Where(open[v] > 0, Amounts[v]);
-            inClosed += Vec.Where(open[v] <= 0, Amounts[v]);
+            Amounts[v] = Vec.Clamp(Amounts[v] + remainder * slopes[v], 0, Curves.Limit(v));
+            inputWithRoom += Vec.Where(slopes[v] > 0, Amounts[v]);
+            inputWithoutRoom += Vec.Where(slopes[v] <= 0, Amounts[v]);
         }
 
-        var scale = Vec.Select(inOpen > 0, Vec.Max(order - inClosed, 0) / inOpen, 1);
+        var scale = Vec.Select(inputWithRoom > 0, Vec.Max(order - inputWithoutRoom, 0) / inputWithRoom, 1);
         for (var v = 0; v < Venues; v++)
         {
-            Amounts[v] = Vec.Select(open[v] > 0, Vec.Min(Amounts[v] * scale, Curves.Limit(v)), Amounts[v]);
+            Amounts[v] = Vec.Select(slopes[v] > 0, Vec.Min(Amounts[v] * scale, Curves.Limit(v)), Amounts[v]);
         }
 
         return w;
@@ -117,7 +118,7 @@ internal readonly ref struct WaterFilling
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
     public Vec Solve(Vec order, ReadOnlySpan<Vec> gas)
     {
-        Span<Vec> kept = stackalloc Vec[Venues];
+        Span<Vec> previousAmounts = stackalloc Vec[Venues];
         var w = Solve(order);
         var netOutput = NetOutput(gas);
         var done = order <= 0;
@@ -132,7 +133,7 @@ internal readonly ref struct WaterFilling
 
             for (var v = 0; v < Venues; v++)
             {
-                kept[v] = Amounts[v];
+                previousAmounts[v] = Amounts[v];
                 Curves.Usable[v] = Vec.Select(Vec.Equal(dropped, v), 0, Curves.Usable[v]);
             }
 
@@ -144,7 +145,7 @@ internal readonly ref struct WaterFilling
             for (var v = 0; v < Venues; v++)
             {
                 Curves.Usable[v] = Vec.Select(isWorse & Vec.Equal(dropped, v), 1, Curves.Usable[v]);
-                Amounts[v] = Vec.Select(done, kept[v], Amounts[v]);
+                Amounts[v] = Vec.Select(done, previousAmounts[v], Amounts[v]);
             }
 
             w = Vec.Select(done, w, wWithout);
@@ -178,15 +179,15 @@ internal readonly ref struct WaterFilling
     private Vec WorstLeg(Vec w, ReadOnlySpan<Vec> gas)
     {
         var worst = new VecReduce.ArgMax();
-        var all = Curves.At(w).Slope;
+        var totalSlope = Curves.At(w).Slope;
         Vec legs = 0;
         for (var v = 0; v < Venues; v++)
         {
             var amount = Amounts[v];
             var active = amount > 0;
-            var others = all - Curves.At(v, w).Slope;
-            var elsewhere = Vec.Where(others > 0, amount / (w * (w + amount / others)));
-            worst.Add(v, Vec.Where(active, gas[v] - (Curves.AmountOut(v, amount) - elsewhere)));
+            var otherSlope = totalSlope - Curves.At(v, w).Slope;
+            var outputElsewhere = Vec.Where(otherSlope > 0, amount / (w * (w + amount / otherSlope)));
+            worst.Add(v, Vec.Where(active, gas[v] - (Curves.AmountOut(v, amount) - outputElsewhere)));
             legs += active.ToIndicator();
         }
 
@@ -204,28 +205,28 @@ internal readonly ref struct WaterFilling
 
         // Beyond the last breakpoint the total is linear. A slope of zero means that no more input is accepted.
         var beyond = filled <= order;
-        var line = Vec.Select(slopeBeyond > 0, high + (order - filled) / slopeBeyond, high);
-        var w = Vec.Select(beyond, line, low);
+        var extrapolated = Vec.Select(slopeBeyond > 0, high + (order - filled) / slopeBeyond, high);
+        var w = Vec.Select(beyond, extrapolated, low);
         var done = beyond | (order <= 0);
         var below = low;
         var above = high;
         for (var step = 0; step < MaxSteps && !done.All; step++)
         {
             var (total, intercept, slope) = Curves.At(w);
-            var isDegraded = total <= order;
-            below = Vec.Select(isDegraded, Vec.Max(below, w), below);
-            above = Vec.Select(isDegraded, above, Vec.Min(above, w));
+            var isTooLow = total <= order;
+            below = Vec.Select(isTooLow, Vec.Max(below, w), below);
+            above = Vec.Select(isTooLow, above, Vec.Min(above, w));
             var newton = (order - intercept) / slope;
-            var near = Vec.Abs(newton - w) <= Rounding * w;
+            var hasConverged = Vec.Abs(newton - w) <= Rounding * w;
             var middle = 0.5 * (below + above);
             var inside = (slope > 0) & (newton > below) & (newton <= above);
 
             // Newton's method can converge slowly when deep and shallow bins alternate, so every fourth step bisects.
             // It also must not return to a start that was rounded to just before its bin, where the slope is zero.
             var next = step % 4 < 3 ? Vec.Select(inside, newton, middle) : middle;
-            next = Vec.Select(near & (slope > 0), newton, next);
+            next = Vec.Select(hasConverged & (slope > 0), newton, next);
             w = Vec.Select(done, w, next);
-            done |= near | (above - below <= Rounding * above);
+            done |= hasConverged | (above - below <= Rounding * above);
         }
 
         return w;

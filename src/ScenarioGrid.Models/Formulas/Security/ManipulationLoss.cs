@@ -2,9 +2,14 @@ namespace ScenarioGrid.Models.Formulas.Security;
 
 /// <summary>The cost to an attacker of moving the spot price of a constant-product pool for one block.</summary>
 /// <remarks>
+/// <para>
+/// The pool holds the value R on each side, and the attacker multiplies its spot price by q. Without fees, and valued
+/// at the fair price:
+/// </para>
 /// <code>
-/// pool with value R on each side, spot price multiplied by q, no fees:
-///     pays in R (sqrt(q) - 1), receives R (1 - 1/sqrt(q)), loses R (sqrt(q) - 1)^2 / sqrt(q) when arbitrage reverts it
+/// paid     = R * (sqrt(q) - 1)
+/// received = R * (1 - 1 / sqrt(q))
+/// loss     = paid - received = R * (sqrt(q) - 1)^2 / sqrt(q)
 /// </code>
 /// <para>Source: Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>

@@ -12,15 +12,22 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// averages, n is the time constant, a = 1 - exp(-1/n) is the weight of each block, and b = 1 - a.
 /// </para>
 /// <code>
-/// arithmetic     q = (n T - (n - m))/m                geometric      q = T^(n/m)          m at most n
-/// exponential    q = 1 + (T - 1)/(1 - b^m)            of ln price    q = T^(1/(1 - b^m))
-/// median         q = T if m is more than n/2, otherwise unreachable
-/// if the recorded log price moves at most L per block, block k records min(k L, ln q); with j = min(m, ln q/L):
-///   geometric    n ln T = L j(j + 1)/2 + (m - j) ln q
-///   arithmetic   n (T - 1) = sum over k to j of (e^(kL) - 1) + (m - j)(q - 1)
-///   of ln price  ln T = L b^(m-j) (j - b (1 - b^j)/a) + (1 - b^(m-j)) ln q
-///   exponential  the same sum with e^(kL) - 1, as a geometric series
+/// arithmetic mean:                  q = (n * T - (n - m)) / m
+/// geometric mean:                   q = T^(n / m)
+/// exponential average of price:     q = 1 + (T - 1) / (1 - b^m)
+/// exponential average of log price: q = T^(1 / (1 - b^m))
 /// </code>
+/// <para>
+/// In the first two equations, m is capped at n. A median needs q = T and m above n/2. A truncated oracle limits the
+/// move of the recorded log price to L per block, so block k records min(k * L, ln(q)). The limit binds for j = min(m,
+/// floor(ln(q) / L)) blocks:
+/// </para>
+/// <code>
+/// arithmetic mean:                  n * (T - 1) = (sum over k up to j of (exp(k * L) - 1)) + (m - j) * (q - 1)
+/// geometric mean:                   n * ln(T) = L * j * (j + 1) / 2 + (m - j) * ln(q)
+/// exponential average of log price: ln(T) = L * b^(m-j) * (j - b * (1 - b^j) / a) + (1 - b^(m-j)) * ln(q)
+/// </code>
+/// <para>The exponential average of the price sums exp(k * L) - 1 with the same weights, as a geometric series.</para>
 /// <para>
 /// A target below 1 needs a spot multiple below 1, and uses the same sums with -L in place of L. For an average of
 /// prices, a target is unreachable if it needs a q that is not positive. With a move limit, 60 bisection steps on [0,
@@ -56,10 +63,11 @@ internal static class ManipulationPlan
         var isExponential = averaging >= (double)Averaging.ExponentialGeometric;
         if (isExponential.Any)
         {
-            var moved = -LaneMath.Expm1(-held / window);
-            var ofLog = LaneMath.Exp(Vec.Clamp(logTarget / moved, -MaxLog, MaxLog));
-            var ofPrice = 1 + (target - 1) / moved;
-            var exponential = Vec.Select(Is(averaging, Averaging.ExponentialGeometric), ofLog, ofPrice);
+            var heldWeight = -LaneMath.Expm1(-held / window);
+            var logAverageSpot = LaneMath.Exp(Vec.Clamp(logTarget / heldWeight, -MaxLog, MaxLog));
+            var priceAverageSpot = 1 + (target - 1) / heldWeight;
+            var averagesLogs = Is(averaging, Averaging.ExponentialGeometric);
+            var exponential = Vec.Select(averagesLogs, logAverageSpot, priceAverageSpot);
             unlimited = Vec.Select(isExponential, exponential, unlimited);
         }
 
@@ -68,7 +76,8 @@ internal static class ManipulationPlan
         reachable = (q < MaxSpot) & (q > 1 / MaxSpot) & (!isMedian | (2 * held > window));
         q = Vec.Clamp(q, 1 / MaxSpot, MaxSpot);
         var isLimited = moveLimit > 0;
-        return isLimited.None ? q
+        return isLimited.None
+            ? q
             : Vec.Select(isLimited, SolveWithLimit(averaging, target, window, held, moveLimit, ref reachable), q);
     }
 
@@ -84,22 +93,22 @@ internal static class ManipulationPlan
     public static Vec OracleMove(Vec averaging, Vec logSpot, Vec window, Vec held, Vec moveLimit)
     {
         var isExponential = averaging >= (double)Averaging.ExponentialGeometric;
-        var ofPrice = Is(averaging, Averaging.Arithmetic) | Is(averaging, Averaging.ExponentialArithmetic);
+        var averagesPrices = Is(averaging, Averaging.Arithmetic) | Is(averaging, Averaging.ExponentialArithmetic);
         var blocks = Vec.Select(isExponential, held, Vec.Min(held, window));
         var j = Vec.Min(Vec.Floor(logSpot / moveLimit), blocks);
-        var rest = blocks - j;
-        var top = Vec.Select(ofPrice, LaneMath.Expm1(logSpot), logSpot);
+        var blocksAtSpot = blocks - j;
+        var fullMove = Vec.Select(averagesPrices, LaneMath.Expm1(logSpot), logSpot);
         var growth = LaneMath.Exp(Vec.Min(moveLimit, 40));
         var grown = LaneMath.Expm1(Vec.Min(j * moveLimit, MaxLog));
 
         // Closed-form sums over the blocks in which the move limit binds.
-        var climbed = Vec.Select(ofPrice, growth * grown / (growth - 1) - j, moveLimit * 0.5 * j * (j + 1));
-        var mean = (climbed + rest * top) / window;
+        var rampSum = Vec.Select(averagesPrices, growth * grown / (growth - 1) - j, moveLimit * 0.5 * j * (j + 1));
+        var mean = (rampSum + blocksAtSpot * fullMove) / window;
         var keep = LaneMath.Exp(-1.0 / window);
         var weight = -LaneMath.Expm1(-1.0 / window);
         var keptJ = LaneMath.Exp(-j / window);
-        var keptRest = LaneMath.Exp(-rest / window);
-        var ofLogs = moveLimit * (j - keep * (1 - keptJ) / weight);
+        var keptRest = LaneMath.Exp(-blocksAtSpot / window);
+        var logRamp = moveLimit * (j - keep * (1 - keptJ) / weight);
 
         // In a downward push the two ratios of the series can be almost equal, so their difference loses precision.
         var ratio = growth;
@@ -111,8 +120,8 @@ internal static class ManipulationPlan
             powers = Vec.Select(nearlyEqual, LaneMath.Exp(j * LaneMath.Log(ratio)), powers);
         }
 
-        var ofPrices = weight * growth * (powers - keptJ) / (ratio - keep) - (1 - keptJ);
-        var exponential = keptRest * Vec.Select(ofPrice, ofPrices, ofLogs) + (1 - keptRest) * top;
+        var priceRamp = weight * growth * (powers - keptJ) / (ratio - keep) - (1 - keptJ);
+        var exponential = keptRest * Vec.Select(averagesPrices, priceRamp, logRamp) + (1 - keptRest) * fullMove;
         return Vec.Select(isExponential, exponential, mean);
     }
 
@@ -123,9 +132,9 @@ internal static class ManipulationPlan
     {
         var logTarget = LaneMath.Log(new Vec(target));
         var isMedian = Is(averaging, Averaging.Median);
-        var ofPrice = Is(averaging, Averaging.Arithmetic) | Is(averaging, Averaging.ExponentialArithmetic);
+        var averagesPrices = Is(averaging, Averaging.Arithmetic) | Is(averaging, Averaging.ExponentialArithmetic);
         var sign = target < 1 ? -1.0 : 1.0;
-        var wanted = Vec.Select(ofPrice, sign * (target - 1), sign * logTarget);
+        var wanted = Vec.Select(averagesPrices, sign * (target - 1), sign * logTarget);
         var limit = Vec.Max(moveLimit, 1e-12);
         Vec low = 0;
         Vec high = MaxLog;
@@ -133,8 +142,8 @@ internal static class ManipulationPlan
         var enough = sign * OracleMove(averaging, sign * maxLogMove, window, held, sign * limit) >= wanted;
 
         // A median reaches the target once more than half of its window is at the target.
-        var climb = Vec.Floor(sign * logTarget / limit) + 1;
-        enough = (!isMedian & enough) | (isMedian & (2 * (held - climb) > window));
+        var rampBlocks = Vec.Floor(sign * logTarget / limit) + 1;
+        enough = (!isMedian & enough) | (isMedian & (2 * (held - rampBlocks) > window));
         reachable &= (moveLimit <= 0) | enough;
         for (var i = 0; i < 60; i++)
         {

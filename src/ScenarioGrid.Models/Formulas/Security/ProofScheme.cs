@@ -10,7 +10,7 @@ internal sealed record ProofScheme(
     HardnessAssumption Assumption, double Bits, double VerifyGas, double Bytes, double WrapSeconds)
 {
     private const double TransactionGas = 21_000;
-    private const double Selector = 4;
+    private const double SelectorBytes = 4;
     private const double InputBytes = 32;
 
     /// <summary>
@@ -26,12 +26,33 @@ internal sealed record ProofScheme(
     /// </remarks>
     public static ProofScheme From(ProofSystem system) => system switch
     {
-        ProofSystem.Groth => new(HardnessAssumption.Bn254, 100, Groth16Gas(1), Selector + 256 + InputBytes, 30),
-        ProofSystem.GrothBls =>
-            new(HardnessAssumption.Bls12381, 120, BlsPairingGas(4) + 12_000 + 375, Selector + 512 + InputBytes, 60),
-        ProofSystem.Plonk => new(HardnessAssumption.Bn254, 100, 300_000, Selector + 800 + InputBytes, 300),
-        ProofSystem.Stark => new(HardnessAssumption.Hash, 96, 2_500_000, Selector + 204_800 + InputBytes, 0),
-        _ => new(HardnessAssumption.Hash, 0, 0, 0, 0),
+        ProofSystem.Groth => new(
+            HardnessAssumption.Bn254,
+            Bits: 100,
+            VerifyGas: Groth16Gas(inputs: 1),
+            Bytes: SelectorBytes + 256 + InputBytes,
+            WrapSeconds: 30),
+
+        // Four pairings, plus one multiplication (12,000 gas) and one addition (375 gas) for the public input.
+        ProofSystem.GrothBls => new(
+            HardnessAssumption.Bls12381,
+            Bits: 120,
+            VerifyGas: BlsPairingGas(pairings: 4) + 12_000 + 375,
+            Bytes: SelectorBytes + 512 + InputBytes,
+            WrapSeconds: 60),
+        ProofSystem.Plonk => new(
+            HardnessAssumption.Bn254,
+            Bits: 100,
+            VerifyGas: 300_000,
+            Bytes: SelectorBytes + 800 + InputBytes,
+            WrapSeconds: 300),
+        ProofSystem.Stark => new(
+            HardnessAssumption.Hash,
+            Bits: 96,
+            VerifyGas: 2_500_000,
+            Bytes: SelectorBytes + 204_800 + InputBytes,
+            WrapSeconds: 0),
+        _ => new(HardnessAssumption.Hash, Bits: 0, VerifyGas: 0, Bytes: 0, WrapSeconds: 0),
     };
 
     /// <summary>Gas of the transaction that verifies a proof, assuming that all calldata bytes are non-zero.</summary>

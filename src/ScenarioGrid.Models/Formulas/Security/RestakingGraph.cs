@@ -8,14 +8,14 @@ namespace ScenarioGrid.Models.Formulas.Security;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A group B of operators can attack the set A of services in which it holds at least a share alpha of the stake. The
-/// attack is profitable if the value of A exceeds the stake of B. All groups are enumerated, so the number of operators
-/// must be small. Sets of operators and services are bit masks.
+/// A group of operators can attack each service in which it holds at least the service's threshold share of the stake.
+/// The attack is profitable if the value of these services exceeds the group's stake. In a cascade, the most profitable
+/// group attacks and loses its stake, repeatedly, until no attack is profitable. All groups are enumerated, so the
+/// number of operators must be small. Sets of operators and services are bit masks.
 /// </para>
 /// <code>
-/// buffer  = min over B of stake(B) / value(A) - 1
-/// cascade   the most profitable group attacks and loses its stake, repeatedly, until no attack is profitable
-/// bound   = (1 + 1/buffer) initial loss                     upper bound on the stake lost in a cascade
+/// buffer                     = (minimum over groups of stake / attackable value) - 1
+/// bound on the cascade's loss = (1 + 1 / buffer) * initialLoss
 /// </code>
 /// <para>Source: Durvasula and Roughgarden, "Robust restaking networks", arXiv:2407.21785.</para>
 /// </remarks>
@@ -49,13 +49,13 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
             compromised = compromised | attacked;
         }
 
-        var taken = 0.0;
+        var capturedValue = 0.0;
         for (var service = 0; service < services.Length; service++)
         {
-            taken += (compromised >> service & 1) * services[service].Value;
+            capturedValue += (compromised >> service & 1) * services[service].Value;
         }
 
-        return (StakeOf(stakes, lost), Math.Min(taken, 1));
+        return (StakeOf(stakes, lost), Math.Min(capturedValue, 1));
     }
 
     /// <summary>
@@ -70,8 +70,8 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
         {
             if ((group & lost) == 0)
             {
-                var (attacked, taken) = FindAttackable(stakes, services, group, lost, compromised);
-                var gain = taken * value - StakeOf(stakes, group);
+                var (attacked, capturedValue) = FindAttackable(stakes, services, group, lost, compromised);
+                var gain = capturedValue * value - StakeOf(stakes, group);
                 (best, maxGain) = gain > maxGain ? ((group, attacked), gain) : (best, maxGain);
             }
         }
@@ -85,8 +85,8 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
         var cheapest = double.PositiveInfinity;
         for (var group = 1; group < 1 << stakes.Length; group++)
         {
-            var (_, taken) = FindAttackable(stakes, services, group, 0, 0);
-            cheapest = taken > 0 ? Math.Min(cheapest, StakeOf(stakes, group) / taken) : cheapest;
+            var (_, capturedValue) = FindAttackable(stakes, services, group, 0, 0);
+            cheapest = capturedValue > 0 ? Math.Min(cheapest, StakeOf(stakes, group) / capturedValue) : cheapest;
         }
 
         return cheapest;
@@ -99,7 +99,7 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
         double[] stakes, RestakedService[] services, int group, int lost, int compromised)
     {
         var attacked = 0;
-        var taken = 0.0;
+        var capturedValue = 0.0;
         for (var service = 0; service < services.Length; service++)
         {
             var (serviceValue, threshold, operators) = services[service];
@@ -108,11 +108,11 @@ internal sealed class RestakingGraph(double[] stakes, RestakedService[] services
             if (isOpen && StakeOf(stakes, group & remaining) >= threshold * StakeOf(stakes, remaining) * (1 - 1e-12))
             {
                 attacked = attacked | 1 << service;
-                taken = taken + serviceValue;
+                capturedValue = capturedValue + serviceValue;
             }
         }
 
-        return (attacked, taken);
+        return (attacked, capturedValue);
     }
 
     private static double StakeOf(double[] stakes, int group)

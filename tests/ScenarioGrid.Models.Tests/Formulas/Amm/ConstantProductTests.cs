@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/amm.txt.
+/// </summary>
 public class ConstantProductTests
 {
     private static readonly Gen<double> Reserve = Gen.Double[1, 1e9];
@@ -10,17 +13,19 @@ public class ConstantProductTests
     [Fact]
     public void Output_equals_the_published_vectors()
     {
-        ReferenceCases.Check("A1", ConstantProduct.AmountOut(1, 5, 10, 0.997)[0]);
-        ReferenceCases.Check("A2", ConstantProduct.AmountOut(2, 5, 10, 0.997)[0]);
-        ReferenceCases.Check("A3", ConstantProduct.AmountOut(1, 10, 10, 0.997)[0]);
-        ReferenceCases.Check("A4", ConstantProduct.AmountOut(1, 100, 100, 0.997)[0]);
-        ReferenceCases.Check("A5", ConstantProduct.AmountOut(1, 1000, 1000, 0.997)[0]);
+        ReferenceCases.Check("A1", ConstantProduct.AmountOut(input: 1, reserveIn: 5, reserveOut: 10, gamma: 0.997)[0]);
+        ReferenceCases.Check("A2", ConstantProduct.AmountOut(input: 2, reserveIn: 5, reserveOut: 10, gamma: 0.997)[0]);
+        ReferenceCases.Check("A3", ConstantProduct.AmountOut(input: 1, reserveIn: 10, reserveOut: 10, gamma: 0.997)[0]);
+        ReferenceCases.Check(
+            "A4", ConstantProduct.AmountOut(input: 1, reserveIn: 100, reserveOut: 100, gamma: 0.997)[0]);
+        ReferenceCases.Check(
+            "A5", ConstantProduct.AmountOut(input: 1, reserveIn: 1000, reserveOut: 1000, gamma: 0.997)[0]);
     }
 
     [Fact]
     public void Arbitrage_equals_the_published_vector()
     {
-        var trade = ConstantProduct.ArbitrageTo(10.0, 1000.0, 0.997, 90.0);
+        var trade = ConstantProduct.ArbitrageTo(reserveBase: 10.0, reserveQuote: 1000.0, gamma: 0.997, fair: 90.0);
         ReferenceCases.Check("A6", trade.BaseIn[0], trade.QuoteOut[0]);
         Assert.Equal(0.0, trade.QuoteIn[0] + trade.BaseOut[0]);
     }
@@ -32,16 +37,20 @@ public class ConstantProductTests
         Assert.Equal(3.125e-4, ArbitrageLoss.ExpectedLoss(0.05, 1), 1e-7);
     }
 
-    // The fee phi is the parameter that the specification calls g.
+    // The volatility is 5 % a day, and a day has 7200 or 43,200 blocks. The fees are 30, 5 and 1 basis points.
     [Fact]
-    public void Trade_probability_equals_the_closed_form() => ReferenceCases.Check("A35",
-        ArbitrageLoss.TradeProbability(0.05, 7200, 30e-4), ArbitrageLoss.TradeProbability(0.05, 7200, 5e-4),
-        ArbitrageLoss.TradeProbability(0.05, 7200, 1e-4), ArbitrageLoss.TradeProbability(0.05, 43_200, 30e-4));
+    public void Trade_probability_equals_the_closed_form() => ReferenceCases.Check(
+        "A35",
+        ArbitrageLoss.TradeProbability(volatility: 0.05, blockRate: 7200, fee: 30e-4),
+        ArbitrageLoss.TradeProbability(volatility: 0.05, blockRate: 7200, fee: 5e-4),
+        ArbitrageLoss.TradeProbability(volatility: 0.05, blockRate: 7200, fee: 1e-4),
+        ArbitrageLoss.TradeProbability(volatility: 0.05, blockRate: 43_200, fee: 30e-4));
 
-    // Milionis et al. 2023 at 5 % a day, 30 bp, 12 s: 0.38110 bp a day (0.38163 by simulation).
+    // Milionis et al. (2023) give 0.38110 basis points a day for a daily volatility of 5 %, a fee of 0.3 % and 12 s
+    // blocks.
     [Fact]
     public void Arbitrage_rate_equals_the_closed_form() =>
-        Assert.Equal(0.38110e-4, ArbitrageLoss.ArbitrageRate(0.05, 7200, 30e-4), 5e-10);
+        Assert.Equal(0.38110e-4, ArbitrageLoss.ArbitrageRate(volatility: 0.05, blockRate: 7200, fee: 30e-4), 5e-10);
 
     [Fact]
     public void Depth_equals_the_closed_form() => ReferenceCases.Check("A37",
@@ -62,14 +71,18 @@ public class ConstantProductTests
     /// </summary>
     [Fact]
     public void A_sale_executes_below_the_spot_price() =>
-        Assert.Equal(19743.16068794123, ConstantProduct.AmountOut(10, 1000, 2e6, 0.997)[0], 1e-9);
+        Assert.Equal(
+            19743.16068794123,
+            ConstantProduct.AmountOut(input: 10, reserveIn: 1000, reserveOut: 2e6, gamma: 0.997)[0],
+            1e-9);
 
     [Fact]
     public void Input_and_output_are_inverse() =>
         Gen.Select(Gen.Double[1e-6, 1e6], Reserve, Reserve, Gamma).Sample((input, x, y, gamma) =>
         {
-            var back = ConstantProduct.AmountIn(ConstantProduct.AmountOut(input, x, y, gamma)[0], x, y, gamma)[0];
-            Assert.Equal(input, back, 1e-9 * input * (1 + input / x));
+            var recoveredInput = ConstantProduct.AmountIn(
+                ConstantProduct.AmountOut(input, x, y, gamma)[0], x, y, gamma)[0];
+            Assert.Equal(input, recoveredInput, 1e-9 * input * (1 + input / x));
         });
 
     [Fact]
@@ -84,17 +97,20 @@ public class ConstantProductTests
     public void A_larger_order_gets_a_worse_average_price() =>
         Gen.Select(Gen.Double[1, 1e6], Gen.Double[1.001, 10], Reserve, Reserve).Sample((input, factor, x, y) =>
         {
-            var small = ConstantProduct.AmountOut(input, x, y, 0.997)[0] / input;
-            var large = ConstantProduct.AmountOut(input * factor, x, y, 0.997)[0] / (input * factor);
+            var small = ConstantProduct.AmountOut(input, x, y, gamma: 0.997)[0] / input;
+            var large = ConstantProduct.AmountOut(input * factor, x, y, gamma: 0.997)[0] / (input * factor);
             Assert.True(large <= small);
         });
 
     [Fact]
     public void Scaling_reserves_and_order_scales_the_output() =>
-        Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Reserve).Sample((c, input, x, y) =>
+        Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Reserve).Sample((scale, input, x, y) =>
         {
-            var once = ConstantProduct.AmountOut(input, x, y, 0.997)[0];
-            Assert.Equal(c * once, ConstantProduct.AmountOut(c * input, c * x, c * y, 0.997)[0], 1e-13 * c * once);
+            var output = ConstantProduct.AmountOut(input, x, y, gamma: 0.997)[0];
+            Assert.Equal(
+                scale * output,
+                ConstantProduct.AmountOut(scale * input, scale * x, scale * y, gamma: 0.997)[0],
+                1e-13 * scale * output);
         });
 
     [Fact]
@@ -127,20 +143,20 @@ public class ConstantProductTests
     public void No_other_trade_size_earns_more_than_the_arbitrage() =>
         Gen.Select(Gen.Double[0.3, 3], Gen.Double[0.5, 1.5], Gen.Double[0.95, 0.9999]).Sample((move, size, gamma) =>
         {
-            var trade = ConstantProduct.ArbitrageTo(1000.0, 1000.0, gamma, move);
+            var trade = ConstantProduct.ArbitrageTo(reserveBase: 1000.0, reserveQuote: 1000.0, gamma, move);
             var quote = trade.QuoteIn[0] * size;
-            var coin = trade.BaseIn[0] * size;
-            var profit = ConstantProduct.AmountOut(quote, 1000, 1000, gamma)[0] * move - quote
-                + ConstantProduct.AmountOut(coin, 1000, 1000, gamma)[0] - coin * move;
+            var baseIn = trade.BaseIn[0] * size;
+            var profit = ConstantProduct.AmountOut(quote, reserveIn: 1000, reserveOut: 1000, gamma)[0] * move - quote
+                + ConstantProduct.AmountOut(baseIn, reserveIn: 1000, reserveOut: 1000, gamma)[0] - baseIn * move;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 
-    // Without a fee, the arbitrageur earns V (sqrt(R) - 1)^2 / 2 from a pool worth V when the price is multiplied by R.
+    // Without a fee, the arbitrageur earns pool value * (sqrt(move) - 1)^2 / 2. This pool is worth 200.
     [Fact]
     public void Arbitrage_profit_without_fee_is_half_the_squared_move_of_the_root_price() =>
         Gen.Double[0.2, 5].Sample(move =>
         {
-            var trade = ConstantProduct.ArbitrageTo(100.0, 100.0, 1.0, move);
+            var trade = ConstantProduct.ArbitrageTo(reserveBase: 100.0, reserveQuote: 100.0, gamma: 1.0, move);
             var root = Math.Sqrt(move) - 1;
             Assert.Equal(0.5 * 200 * root * root, trade.Profit[0], 1e-10);
         });

@@ -2,7 +2,9 @@ using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
-/// <summary>Tests of a single bin and of a position with a single range.</summary>
+/// <content>Tests of a single bin and of a position with a single range. A tick here is Uniswap's price step of 0.01 %,
+/// and a root is the square root of a price. The reference cases are in
+/// src/ScenarioGrid.Models/References/amm.txt.</content>
 public partial class LiquidityGridTests
 {
     private const double TwoTo96 = 79228162514264337593543950336.0;

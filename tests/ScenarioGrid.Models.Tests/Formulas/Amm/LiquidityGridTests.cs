@@ -2,62 +2,69 @@ using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/amm.txt.
+/// </summary>
 public partial class LiquidityGridTests
 {
-    private static readonly LiquidityGrid Full = Ticks([-887_220, 887_220], [2]);
+    private static readonly LiquidityGrid FullRange = CreateGrid([-887_220, 887_220], depths: [2]);
 
-    /// <summary>Three positions with a depth of 2: the full range, below tick -60 and above tick 60.</summary>
-    private static readonly LiquidityGrid Three = Ticks([-887_220, -60, 60, 887_220], [4, 2, 4]);
+    /// <summary>
+    /// Three positions with a depth of 2: the full range, below tick -60 and above tick 60. A tick here is Uniswap's
+    /// price step of 0.01 %.
+    /// </summary>
+    private static readonly LiquidityGrid ThreePositions = CreateGrid([-887_220, -60, 60, 887_220], [4, 2, 4]);
 
     private static readonly Gen<(double[] Edges, double[] Depths)> Bins = Gen.Select(
         Gen.Double[0.01, 0.5].Array[2, 20], Gen.Double[0.5, 100].Array[20], Gen.Int[0, 1].Array[20],
         (steps, depths, hasDepth) =>
         {
             double[] edges = [0.5, .. steps.Select((_, j) => 0.5 * Math.Exp(steps.Take(j + 1).Sum()))];
-            double[] kept = [.. steps.Select((_, j) => j == 1 ? 10 : depths[j] * hasDepth[j])];
-            return (edges, kept);
+            double[] binDepths = [.. steps.Select((_, j) => j == 1 ? 10 : depths[j] * hasDepth[j])];
+            return (edges, binDepths);
         });
 
+    // The factors 0.997, 0.9995 and 0.99 in these tests are 1 minus the fee.
     [Fact]
     public void Full_range_swaps_match_the_published_values()
     {
-        var sale = Full.SellBase(1, 0.997);
-        ReferenceCases.Check("A11", sale.Out[0], Tick(sale));
-        var exact = Full.SwapExactOutput(isBase: true, 1, 1);
-        ReferenceCases.Check("A12", exact.Taken[0] / 0.997, Tick(exact));
-        var down = Full.SwapToPrice(1, Math.Sqrt(0.5));
+        var sale = FullRange.SellBase(1, 0.997);
+        ReferenceCases.Check("A11", sale.Out[0], TickAfter(sale));
+        var exact = FullRange.SwapExactOutput(isBase: true, 1, 1);
+        ReferenceCases.Check("A12", exact.Taken[0] / 0.997, TickAfter(exact));
+        var down = FullRange.SwapToPrice(1, Math.Sqrt(0.5));
         ReferenceCases.Check("A13", down.Taken[0] / 0.997, down.Out[0]);
-        var up = Full.SwapToPrice(1, Math.Sqrt(2.5));
-        ReferenceCases.Check("A14", up.Taken[0] / 0.997, up.Out[0], Tick(up));
+        var up = FullRange.SwapToPrice(1, Math.Sqrt(2.5));
+        ReferenceCases.Check("A14", up.Taken[0] / 0.997, up.Out[0], TickAfter(up));
     }
 
     [Fact]
     public void Swaps_at_other_fees_and_prices_equal_the_published_ones()
     {
-        var sale = Full.SellBase(1, 0.9995);
-        var purchase = Full.BuyBase(1, 0.9995);
-        ReferenceCases.Check("A15", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
-        ReferenceCases.Check("A16", Full.SellBase(1, 0.99).Out[0]);
-        var highPriceSale = Full.SellBase(Math.Sqrt(10), 0.997);
-        ReferenceCases.Check("A17", highPriceSale.Out[0], Tick(highPriceSale));
+        var sale = FullRange.SellBase(1, 0.9995);
+        var purchase = FullRange.BuyBase(1, 0.9995);
+        ReferenceCases.Check("A15", sale.Out[0], TickAfter(sale), purchase.Out[0], TickAfter(purchase));
+        ReferenceCases.Check("A16", FullRange.SellBase(1, 0.99).Out[0]);
+        var highPriceSale = FullRange.SellBase(Math.Sqrt(10), 0.997);
+        ReferenceCases.Check("A17", highPriceSale.Out[0], TickAfter(highPriceSale));
     }
 
     [Fact]
     public void Swaps_over_several_positions_equal_the_published_ones()
     {
-        var sale = Three.SellBase(1, 0.997);
-        var purchase = Three.BuyBase(1, 0.997);
-        ReferenceCases.Check("A18", sale.Out[0], Tick(sale), purchase.Out[0], Tick(purchase));
-        var down = Three.SwapToPrice(1, Math.Sqrt(0.4));
+        var sale = ThreePositions.SellBase(1, 0.997);
+        var purchase = ThreePositions.BuyBase(1, 0.997);
+        ReferenceCases.Check("A18", sale.Out[0], TickAfter(sale), purchase.Out[0], TickAfter(purchase));
+        var down = ThreePositions.SwapToPrice(1, Math.Sqrt(0.4));
         ReferenceCases.Check("A19", down.Taken[0] / 0.997, down.Out[0]);
     }
 
     [Fact]
     public void A_swap_that_exhausts_the_liquidity_takes_only_the_input_it_can_use()
     {
-        var swap = Ticks([-10, 10], [2]).SellBase(1, 0.9995);
+        var swap = CreateGrid([-10, 10], [2]).SellBase(1, 0.9995);
         ReferenceCases.Check("A20", swap.Taken[0] / 0.9995, swap.Out[0]);
-        Assert.Equal(Ticks([-10, 10], [2]).Low, swap.Root[0], 1e-15);
+        Assert.Equal(CreateGrid([-10, 10], [2]).Low, swap.Root[0], 1e-15);
     }
 
     [Fact]
@@ -66,11 +73,11 @@ public partial class LiquidityGridTests
         {
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
-            var one = grid.SellBase(root, first);
-            var both = grid.SellBase(root, first + second);
-            var two = grid.SellBase(one.Root, second);
-            Assert.Equal(both.Out[0], one.Out[0] + two.Out[0], 1e-9);
-            Assert.Equal(both.Taken[0], one.Taken[0] + two.Taken[0], 1e-9);
+            var firstSale = grid.SellBase(root, first);
+            var combinedSale = grid.SellBase(root, first + second);
+            var secondSale = grid.SellBase(firstSale.Root, second);
+            Assert.Equal(combinedSale.Out[0], firstSale.Out[0] + secondSale.Out[0], 1e-9);
+            Assert.Equal(combinedSale.Taken[0], firstSale.Taken[0] + secondSale.Taken[0], 1e-9);
             var firstBuy = grid.BuyBase(root, first);
             var combinedBuy = grid.BuyBase(root, first + second);
             var secondBuy = grid.BuyBase(firstBuy.Root, second);
@@ -124,13 +131,13 @@ public partial class LiquidityGridTests
             var grid = new LiquidityGrid(bins.Edges, bins.Depths);
             var root = Math.Min(grid.Low + part * (grid.High - grid.Low), grid.High);
             var sale = grid.SellBase(root, amount);
-            var back = grid.SwapExactOutput(isBase: false, root, sale.Out);
-            Assert.Equal(sale.Taken[0], back.Taken[0], 1e-8);
+            var reverse = grid.SwapExactOutput(isBase: false, root, sale.Out);
+            Assert.Equal(sale.Taken[0], reverse.Taken[0], 1e-8);
             var purchase = grid.BuyBase(root, amount);
-            var again = grid.SwapExactOutput(isBase: true, root, purchase.Out);
-            Assert.Equal(purchase.Taken[0], again.Taken[0], 1e-8);
-            var to = grid.SwapToPrice(root, sale.Root);
-            Assert.Equal(sale.Out[0], to.Out[0], 1e-9);
+            var exactPurchase = grid.SwapExactOutput(isBase: true, root, purchase.Out);
+            Assert.Equal(purchase.Taken[0], exactPurchase.Taken[0], 1e-8);
+            var swapToPrice = grid.SwapToPrice(root, sale.Root);
+            Assert.Equal(sale.Out[0], swapToPrice.Out[0], 1e-9);
         });
 
     [Fact]
@@ -140,8 +147,8 @@ public partial class LiquidityGridTests
         var swap = grid.BuyBase(1.05, 10 * 0.05 + 0.5);
         Assert.Equal(1.55, swap.Root[0], 1e-14);
         Assert.Equal(0, grid.DepthAt(1.2)[0]);
-        var back = grid.SellBase(swap.Root, swap.Out);
-        Assert.Equal((1.05, 1.0), (Math.Round(back.Root[0], 12), Math.Round(back.Out[0], 12)));
+        var reverse = grid.SellBase(swap.Root, swap.Out);
+        Assert.Equal((1.05, 1.0), (Math.Round(reverse.Root[0], 12), Math.Round(reverse.Out[0], 12)));
         Assert.Equal(1.1, grid.BuyBase(1.05, 0.5).Root[0], 1e-14);
         Assert.Equal(1.5, grid.SellBase(1.6, LiquidityGrid.BaseBetween(1.5, 1.6, 10)[0]).Root[0], 1e-14);
     }
@@ -158,8 +165,8 @@ public partial class LiquidityGridTests
     private static string ErrorMessage(double[] edges, double[] depths) =>
         Assert.Throws<ArgumentException>(() => new LiquidityGrid(edges, depths)).Message;
 
-    private static LiquidityGrid Ticks(int[] ticks, double[] depths) =>
+    private static LiquidityGrid CreateGrid(int[] ticks, double[] depths) =>
         new([.. ticks.Select(LiquidityPosition.SqrtPriceAt)], depths);
 
-    private static double Tick(GridSwap swap) => LiquidityPosition.TickAt(swap.Root[0]);
+    private static double TickAfter(GridSwap swap) => LiquidityPosition.TickAt(swap.Root[0]);
 }

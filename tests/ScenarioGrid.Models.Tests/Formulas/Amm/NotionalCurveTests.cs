@@ -26,8 +26,8 @@ public class NotionalCurveTests
         double value, double from, double to, double years, double scalar, double sold)
     {
         var exchange = Math.Pow(from, years);
-        var each = value / (1 + 1 / exchange);
-        var curve = new NotionalCurve(each, each, Math.Log(from), years, scalar * years);
+        var reserve = value / (1 + 1 / exchange);
+        var curve = new NotionalCurve(reserve, reserve, Math.Log(from), years, scalar * years);
 
         Assert.Equal(sold, curve.SoldAt(Math.Pow(to, years))[0], 1e-10 * sold);
     }
@@ -37,7 +37,7 @@ public class NotionalCurveTests
     {
         foreach (var years in new[] { 1.0, 0.5, 0.1, 0.003 })
         {
-            var curve = new NotionalCurve(700, 400, 0.12, years, 40);
+            var curve = new NotionalCurve(tokens: 700, asset: 400, rate: 0.12, years, scalarRoot: 40);
             Assert.Equal(Math.Exp(0.12 * years), curve.ExchangeRateFor(0)[0], 1e-14);
         }
     }
@@ -47,7 +47,7 @@ public class NotionalCurveTests
         Gen.Double[0.01, 0.95], Gen.Double[0, 1], Gen.Double[0.003, 2], Gen.Double[1, 300]).Sample(
         (share, part, years, root) =>
         {
-            var curve = new NotionalCurve(1e6 * share, 1e6 * (1 - share), 0.1, years, root);
+            var curve = new NotionalCurve(1e6 * share, 1e6 * (1 - share), rate: 0.1, years, root);
             var maxTokens = Math.Max(-curve.SoldAt(1)[0], 0);
             var wanted = part * maxTokens;
             var paid = wanted / curve.ExchangeRateFor(-wanted)[0];
@@ -57,21 +57,21 @@ public class NotionalCurveTests
     [Fact]
     public void Many_small_trades_match_the_closed_form()
     {
-        var curve = new NotionalCurve(5e5, 5e5, 0.1, 0.5, 40);
+        var curve = new NotionalCurve(tokens: 5e5, asset: 5e5, rate: 0.1, years: 0.5, scalarRoot: 40);
         var target = Math.Exp(0.15 * 0.5);
         var (sold, price) = curve.MoveTo(target);
-        var small = curve;
+        var stepwise = curve;
         var paid = 0.0;
         for (var k = 0; k < 1000; k++)
         {
-            var each = sold[0] / 1000;
-            var got = each / small.ExchangeRateFor(each)[0];
-            small.Trade(each, got);
-            paid += got;
+            var tradeSize = sold[0] / 1000;
+            var received = tradeSize / stepwise.ExchangeRateFor(tradeSize)[0];
+            stepwise.Trade(tradeSize, received);
+            paid += received;
         }
 
         // Each trade recomputes the anchor from the pool's current balances.
-        Assert.Equal(0.15, small.Rate[0], 2e-4);
+        Assert.Equal(0.15, stepwise.Rate[0], 2e-4);
         Assert.Equal(paid, (sold * price)[0], 2e-3 * paid);
         curve.Trade(sold, sold * price);
         Assert.Equal(0.15, curve.Rate[0], 1e-12);

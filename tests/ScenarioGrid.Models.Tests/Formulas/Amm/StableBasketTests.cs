@@ -8,17 +8,17 @@ public class StableBasketTests
 
     [Fact]
     public void The_vectorised_curve_matches_the_general_n_coin_formulas() =>
-        Gen.Select(Gen.Int[2, 8], Gen.Double[-6, 6], Amplification).Sample((n, tilt, a) =>
+        Gen.Select(Gen.Int[2, 8], Gen.Double[-6, 6], Amplification).Sample((n, skew, a) =>
         {
-            var x = 1000 * Math.Exp(tilt);
+            var x = 1000 * Math.Exp(skew);
             double y = 1000 * (n - 1);
             var ann = a * n;
-            double[] all = [x, .. Enumerable.Repeat(1000.0, n - 1)];
+            double[] balances = [x, .. Enumerable.Repeat(1000.0, n - 1)];
             var basket = new StableBasket(ann, n);
-            var d = StableBalances.Invariant(all, ann);
+            var d = StableBalances.Invariant(balances, ann);
             Assert.Equal(d, basket.Invariant(x, y, x + y)[0], 1e-13 * d);
             Assert.Equal(d, basket.Invariant(x, y, 0.7 * d)[0], 1e-13 * d);
-            var price = StableBalances.Price(all, 0, 1, ann);
+            var price = StableBalances.Price(balances, i: 0, j: 1, ann);
             Assert.Equal(price, basket.Price(x, y, d)[0], 1e-11 * price);
             Assert.Equal(x, basket.FirstBalance(y, d)[0], 1e-9 * (x + y));
             Assert.Equal(y, basket.OtherBalances(x, d)[0], 1e-9 * (x + y));
@@ -26,19 +26,20 @@ public class StableBasketTests
 
     [Fact]
     public void A_basket_of_two_coins_matches_the_two_coin_curve() =>
-        Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-9, 5]).Sample((tilt, a, share) =>
+        Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-9, 5]).Sample((skew, a, share) =>
         {
-            var x = 1000 * Math.Exp(tilt);
+            var x = 1000 * Math.Exp(skew);
             double y = 1000;
             Vec ratio = 1;
-            Vec other = 1;
+            Vec basketRatio = 1;
             Vec d = StableBalances.Invariant([x, y], 2 * a);
             var pair = new StablePair(2 * a);
             var basket = new StableBasket(2 * a, 2);
             AssertClose(pair.Sell(share * x, x, y, d), basket.Sell(share * x, x, y, d));
             AssertClose(pair.Buy(share * y, x, y, d), basket.Buy(share * y, x, y, d));
             AssertClose(
-                pair.BalancesAtPrice(Math.Exp(tilt), ref ratio), basket.BalancesAtPrice(Math.Exp(tilt), ref other));
+                pair.BalancesAtPrice(Math.Exp(skew), ref ratio),
+                basket.BalancesAtPrice(Math.Exp(skew), ref basketRatio));
             Vec u = x / d[0];
             Vec v = y / d[0];
             var price = pair.Price(x, y, d);
@@ -58,28 +59,28 @@ public class StableBasketTests
     [InlineData(4e8, 2e8, 1e7)]
     [InlineData(1e8, 1e8, 9e7)]
     [InlineData(3e8, 1e8, 1e8)]
-    public void A_sale_matches_many_small_contract_swaps_into_each_other_coin(double x, double one, double input)
+    public void A_sale_matches_many_small_contract_swaps_into_each_other_coin(double x, double other, double input)
     {
         const int Slices = 2000;
         const double Ann = 6000;
-        double[] all = [x, one, one];
+        double[] balances = [x, other, other];
         for (var slice = 0; slice < Slices; slice++)
         {
             var to = 1 + slice % 2;
-            all[to] -= StableBalances.Out(all, 0, to, input / Slices, Ann);
-            all[0] += input / Slices;
+            balances[to] -= StableBalances.Out(balances, i: 0, to, input / Slices, Ann);
+            balances[0] += input / Slices;
         }
 
-        Vec d = StableBalances.Invariant([x, one, one], Ann);
-        var paid = new StableBasket(Ann, 3).Sell(input, x, 2 * one, d).Out[0];
-        Assert.Equal(2 * one - all[1] - all[2], paid, 1e-6 * paid);
+        Vec d = StableBalances.Invariant([x, other, other], Ann);
+        var paid = new StableBasket(Ann, 3).Sell(input, x, 2 * other, d).Out[0];
+        Assert.Equal(2 * other - balances[1] - balances[2], paid, 1e-6 * paid);
     }
 
     [Fact]
     public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
-        Gen.Select(Gen.Int[3, 8], Gen.Double[-3, 3], Amplification, Gen.Double[1e-6, 5]).Sample((n, tilt, a, share) =>
+        Gen.Select(Gen.Int[3, 8], Gen.Double[-3, 3], Amplification, Gen.Double[1e-6, 5]).Sample((n, skew, a, share) =>
         {
-            var x = 1000 * Math.Exp(tilt);
+            var x = 1000 * Math.Exp(skew);
             double y = 1000 * (n - 1);
             var basket = new StableBasket(a * n, n);
             var d = basket.Invariant(x, y, x + y);

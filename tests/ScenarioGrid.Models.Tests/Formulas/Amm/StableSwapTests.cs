@@ -3,16 +3,20 @@ using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/amm.txt.
+/// </summary>
 public class StableSwapTests
 {
     private static readonly Gen<double> Amplification = Gen.Double[0, 1].Select(u => 2 * Math.Pow(5e3, u));
 
+    // The factors 0.9996 and 0.9999 are 1 minus the fee.
     [Fact]
     public void Swaps_of_three_coins_equal_the_integer_simulation()
     {
         double[] even = [1e6, 1e6, 1e6];
-        var before = StableBalances.Out(even, 0, 1, 1e5, 300);
-        ReferenceCases.Check("A21", StableBalances.Invariant(even, 300), before * 0.9996, before);
+        var beforeFee = StableBalances.Out(even, i: 0, j: 1, input: 1e5, ann: 300);
+        ReferenceCases.Check("A21", StableBalances.Invariant(even, ann: 300), beforeFee * 0.9996, beforeFee);
         double[] uneven = [3e8, 4e8, 1e8];
         ReferenceCases.Check("A22",
             StableBalances.Invariant(uneven, 6000), StableBalances.Out(uneven, 1, 2, 1e7, 6000) * 0.9999);
@@ -21,17 +25,17 @@ public class StableSwapTests
     [Fact]
     public void A_large_swap_of_two_coins_equals_the_integer_simulation()
     {
-        ReferenceCases.Check("A23", StableBalances.Out([1.5e8, 1.5e8], 0, 1, 8.5e7, 200));
+        ReferenceCases.Check("A23", StableBalances.Out([1.5e8, 1.5e8], i: 0, j: 1, input: 8.5e7, ann: 200));
         Assert.Equal(84313595.928905553, Pair(200).Sell(8.5e7, 1.5e8, 1.5e8, 3e8).Out[0], 1e-5);
     }
 
     [Fact]
     public void The_published_balances_of_2022_give_the_published_discount()
     {
-        ReferenceCases.Check("A30", StableBalances.Price([68.3, 31.7], 0, 1, 100));
-        ReferenceCases.Check("A31", StableBalances.Price([491_000, 111_300], 0, 1, 100));
-        Assert.Equal(0.98, StableBalances.Price([68.3, 31.7], 0, 1, 100), 0.005);
-        Assert.InRange(StableBalances.Price([491_000, 111_300], 0, 1, 100), 0.93, 0.945);
+        ReferenceCases.Check("A30", StableBalances.Price([68.3, 31.7], i: 0, j: 1, ann: 100));
+        ReferenceCases.Check("A31", StableBalances.Price([491_000, 111_300], i: 0, j: 1, ann: 100));
+        Assert.Equal(0.98, StableBalances.Price([68.3, 31.7], i: 0, j: 1, ann: 100), 0.005);
+        Assert.InRange(StableBalances.Price([491_000, 111_300], i: 0, j: 1, ann: 100), 0.93, 0.945);
     }
 
     [Fact]
@@ -40,15 +44,15 @@ public class StableSwapTests
         double[] balances = [73.79, 13.16, 13.05];
         ReferenceCases.Check("A38",
             StableBalances.Price(balances, 0, 1, 6000), StableBalances.Price(balances, 0, 2, 6000));
-        Assert.Equal(0.997, StableBalances.Price(balances, 0, 1, 6000), 0.0005);
+        Assert.Equal(0.997, StableBalances.Price(balances, i: 0, j: 1, ann: 6000), 0.0005);
     }
 
     [Fact]
     public void The_price_is_flat_and_then_falls_off()
     {
         double[] shares = [0.6, 0.7, 0.8, 0.9, 0.95];
-        ReferenceCases.Check("A32", [.. shares.Select(s => StableBalances.Price([s, 1 - s], 0, 1, 200))]);
-        ReferenceCases.Check("A33", [.. shares.Select(s => StableBalances.Price([s, 1 - s], 0, 1, 4000))]);
+        ReferenceCases.Check("A32", [.. shares.Select(s => StableBalances.Price([s, 1 - s], i: 0, j: 1, ann: 200))]);
+        ReferenceCases.Check("A33", [.. shares.Select(s => StableBalances.Price([s, 1 - s], i: 0, j: 1, ann: 4000))]);
     }
 
     // The reference is tests/simulation.py of curve-contract @574f4402, in integers with 18 decimals.
@@ -59,34 +63,34 @@ public class StableSwapTests
             {
                 double[] balances = [.. spread.Take(n).Select(s => Math.Round(1e6 * Math.Exp(s)))];
                 var input = Math.Round(share * balances[0]);
-                BigInteger[] whole = [.. balances.Select(b => new BigInteger(b) * BigInteger.Pow(10, 18))];
-                var d = ContractInvariant(whole, a * n);
+                BigInteger[] wei = [.. balances.Select(b => new BigInteger(b) * BigInteger.Pow(10, 18))];
+                var d = ContractInvariant(wei, a * n);
                 Assert.Equal(ToDouble(d), StableBalances.Invariant(balances, a * n), 1e-13 * ToDouble(d));
-                var expected = ToDouble(ContractOut(whole, 0, n - 1, new BigInteger(input) * BigInteger.Pow(10, 18),
-                    a * n));
-                Assert.Equal(expected, StableBalances.Out(balances, 0, n - 1, input, a * n), 1e-11 * balances[^1]);
+                var inputWei = new BigInteger(input) * BigInteger.Pow(10, 18);
+                var expected = ToDouble(ContractOut(wei, 0, n - 1, inputWei, a * n));
+                Assert.Equal(expected, StableBalances.Out(balances, i: 0, n - 1, input, a * n), 1e-11 * balances[^1]);
             }, iter: 300);
 
     [Fact]
     public void The_vectorised_two_coin_curve_matches_the_general_formulas() =>
-        Gen.Select(Gen.Double[-6, 6], Amplification, Gen.Double[1e-9, 10]).Sample((tilt, ann, share) =>
+        Gen.Select(Gen.Double[-6, 6], Amplification, Gen.Double[1e-9, 10]).Sample((logRatio, ann, share) =>
         {
-            var x = 1000 * Math.Exp(tilt);
+            var x = 1000 * Math.Exp(logRatio);
             double y = 1000;
             var d = StableBalances.Invariant([x, y], ann);
             Assert.Equal(d, Pair(ann).Invariant(x, y, x + y)[0], 1e-13 * d);
             Assert.Equal(d, Pair(ann).Invariant(x, y, 0.3 * d)[0], 1e-13 * d);
-            Assert.Equal(StableBalances.Price([x, y], 0, 1, ann), Pair(ann).Price(x, y, d)[0], 1e-11);
+            Assert.Equal(StableBalances.Price([x, y], i: 0, j: 1, ann), Pair(ann).Price(x, y, d)[0], 1e-11);
             Assert.Equal(y, Pair(ann).OtherBalances(x, d)[0], 1e-9 * y);
-            var expected = StableBalances.Out([x, y], 0, 1, share * x, ann);
+            var expected = StableBalances.Out([x, y], i: 0, j: 1, share * x, ann);
             Assert.Equal(expected, Pair(ann).Sell(share * x, x, y, d).Out[0], 1e-9 * y);
         });
 
     [Fact]
     public void A_swap_preserves_the_invariant_and_a_small_swap_executes_at_the_spot_price() =>
-        Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-6, 5]).Sample((tilt, ann, share) =>
+        Gen.Select(Gen.Double[-4, 4], Amplification, Gen.Double[1e-6, 5]).Sample((logRatio, ann, share) =>
         {
-            var x = 1000 * Math.Exp(tilt);
+            var x = 1000 * Math.Exp(logRatio);
             double y = 1000;
             Vec d = StableBalances.Invariant([x, y], ann);
             var paid = Pair(ann).Sell(share * x, x, y, d).Out[0];
@@ -105,8 +109,7 @@ public class StableSwapTests
             Assert.Equal(price, Pair(ann).Price(x, y, 1.0)[0], 1e-9 * Math.Max(price, 1 / price) * price);
         }, iter: 10_000);
 
-    // The reference is the specification's method: 60 bisection steps on the input, until the marginal price equals the
-    // target.
+    // The reference uses 60 bisection steps on the input, until the marginal price equals the target.
     [Fact]
     public void The_balances_for_a_price_match_a_bisection_search() =>
         Gen.Select(Gen.Double[-3, 0], Amplification).Sample((log, ann) =>
@@ -133,7 +136,7 @@ public class StableSwapTests
             (double Share, double Price) At(double x)
             {
                 var y = Pair(ann).OtherBalances(x, 1.0)[0];
-                return (x / (x + y), StableBalances.Price([x, y], 0, 1, ann));
+                return (x / (x + y), StableBalances.Price([x, y], i: 0, j: 1, ann));
             }
 
             const double Step = 1e-5;
@@ -151,8 +154,8 @@ public class StableSwapTests
     public void At_an_amplification_of_100_a_run_is_self_reinforcing_above_a_share_of_nine_tenths(
         double share, bool selfReinforcing)
     {
-        var price = StableBalances.Price([share, 1 - share], 0, 1, 200);
-        var d = StableBalances.Invariant([share, 1 - share], 200);
+        var price = StableBalances.Price([share, 1 - share], i: 0, j: 1, ann: 200);
+        var d = StableBalances.Invariant([share, 1 - share], ann: 200);
         Assert.Equal(selfReinforcing, Pair(200).PricePerShare(share / d, (1 - share) / d, price)[0] > 1);
     }
 
@@ -178,8 +181,8 @@ public class StableSwapTests
 
         Assert.True(double.IsNaN(Pair(200).Invariant(0, 1, 1)[0]));
         Assert.Contains("balance 0 is 0", Assert.Throws<ArgumentException>(
-            () => StableBalances.Invariant([0, 1], 200)).Message, StringComparison.Ordinal);
-        Assert.Throws<ArgumentException>(() => StableBalances.Invariant([1], 200));
+            () => StableBalances.Invariant([0, 1], ann: 200)).Message, StringComparison.Ordinal);
+        Assert.Throws<ArgumentException>(() => StableBalances.Invariant([1], ann: 200));
     }
 
     private static StablePair Pair(double ann) => new(ann);

@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Amm;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/amm.txt.
+/// </summary>
 public class WeightedPoolTests
 {
     private static readonly Gen<double> Reserve = Gen.Double[1, 1e9];
@@ -29,9 +32,9 @@ public class WeightedPoolTests
         Gen.Select(Gen.Double[1e-6, 2], Reserve, Reserve, Weight).Sample((share, x, y, w) =>
         {
             var power = w / (1 - w);
-            var back = WeightedPool.AmountIn(
+            var recoveredInput = WeightedPool.AmountIn(
                 WeightedPool.AmountOut(share * x, x, y, power, 0.997)[0], x, y, power, 0.997)[0];
-            Assert.Equal(share * x, back, 1e-7 * share * x);
+            Assert.Equal(share * x, recoveredInput, 1e-7 * share * x);
         });
 
     [Fact]
@@ -51,23 +54,24 @@ public class WeightedPoolTests
     public void Scaling_reserves_and_order_scales_the_output() =>
         Gen.Select(Gen.Double[1e-3, 1e3], Gen.Double[1, 1e6], Reserve, Weight).Sample((c, input, x, w) =>
         {
-            var once = WeightedPool.AmountOut(input, x, 2 * x, w / (1 - w), 0.997)[0];
+            var output = WeightedPool.AmountOut(input, x, 2 * x, w / (1 - w), 0.997)[0];
             var scaled = WeightedPool.AmountOut(c * input, c * x, 2 * c * x, w / (1 - w), 0.997)[0];
-            Assert.Equal(c * once, scaled, 1e-12 * c * once);
+            Assert.Equal(c * output, scaled, 1e-12 * c * output);
         });
 
     [Fact]
     public void Arbitrage_with_equal_weights_is_that_of_the_constant_product() =>
         Gen.Select(Gen.Double[0.2, 5], Gen.Double[0.9, 0.9999]).Sample((move, gamma) =>
         {
-            var expected = ConstantProduct.ArbitrageTo(1000.0, 3000.0, gamma, 3 * move);
-            var trade = WeightedPool.ArbitrageTo(1000.0, 3000.0, 0.5, gamma, 3 * move);
+            var expected = ConstantProduct.ArbitrageTo(reserveBase: 1000.0, reserveQuote: 3000.0, gamma, 3 * move);
+            var trade = WeightedPool.ArbitrageTo(
+                reserveBase: 1000.0, reserveQuote: 3000.0, weightBase: 0.5, gamma, 3 * move);
             Assert.Equal(expected.QuoteIn[0], trade.QuoteIn[0], 1e-9);
             Assert.Equal(expected.BaseIn[0], trade.BaseIn[0], 1e-9);
             Assert.Equal(expected.Profit[0], trade.Profit[0], 1e-9);
         });
 
-    // CFMMRouter.jl, geom_arb_delta: ((g m eta R2 R1^eta)^(1/(eta + 1)) - R1)/g with eta = w1/w2 and m = p2/p1.
+    // The expected input follows geom_arb_delta in CFMMRouter.jl, where eta is the ratio of the weights.
     [Fact]
     public void Arbitrage_matches_the_formula_of_CFMMRouter() =>
         Gen.Select(Gen.Double[0.1, 10], Weight, Gen.Double[0.9, 1]).Sample((fair, w, gamma) =>
@@ -75,10 +79,10 @@ public class WeightedPoolTests
             const double Coins = 100;
             const double Quote = 300;
             var eta = (1 - w) / w;
-            var pays = Math.Max((Math.Pow(gamma * fair * eta * Coins * Math.Pow(Quote, eta), 1 / (eta + 1)) - Quote)
-                / gamma, 0);
+            var newQuote = Math.Pow(gamma * fair * eta * Coins * Math.Pow(Quote, eta), 1 / (eta + 1));
+            var quoteIn = Math.Max((newQuote - Quote) / gamma, 0);
             var trade = WeightedPool.ArbitrageTo(Coins, Quote, w, gamma, fair);
-            Assert.Equal(pays, trade.QuoteIn[0], 1e-9 * (1 + pays));
+            Assert.Equal(quoteIn, trade.QuoteIn[0], 1e-9 * (1 + quoteIn));
 
             // At the edge of the no-arbitrage band, the trade is only a rounding error.
             Assert.InRange(trade.Profit[0], -1e-15 * (Quote + Coins * fair), double.PositiveInfinity);
@@ -88,11 +92,11 @@ public class WeightedPoolTests
     public void No_other_trade_size_earns_more_than_the_arbitrage() =>
         Gen.Select(Gen.Double[0.3, 3], Gen.Double[0.5, 1.5], Weight).Sample((fair, size, w) =>
         {
-            var trade = WeightedPool.ArbitrageTo(1000.0, 1000.0, w, 0.997, fair);
+            var trade = WeightedPool.ArbitrageTo(reserveBase: 1000.0, reserveQuote: 1000.0, w, gamma: 0.997, fair);
             var quote = trade.QuoteIn[0] * size;
-            var coin = trade.BaseIn[0] * size;
+            var baseIn = trade.BaseIn[0] * size;
             var profit = WeightedPool.AmountOut(quote, 1000, 1000, (1 - w) / w, 0.997)[0] * fair - quote
-                + WeightedPool.AmountOut(coin, 1000, 1000, w / (1 - w), 0.997)[0] - coin * fair;
+                + WeightedPool.AmountOut(baseIn, 1000, 1000, w / (1 - w), 0.997)[0] - baseIn * fair;
             Assert.True(profit <= trade.Profit[0] + 1e-9, $"{profit:R} > {trade.Profit[0]:R}");
         });
 

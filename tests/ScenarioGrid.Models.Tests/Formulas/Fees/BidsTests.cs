@@ -2,9 +2,11 @@ using ScenarioGrid.Models.Formulas.Fees;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Fees;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/lending.txt.
+/// </summary>
 public class BidsTests
 {
-    // Reference case C20.
     [Fact]
     public void The_share_of_zero_bid_auctions_implies_the_number_of_bidders() =>
         ReferenceCases.Check("C20", SoleBidder.Bidders(0.36), SoleBidder.Bidders(0.01));
@@ -15,14 +17,14 @@ public class BidsTests
         {
             var term = Math.Exp(-bidders);
             var sum = 0.0;
-            var all = 0.0;
+            var probability = 0.0;
             for (var n = 1; n < 200; n++)
             {
                 term *= bidders / n;
-                (sum, all) = n < 2 ? (sum, all) : (sum + term * 2 / (n + 1), all + term);
+                (sum, probability) = n < 2 ? (sum, probability) : (sum + term * 2 / (n + 1), probability + term);
             }
 
-            Assert.Equal(sum / all, Bids.ExpectedSecondLowestMargin(bidders)[0], 1e-9 / bidders);
+            Assert.Equal(sum / probability, Bids.ExpectedSecondLowestMargin(bidders)[0], 1e-9 / bidders);
         });
 
     [Fact]

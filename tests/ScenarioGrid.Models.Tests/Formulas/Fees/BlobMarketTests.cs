@@ -7,7 +7,11 @@ public class BlobMarketTests
     private const long Target = 6 * BlobMarket.BlobGas;
     private const long Max = 9 * BlobMarket.BlobGas;
 
-    private static readonly BlobMarket Prague = new(6, 9, BaseFee.PragueUpdateFraction, 0.5, 1);
+    /// <summary>
+    /// Ethereum's blob market after the Prague upgrade, with demand specified at a fee of 1 gwei (1e9 wei).
+    /// </summary>
+    private static readonly BlobMarket Prague =
+        new(target: 6, maxBlobs: 9, BaseFee.PragueUpdateFraction, elasticity: 0.5, reference: 1);
 
     [Theory]
     [InlineData(2)]
@@ -15,18 +19,18 @@ public class BlobMarketTests
     [InlineData(30)]
     public void The_fee_converges_to_the_level_at_which_demand_equals_the_target(double demand)
     {
-        var level = Math.Log(1e9 * demand * demand);
+        var equilibrium = Math.Log(1e9 * demand * demand);
         Vec shortTicks = Math.Log(1e9);
         var longTick = shortTicks;
         for (var tick = 0; tick < 1000; tick++)
         {
-            shortTicks = Prague.Next(shortTicks, 1, demand, 1);
+            shortTicks = Prague.Next(shortTicks, slots: 1, demand, proposing: 1);
         }
 
-        longTick = Prague.Next(longTick, 1000, demand, 1);
-        Assert.Equal(level, shortTicks[0], 1e-9);
-        Assert.Equal(level, longTick[0], 1e-9);
-        Assert.Equal(level, Prague.EquilibriumLogFee(demand), 1e-12);
+        longTick = Prague.Next(longTick, slots: 1000, demand, proposing: 1);
+        Assert.Equal(equilibrium, shortTicks[0], 1e-9);
+        Assert.Equal(equilibrium, longTick[0], 1e-9);
+        Assert.Equal(equilibrium, Prague.EquilibriumLogFee(demand), 1e-12);
         Assert.Equal(demand * demand, BlobMarket.Fee(longTick)[0], 1e-8 * demand * demand);
     }
 
@@ -45,7 +49,7 @@ public class BlobMarketTests
                 excess = BaseFee.NextExcessBlobGas(excess, used, Target);
             }
 
-            var log = Prague.Next(Math.Log(1e9), blocks, demand, 1)[0];
+            var log = Prague.Next(Math.Log(1e9), blocks, demand, proposing: 1)[0];
             Assert.Equal((double)excess / BaseFee.PragueUpdateFraction, log, 0.06);
         });
 
@@ -58,7 +62,7 @@ public class BlobMarketTests
             excess = BaseFee.NextExcessBlobGas(excess, Max, Target);
         }
 
-        var fee = BlobMarket.Fee(Prague.Next(0, 100, 1e9, 1))[0];
+        var fee = BlobMarket.Fee(Prague.Next(logFee: 0, slots: 100, demand: 1e9, proposing: 1))[0];
         Assert.Equal((double)BaseFee.Blob(excess, BaseFee.PragueUpdateFraction), fee * 1e9, tolerance: 1.0);
         Assert.InRange(fee * 1e9, 2000, 4000);
     }
@@ -66,8 +70,8 @@ public class BlobMarketTests
     [Fact]
     public void The_fee_falls_to_one_wei_without_demand_and_is_constant_in_a_halt()
     {
-        Assert.Equal(0, Prague.Next(3, 1000, 0, 1)[0]);
-        Assert.Equal(3, Prague.Next(3, 1000, 5, 0)[0]);
+        Assert.Equal(0, Prague.Next(logFee: 3, slots: 1000, demand: 0, proposing: 1)[0]);
+        Assert.Equal(3, Prague.Next(logFee: 3, slots: 1000, demand: 5, proposing: 0)[0]);
         Assert.Equal(1e-9, BlobMarket.Fee(0)[0]);
     }
 
@@ -76,8 +80,9 @@ public class BlobMarketTests
         Gen.Select(Gen.Double[0.01, 100], Gen.Double[0, 30], Gen.Int[1, 200], Gen.Int[1, 200])
             .Sample((demand, log, first, second) =>
             {
-                var once = Prague.Next(log, first + second, demand, 0.9)[0];
-                var twice = Prague.Next(Prague.Next(log, first, demand, 0.9), second, demand, 0.9)[0];
+                var once = Prague.Next(log, first + second, demand, proposing: 0.9)[0];
+                var twice = Prague.Next(
+                    Prague.Next(log, first, demand, proposing: 0.9), second, demand, proposing: 0.9)[0];
                 Assert.Equal(once, twice, 1e-9 * (1 + once));
             });
 }

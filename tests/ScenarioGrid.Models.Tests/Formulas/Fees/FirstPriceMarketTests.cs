@@ -6,7 +6,7 @@ public class FirstPriceMarketTests
 {
     private const double Keep = 0.99;
 
-    private static readonly FirstPriceMarket Market = new(0.5, 20, Keep);
+    private static readonly FirstPriceMarket Market = new(demandElasticity: 0.5, reference: 20, Keep);
 
     [Theory]
     [InlineData(1, 1, 20)]
@@ -17,7 +17,7 @@ public class FirstPriceMarketTests
     {
         foreach (var slots in (int[])[1, 50])
         {
-            var state = Calm();
+            var state = CreateEquilibrium();
             Market.Clear(ref state, slots, demand, proposing);
             Assert.Equal(expected, state.Fee[0], 1e-12 * expected);
             Assert.Equal(slots * proposing, state.Used[0], 1e-12 * slots);
@@ -29,8 +29,8 @@ public class FirstPriceMarketTests
     [Fact]
     public void The_backlog_of_a_halt_makes_the_first_block_expensive()
     {
-        var state = Calm();
-        Market.Clear(ref state, 100, 1, 0);
+        var state = CreateEquilibrium();
+        Market.Clear(ref state, slots: 100, demand: 1, proposing: 0);
         var waiting = 0.0;
         for (var slot = 0; slot < 100; slot++)
         {
@@ -41,17 +41,17 @@ public class FirstPriceMarketTests
         Assert.Equal(100 - waiting, state.Dropped[0], 1e-11);
         Assert.Equal((20.0, 0.0), (state.Fee[0], state.Used[0]));
 
-        Market.Clear(ref state, 1, 1, 1);
+        Market.Clear(ref state, slots: 1, demand: 1, proposing: 1);
         Assert.Equal(20 * Math.Pow(waiting + 1, 2), state.Fee[0], 1e-7);
-        Market.Clear(ref state, 1, 1, 1);
+        Market.Clear(ref state, slots: 1, demand: 1, proposing: 1);
         Assert.Equal(20, state.Fee[0], 1e-12);
     }
 
     [Fact]
     public void Very_low_demand_leaves_blocks_empty_at_the_minimum_fee()
     {
-        var state = Calm();
-        Market.Clear(ref state, 10, 1e-9, 1);
+        var state = CreateEquilibrium();
+        Market.Clear(ref state, slots: 10, demand: 1e-9, proposing: 1);
         Assert.Equal(FeeMarket.ProtocolMinFee, state.Fee[0]);
         Assert.True(state.Used[0] < 0.001);
     }
@@ -59,15 +59,15 @@ public class FirstPriceMarketTests
     [Fact]
     public void More_demand_never_lowers_the_price() =>
         Gen.Select(Gen.Double[0.01, 20], Gen.Double[1, 3], Gen.Double[0, 40], Gen.Int[1, 20])
-            .Sample((demand, more, waiting, slots) =>
+            .Sample((demand, factor, waiting, slots) =>
             {
-                var low = Calm() with { Waiting = waiting };
+                var low = CreateEquilibrium() with { Waiting = waiting };
                 var high = low;
-                Market.Clear(ref low, slots, demand, 1);
-                Market.Clear(ref high, slots, demand * more, 1);
+                Market.Clear(ref low, slots, demand, proposing: 1);
+                Market.Clear(ref high, slots, demand * factor, proposing: 1);
                 Assert.True(high.Fee[0] >= low.Fee[0] * (1 - 1e-12));
                 Assert.True(low.Used[0] <= slots * (1 + 1e-12));
             });
 
-    private static FeeMarket.State Calm() => new() { Fee = 20 };
+    private static FeeMarket.State CreateEquilibrium() => new() { Fee = 20 };
 }

@@ -2,7 +2,9 @@ using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
-/// <summary>A stock option is priced as a discounted option on its forward, spot exp((rate - dividend) T).</summary>
+/// <summary>
+/// A stock option is priced as a discounted option on its forward, spot * exp((rate - dividend) * years).
+/// </summary>
 public class Black76Tests
 {
     /// <summary>

@@ -52,6 +52,7 @@ public class DeriveMarginTests
             var (initial, maintenance) = Compute(margin, market, [.. held.Select(o => o.Amount)], new(0));
 
             var expected = reference.Compute(2000, 2010, days * 86_400, rate, held);
+            // The margin on naked shorts is 0.5 % of the spot price of 2000, which is 10 per option.
             Assert.Equal(-expected.Worst + 10 * held.Sum(o => Math.Max(-o.Amount, 0)), initial, 1e-7);
             Assert.Equal(expected.Maintenance - expected.Initial, initial - maintenance, 1e-7);
         });
@@ -64,10 +65,13 @@ public class DeriveMarginTests
         DeriveExpiry[] expiries = [new(0, 2, 0.25, 1000), new(2, 2, 0.5, 1000)];
         DeriveOption[] options =
         [
-            Option(1000, 0.25, 1000, 0.6, 1), Option(1000, 0.25, 1000, 0.6, -1),
-            Option(1000, 0.5, 1000, 0.6, 1), Option(1000, 0.5, 1000, 0.6, -1),
+            Option(forward: 1000, years: 0.25, strike: 1000, volatility: 0.6, sign: 1), Option(
+                forward: 1000, years: 0.25, strike: 1000, volatility: 0.6, sign: -1),
+            Option(forward: 1000, years: 0.5, strike: 1000, volatility: 0.6, sign: 1), Option(
+                forward: 1000, years: 0.5, strike: 1000, volatility: 0.6, sign: -1),
         ];
         var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1, -1, 1], new(0));
+        // Each forward of 1000 moves by 4.5 %, and its loss of 45 has the weight 0.5 + 2 * years.
         Assert.Equal(45 * (0.5 + 2 * 0.25) + 45 * (0.5 + 2 * 0.5), initial, 1e-9);
     }
 
@@ -76,8 +80,10 @@ public class DeriveMarginTests
     {
         const double Years = 900 / Tick.SecondsPerYear;
         DeriveExpiry[] expiries = [new(0, 2, Years, 1000)];
-        DeriveOption[] options = [Option(1000, Years, 1000, 0.6, 1), Option(1000, Years, 1000, 0.6, -1)];
+        DeriveOption[] options = [Option(forward: 1000, Years, strike: 1000, volatility: 0.6, sign: 1), Option(
+            forward: 1000, Years, strike: 1000, volatility: 0.6, sign: -1)];
         var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1], new(0));
+        // Half of the forward is settled, so only half of the largest move of 18 % applies.
         Assert.Equal(0.5 * 180, initial, 1e-9);
     }
 
@@ -120,12 +126,12 @@ public class DeriveMarginTests
             var seconds = Number(feed, "FeedExpiry");
             var years = seconds / Tick.SecondsPerYear;
             var forward = Number(feed, "Forward");
-            var own = rows.Where(row => row[0] == seconds).ToArray();
+            var expiryRows = rows.Where(row => row[0] == seconds).ToArray();
             var confidence = new[] { "ForwardConfidence", "RateConfidence", "OptionVolConfidences" }
                 .Select(name => Number(feed, name)).Append(spotConfidence).Min();
-            expiries.Add(new(options.Count, own.Length, years, forward, Number(feed, "Rate"), confidence));
-            options.AddRange(own.Select(row => Option(forward, years, row[1], row[3], 2 * row[2] - 1)));
-            held.AddRange(own.Select(row => row[4]));
+            expiries.Add(new(options.Count, expiryRows.Length, years, forward, Number(feed, "Rate"), confidence));
+            options.AddRange(expiryRows.Select(row => Option(forward, years, row[1], row[3], 2 * row[2] - 1)));
+            held.AddRange(expiryRows.Select(row => row[4]));
         }
 
         Assert.Equal(rows.Length, options.Count);

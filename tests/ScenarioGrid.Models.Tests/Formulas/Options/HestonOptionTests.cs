@@ -19,8 +19,12 @@ public class HestonOptionTests
     [InlineData(1, 100, 16.070154917028834)]
     [InlineData(-1, 120, 29.811026202682472)]
     [InlineData(1, 120, 9.024913483457836)]
-    public void Prices_match_the_reference_values_of_Lewis(double sign, double strike, double expected) => Assert.Equal(
-        expected, Price(sign, strike, 1, 0.04, new(4, 0.25, 1, -0.5), 0.01, 0.02), 1e-13);
+    public void Prices_match_the_reference_values_of_Lewis(double sign, double strike, double expected)
+    {
+        var heston = new HestonParameters(Speed: 4, Mean: 0.25, Volatility: 1, Correlation: -0.5);
+        var price = Price(sign, strike, years: 1, variance: 0.04, heston, rate: 0.01, yield: 0.02);
+        Assert.Equal(expected, price, 1e-13);
+    }
 
     /// <summary>
     /// These cases have long expiries or a variance that often touches 0. They are from QuantLib's tests, C. Kahl and
@@ -47,7 +51,8 @@ public class HestonOptionTests
     [Fact]
     public void A_tiny_volatility_of_variance_causes_no_loss_of_precision()
     {
-        var option = new HestonOption(1, new(0.5, 0.0433, 1e-4, 0), 2, new NormalJumps(-0.2, 0.2), 0.0433);
+        var option = new HestonOption(
+            years: 1, new(0.5, 0.0433, 1e-4, 0), intensity: 2, new NormalJumps(-0.2, 0.2), minVariance: 0.0433);
         var value = option.Price(100 * Math.Exp(0.06), 95, 0.0433, -1)[0] * Math.Exp(-0.1);
         Assert.Equal(10.810986965147952, value, 1e-12);
     }
@@ -62,11 +67,12 @@ public class HestonOptionTests
     [InlineData(1, 160, 0.109352926431826, 0.7268299404879)]
     public void Jumps_produce_a_volatility_smile(double sign, double strike, double expected, double volatility)
     {
-        var option = new HestonOption(Month, Constant(0.6), 12, new NormalJumps(-0.05, 0.12), 0.36);
+        var option = new HestonOption(
+            Month, Constant(0.6), intensity: 12, new NormalJumps(-0.05, 0.12), minVariance: 0.36);
         var price = option.Price(100, strike, 0.36, sign)[0];
         Assert.Equal(expected, price, 1e-12);
-        Assert.Equal(volatility, ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0] / Math.Sqrt(Month),
-            1e-11);
+        var stdDev = ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0];
+        Assert.Equal(volatility, stdDev / Math.Sqrt(Month), 1e-11);
     }
 
     [Fact]
@@ -80,7 +86,7 @@ public class HestonOptionTests
             var strike = 100 * Math.Exp(moneyness * volatility * Math.Sqrt(years));
             var option = new HestonOption(
                 years, Constant(volatility), intensity, new NormalJumps(mean, deviation), variance);
-            Assert.Equal(MertonOption.Call(100, strike, years, 0, volatility, intensity, mean, deviation),
+            Assert.Equal(MertonOption.Call(spot: 100, strike, years, rate: 0, volatility, intensity, mean, deviation),
                 option.Price(100, strike, variance, 1)[0], 1e-12 * (100 + strike));
         }, iter: 200);
     }
@@ -95,9 +101,9 @@ public class HestonOptionTests
             Gen.Double[0.1, 3], Gen.Double[-0.95, 0.5]);
         cases.Sample((strike, years, start, speed, noise, correlation) =>
         {
-            var option = new HestonOption(years, new(speed, 0.6, noise, correlation), 0, default, start);
+            var option = new HestonOption(years, new(speed, 0.6, noise, correlation), intensity: 0, default, start);
             var expected = LewisOption.Call(100, strike, years, 0, 0,
-                z => CharacteristicFunctions.Heston(z, years, start, speed, 0.6, noise, correlation));
+                z => CharacteristicFunctions.Heston(z, years, start, speed, mean: 0.6, noise, correlation));
             Assert.Equal(expected, option.Price(100, strike, start, 1)[0], 1e-6);
         }, iter: 50);
     }
@@ -124,7 +130,7 @@ public class HestonOptionTests
     private static double Price(
         double sign, double strike, double years, double variance, HestonParameters heston, double rate, double yield)
     {
-        var option = new HestonOption(years, heston, 0, default, variance);
+        var option = new HestonOption(years, heston, intensity: 0, default, variance);
         var forward = 100 * Math.Exp((rate - yield) * years);
         return Math.Exp(-rate * years) * option.Price(forward, strike, variance, sign)[0];
     }

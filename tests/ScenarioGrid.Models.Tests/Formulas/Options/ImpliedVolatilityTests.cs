@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
 public class ImpliedVolatilityTests
 {
+    private const double InverseRootTwoPi = 0.3989422804014327;
     /// <summary>
     /// The prices were computed independently with 60 digits and rounded once. They range from 1e-270 to almost the
     /// whole forward.
@@ -56,7 +57,7 @@ public class ImpliedVolatilityTests
             var sign = isCall ? 1 : -1;
             var price = Black76.Price(100, strike, Math.Log(100 / strike), deviation, sign, out _)[0];
             var found = ImpliedVolatility.ComputeStdDev(price, 100, strike, sign)[0];
-            var vega = 100 * Math.Exp(-0.5 * Math.Pow(log / deviation + 0.5 * deviation, 2)) * 0.3989422804014327;
+            var vega = 100 * Math.Exp(-0.5 * Math.Pow(log / deviation + 0.5 * deviation, 2)) * InverseRootTwoPi;
             var allowed = 1e-14 * (100 + strike) / vega + 1e-13 * deviation;
             Assert.True(Math.Abs(found - deviation) < allowed || price < 1e-280,
                 $"expected {deviation}, actual {found}");
@@ -83,7 +84,7 @@ public class ImpliedVolatilityTests
     {
         var found = ImpliedVolatility.ComputeStdDev(price, forward, strike, sign)[0];
         var d = (Math.Log(forward) - Math.Log(strike)) / expected + 0.5 * expected;
-        var vega = forward * Math.Exp(-0.5 * d * d) * 0.3989422804014327;
+        var vega = forward * Math.Exp(-0.5 * d * d) * InverseRootTwoPi;
         var unit = (Math.BitIncrement(price) - price) / vega + Math.BitIncrement(expected) - expected;
         Assert.True(Math.Abs(found - expected) <= 4 * unit,
             $"expected {expected:R}, actual {found:R}, error {Math.Abs(found - expected) / unit:0.0} ulp");

@@ -43,8 +43,8 @@ public class OnChainBlack76Tests
             }
         });
 
-    // The errors were measured on the bytecode for a forward of 2000. Premia v2 is off by 0.571 USD at one year and 200
-    // % volatility, and lyra-utils by 1.7e-13.
+    // The errors were measured on the bytecode for a forward of 2000. At one year and a volatility of 200 %, Premia v2
+    // is off by 0.571 USD and lyra-utils by 1.7e-13.
     [Fact]
     public void The_approximate_normal_distribution_causes_an_error_of_about_half_a_dollar()
     {

@@ -14,14 +14,15 @@ public class OnChainMathTests
     [InlineData("50000000000000000000", "5184705528587072464148529318587763226117")]
     [InlineData("-41446531673892822312", "1")]
     [InlineData("-41446531673892822313", "0")]
-    public void Exp_matches_Solady(string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Exp(Of(x)));
+    public void Exp_matches_Solady(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.Exp(Parse(x)));
 
     [Theory]
     [InlineData("10000000000000000000", "22026465794806716516861")]
     [InlineData("0", "999999999999999999")]
     [InlineData("-35000000000000000000", "630")]
-    public void Exp_matches_lyra_utils(
-        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.LyraExp(Of(x)));
+    public void Exp_matches_lyra_utils(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.LyraExp(Parse(x)));
 
     [Theory]
     [InlineData("2718281828459045235", "999999999999999999")]
@@ -32,8 +33,8 @@ public class OnChainMathTests
     [InlineData("340282366920938463463374607431768211456", "47276307437780177293")]
     [InlineData("1000000000000000000000", "6907755278982137052")]
     [InlineData("500000000000000000", "-693147180559945310")]
-    public void Log_matches_both_libraries(
-        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Log(Of(x)));
+    public void Log_matches_both_libraries(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.Log(Parse(x)));
 
     [Theory]
     [InlineData("2", "1414213562")]
@@ -41,8 +42,8 @@ public class OnChainMathTests
     [InlineData("340282366920938463463374607431768211455", "18446744073709551615999999999")]
     [InlineData("500000000000000000", "707106781186547524")]
     [InlineData("0", "0")]
-    public void Sqrt_matches_both_libraries(
-        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Sqrt(Of(x)));
+    public void Sqrt_matches_both_libraries(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.Sqrt(Parse(x)));
 
     [Theory]
     [InlineData("1000000000000000000", "841344746068542957")]
@@ -51,14 +52,14 @@ public class OnChainMathTests
     [InlineData("0", "499999999999999999")]
     [InlineData("10000000000000000000", "1000000000000000000")]
     [InlineData("38000000000000000000", "1000000000000000000")]
-    public void The_normal_distribution_matches_lyra_utils(
-        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Normal(Of(x)));
+    public void The_normal_distribution_matches_lyra_utils(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.Normal(Parse(x)));
 
     [Theory]
     [InlineData("1000000000000000000", "241970724519143349")]
     [InlineData("500000000000000000", "352065326764299477")]
-    public void The_normal_density_matches_lyra_utils(
-        string x, string expected) => Assert.Equal(Of(expected), OnChainMath.Density(Of(x)));
+    public void The_normal_density_matches_lyra_utils(string x, string expected) =>
+        Assert.Equal(Parse(expected), OnChainMath.Density(Parse(x)));
 
     // 1.38e-4 is the largest error of 400 random values, measured on the bytecode of Premia v2.
     [Fact]
@@ -71,5 +72,5 @@ public class OnChainMathTests
         Assert.InRange(worst, 1.38e-4, 1.41e-4);
     }
 
-    private static BigInteger Of(string digits) => BigInteger.Parse(digits);
+    private static BigInteger Parse(string digits) => BigInteger.Parse(digits);
 }

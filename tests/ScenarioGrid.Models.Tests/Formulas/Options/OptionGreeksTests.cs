@@ -11,7 +11,7 @@ public class OptionGreeksTests
     [Fact]
     public void A_one_year_call_has_the_published_greeks()
     {
-        var call = Compute(1, 100, 100, 1, 0.2, 0.05);
+        var call = Compute(sign: 1, price: 100, strike: 100, years: 1, volatility: 0.2, rate: 0.05);
         double[] expected =
         [
             10.450583572185567, 0.63683065117561907, 0.018762017345846895, 37.524034691693788, -6.4140275464381958,
@@ -26,15 +26,24 @@ public class OptionGreeksTests
     [Fact]
     public void Each_greek_matches_its_published_value()
     {
-        var call = Compute(1, 60, 65, 0.25, 0.30, 0.08);
+        var call = Compute(sign: 1, price: 60, strike: 65, years: 0.25, volatility: 0.30, rate: 0.08);
         Assert.Equal(2.1333684449162, call.Value[0], 1e-12);
         Assert.Equal(0.37248279796197, call.Delta[0], 1e-13);
         Assert.Equal(0.042042755753785, call.Gamma[0], 1e-13);
         Assert.Equal(11.351544053522, call.Vega[0], 1e-11);
         Assert.Equal(-8.4281743867374, call.Theta[0], 1e-12);
-        Assert.Equal(0.5946286597299956, Compute(1, 105, 100, 0.5, 0.36, 0.1, 0.1).Delta[0], 1e-15);
-        Assert.Equal(0.02782116047694084, Compute(1, 55, 60, 0.75, 0.30, 0.1).Gamma[0], 1e-15);
-        Assert.Equal(18.93577734961786, Compute(1, 55, 60, 0.75, 0.30, 0.1).Vega[0], 1e-13);
+        Assert.Equal(
+            0.5946286597299956,
+            Compute(sign: 1, price: 105, strike: 100, years: 0.5, volatility: 0.36, rate: 0.1, yield: 0.1).Delta[0],
+            1e-15);
+        Assert.Equal(
+            0.02782116047694084,
+            Compute(sign: 1, price: 55, strike: 60, years: 0.75, volatility: 0.30, rate: 0.1).Gamma[0],
+            1e-15);
+        Assert.Equal(
+            18.93577734961786,
+            Compute(sign: 1, price: 55, strike: 60, years: 0.75, volatility: 0.30, rate: 0.1).Vega[0],
+            1e-13);
         Assert.Equal(-31.19235030427055, Compute(-1, 430, 405, 1 / 12.0, 0.20, 0.07, 0.05).Theta[0], 1e-12);
     }
 
@@ -62,7 +71,10 @@ public class OptionGreeksTests
     [Fact]
     public void Daily_charm_matches_the_reference_values()
     {
-        Assert.Equal(-7.574908077e-4, Compute(1, 100, 100, 30 / 365.0, 0.8).Charm[0] / 365, 1e-13);
+        Assert.Equal(
+            -7.574908077e-4,
+            Compute(sign: 1, price: 100, strike: 100, years: 30 / 365.0, volatility: 0.8).Charm[0] / 365,
+            1e-13);
         Assert.Equal(0.006547117025, Compute(-1, 2000, 1800, 14 / 365.0, 0.75, 0.04).Charm[0] / 365, 1e-12);
     }
 
@@ -76,7 +88,8 @@ public class OptionGreeksTests
     [InlineData(9, 0.42850150943908)]
     public void Gamma_determines_the_daily_hedging_error(double kurtosis, double deviation)
     {
-        var gamma = Compute(1, 100, 100, 30 / 365.0, 0.8).Gamma[0];
+        var gamma = Compute(sign: 1, price: 100, strike: 100, years: 30 / 365.0, volatility: 0.8).Gamma[0];
+        // The squared price is 10,000, and the daily variance is 0.64 / 365.
         Assert.Equal(deviation, 0.5 * gamma * 10_000 * 0.64 / 365 * Math.Sqrt(kurtosis - 1), 1e-12);
     }
 
@@ -84,11 +97,17 @@ public class OptionGreeksTests
     [Fact]
     public void Values_keep_their_precision_near_expiry()
     {
-        var second = Compute(1, 100, 100, 1 / Tick.SecondsPerYear, 0.8);
+        var second = Compute(sign: 1, price: 100, strike: 100, 1 / Tick.SecondsPerYear, volatility: 0.8);
         Assert.Equal(0.0056832498478089, second.Value[0], 1e-13);
         Assert.Equal(28.0042135777179, second.Gamma[0], 1e-11);
-        Assert.Equal(0.208169607988656, Compute(1, 100, 100.01, 3600 / Tick.SecondsPerYear, 0.5).Value[0], 1e-13);
-        Assert.Equal(96.0780390778143, Compute(1, 100, 0.001, 2, 0.3, 0.05, 0.02).Value[0], 1e-12);
+        Assert.Equal(
+            0.208169607988656,
+            Compute(sign: 1, price: 100, strike: 100.01, 3600 / Tick.SecondsPerYear, volatility: 0.5).Value[0],
+            1e-13);
+        Assert.Equal(
+            96.0780390778143,
+            Compute(sign: 1, price: 100, strike: 0.001, years: 2, volatility: 0.3, rate: 0.05, yield: 0.02).Value[0],
+            1e-12);
     }
 
     [Fact]
@@ -96,7 +115,7 @@ public class OptionGreeksTests
         Gen.Select(Gen.Double[50, 200], Gen.Double[0.01, 3], Gen.Double[0.1, 2], Gen.Double[-0.05, 0.1],
             Gen.Double[0, 0.1], Gen.Bool).Sample((strike, years, volatility, rate, yield, isCall) =>
         {
-            var option = Compute(isCall ? 1 : -1, 100, strike, years, volatility, rate, yield);
+            var option = Compute(isCall ? 1 : -1, price: 100, strike, years, volatility, rate, yield);
             var residual = option.Theta[0] + 0.5 * volatility * volatility * 10_000 * option.Gamma[0]
                 + (rate - yield) * 100 * option.Delta[0] - rate * option.Value[0];
             Assert.Equal(0, residual, 1e-12 * (100 + Math.Abs(option.Theta[0])));
@@ -139,7 +158,7 @@ public class OptionGreeksTests
             return Math.Exp(-rate * years) * values[0];
         }
 
-        var option = Compute(sign, 100, strike, years, volatility, rate, yield);
+        var option = Compute(sign, price: 100, strike, years, volatility, rate, yield);
         Assert.Equal(option.Value[0], Lattice(100), 2e-5);
         Assert.Equal(option.Delta[0], (Lattice(100.5) - Lattice(99.5)), 2e-5);
     }

@@ -3,6 +3,7 @@ using ScenarioGrid.Models.Formulas.OrderBooks;
 
 namespace ScenarioGrid.Models.Tests.Formulas.OrderBooks;
 
+/// <summary>The pool has an input reserve of 1000 and an output reserve of 2e6, so their product is 2e9.</summary>
 public class PostedOrdersTests
 {
     private const double Gamma = 0.9995;
@@ -62,7 +63,7 @@ public class PostedOrdersTests
     [Fact]
     public void Finer_orders_are_closer_to_the_curve()
     {
-        var curve = ConstantProduct.AmountOut(7.0, 1000, 2e6, 1)[0];
+        var curve = ConstantProduct.AmountOut(input: 7.0, reserveIn: 1000, reserveOut: 2e6, gamma: 1)[0];
         var before = double.PositiveInfinity;
         foreach (var spacing in new[] { 0.1, 0.01, 0.001, 0.0001 })
         {

@@ -14,13 +14,13 @@ public class BlockRaceTests
         });
 
     /// <summary>
-    /// Reference cases BC-4 and BC-13: the fewest confirmations that keep the probability below 1e-3 and 1e-4, computed
+    /// The expected values are the fewest confirmations that keep the probability below 1e-3 and 1e-4, computed
     /// independently.
     /// </summary>
     [Theory]
     [InlineData(1e-3, new[] { .10, .15, .20, .25, .30, .35, .40, .45 }, new[] { 6, 9, 13, 20, 32, 58, 133, 539 })]
     [InlineData(1e-4, new[] { .1, .2, .3, .4 }, new[] { 8, 18, 44, 186 })]
-    public void The_tolerated_share_matches_the_required_confirmations_BC_4_and_BC_13(
+    public void The_tolerated_share_matches_the_required_confirmations(
         double probability, double[] shares, int[] expected)
     {
         Assert.All(shares.Zip(expected), pair => Assert.True(
@@ -60,8 +60,8 @@ public class BlockRaceTests
         Assert.Equal(1, SuccessProbability(share, blocks));
 
     /// <summary>
-    /// The largest tolerated share b solves b = (1 - b) / (1 + (1 - b) d), where d is the number of blocks per network
-    /// delay. Source: Dembo and others, "Everything is a race and Nakamoto always wins", arXiv:2005.10484.
+    /// The largest tolerated share b solves b = (1 - b) / (1 + (1 - b) * blocksPerDelay). Source: Dembo and others,
+    /// "Everything is a race and Nakamoto always wins", arXiv:2005.10484.
     /// </summary>
     [Fact]
     public void The_race_is_even_at_the_largest_share_that_a_network_delay_tolerates() =>

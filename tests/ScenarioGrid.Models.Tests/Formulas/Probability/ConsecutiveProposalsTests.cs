@@ -22,9 +22,9 @@ public class ConsecutiveProposalsTests
     {
         // A uniform variate of 0.3 gives the proposer one block (below 0.5) but not two in a row (above 0.25).
         Vec slotsToSkip = 0;
-        Assert.True(ConsecutiveProposals.DrawRunStart(0.5, 2, 1, 0.3, ref slotsToSkip).None);
+        Assert.True(ConsecutiveProposals.DrawRunStart(share: 0.5, length: 2, slots: 1, u: 0.3, ref slotsToSkip).None);
         Assert.Equal(1, slotsToSkip[0]);
-        Assert.True(ConsecutiveProposals.DrawRunStart(0.5, 2, 1, 1e-9, ref slotsToSkip).None);
+        Assert.True(ConsecutiveProposals.DrawRunStart(share: 0.5, length: 2, slots: 1, u: 1e-9, ref slotsToSkip).None);
         Assert.Equal(0, slotsToSkip[0]);
     }
 
@@ -32,7 +32,7 @@ public class ConsecutiveProposalsTests
     public void A_share_of_1_always_starts_a_run_and_a_share_of_0_never_does()
     {
         Vec slotsToSkip = 0;
-        Assert.True(ConsecutiveProposals.DrawRunStart(1, 100, 5, 0.999, ref slotsToSkip).All);
-        Assert.True(ConsecutiveProposals.DrawRunStart(0, 1, 5, 1e-9, ref slotsToSkip).None);
+        Assert.True(ConsecutiveProposals.DrawRunStart(share: 1, length: 100, slots: 5, u: 0.999, ref slotsToSkip).All);
+        Assert.True(ConsecutiveProposals.DrawRunStart(share: 0, length: 1, slots: 5, u: 1e-9, ref slotsToSkip).None);
     }
 }

@@ -7,8 +7,7 @@ public class DelegateTurnoutTests
     private static readonly double[] Shares = [0.3, 0.2, 0.15, 0.1, 0.1, 0.05, 0.05, 0.05];
 
     /// <summary>
-    /// Reference case GV-6. Each delegate votes after two days on average. The expected values were computed
-    /// independently with 40 digits.
+    /// Each delegate votes after two days on average. The expected values were computed independently with 40 digits.
     /// </summary>
     [Theory]
     [InlineData(2, 0.696803169314)]

@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/markets.txt.
+/// </summary>
 public class MarkovGeneratorTests
 {
     private static readonly Gen<double[]> Rates = Gen.Double[0.01, 2000].Array[9];

@@ -35,9 +35,9 @@ public class QuadraticExponentialTests
         Gen.Select(Gen.Double[1e-5, 0.5], Gen.Double[0, 5], Gen.Double[1e-9, 1 - 1e-9], Gen.Double[0.1, 10])
             .Sample((years, variance, uniform, volatility) =>
             {
-                var scheme = new QuadraticExponential(years, 3, 0.7, volatility, -0.5);
+                var scheme = new QuadraticExponential(years, reversion: 3, mean: 0.7, volatility, correlation: -0.5);
                 Vec next = variance;
-                Assert.True(double.IsFinite(scheme.Advance(ref next, uniform, 1, 0)[0]));
+                Assert.True(double.IsFinite(scheme.Advance(ref next, uniform, multiple: 1, normal: 0)[0]));
                 Assert.InRange(next[0], 0, double.MaxValue);
             });
 
@@ -45,25 +45,25 @@ public class QuadraticExponentialTests
     public void A_vector_of_mixed_paths_gives_each_path_its_own_value()
     {
         // Half of the paths start near 0 and use the exponential branch. The others use the quadratic branch.
-        var scheme = new QuadraticExponential(0.02, 3, 0.7, 4, -0.5);
+        var scheme = new QuadraticExponential(years: 0.02, reversion: 3, mean: 0.7, volatility: 4, correlation: -0.5);
         double[] starts = [0, 3, 0.001, 2, 0, 5, 0.01, 1];
         for (var start = 0; start < starts.Length; start++)
         {
             var (i, path) = Math.DivRem(start, Vec.Width);
             var variance = Vec.Load(starts, i);
-            var mixed = scheme.Advance(ref variance, 0.7, 1.3, 0.4);
-            Vec alone = starts[start];
-            var move = scheme.Advance(ref alone, 0.7, 1.3, 0.4);
-            Assert.Equal((alone[path], move[path]), (variance[path], mixed[path]));
+            var vectorMove = scheme.Advance(ref variance, uniform: 0.7, multiple: 1.3, normal: 0.4);
+            Vec singleVariance = starts[start];
+            var move = scheme.Advance(ref singleVariance, uniform: 0.7, multiple: 1.3, normal: 0.4);
+            Assert.Equal((singleVariance[path], move[path]), (variance[path], vectorMove[path]));
         }
     }
 
     [Fact]
     public void An_infinite_expected_price_gives_NaN()
     {
-        var scheme = new QuadraticExponential(0.05, 1000, 1, 10, 0.99);
+        var scheme = new QuadraticExponential(years: 0.05, reversion: 1000, mean: 1, volatility: 10, correlation: 0.99);
         Vec variance = 1;
-        Assert.True(double.IsNaN(scheme.Advance(ref variance, 0.5, 105, 0)[0]));
+        Assert.True(double.IsNaN(scheme.Advance(ref variance, uniform: 0.5, multiple: 105, normal: 0)[0]));
     }
 
     private static (double[] Variances, double[] Growths) Sample(

@@ -8,6 +8,10 @@ namespace ScenarioGrid.Models.Tests.Formulas.Probability;
 /// </summary>
 internal static class Reference
 {
+    /// <summary>
+    /// Compares a function with every row of a table. A row holds the arguments, followed by <paramref name="results"/>
+    /// expected values, of which the one at the index <paramref name="result"/> is used.
+    /// </summary>
     public static void Check(
         string table, double relative, Func<double[], double> f, int results = 1, int result = 0, double absolute = 0)
     {

@@ -10,12 +10,12 @@ public class SortingNetworkTests
     {
         for (var rows = 1; rows <= 13; rows++)
         {
-            var order = SortingNetwork.CreateComparisons(rows);
-            for (var word = 0; word < 1 << rows; word++)
+            var comparisons = SortingNetwork.CreateComparisons(rows);
+            for (var bits = 0; bits < 1 << rows; bits++)
             {
-                Vec[] values = [.. Enumerable.Range(0, rows).Select(j => new Vec((word >> j) & 1))];
-                SortingNetwork.Sort(values, order);
-                Assert.Equal(int.PopCount(word), values.Reverse().TakeWhile(v => v[0] == 1).Count());
+                Vec[] values = [.. Enumerable.Range(0, rows).Select(j => new Vec((bits >> j) & 1))];
+                SortingNetwork.Sort(values, comparisons);
+                Assert.Equal(int.PopCount(bits), values.Reverse().TakeWhile(v => v[0] == 1).Count());
             }
         }
     }

@@ -55,6 +55,7 @@ internal static class ChoiceSimulation
         return best;
     }
 
+    /// <summary>Returns a uniform variate from the top 53 bits of a xorshift generator.</summary>
     private static double Next(ref ulong state)
     {
         state ^= state << 13;

@@ -4,23 +4,24 @@ namespace ScenarioGrid.Models.Tests.Formulas.Queueing;
 
 public class GammaTimeTests
 {
+    /// <summary>The 99th percentile of the standard normal distribution.</summary>
     private const double Z99 = 2.3263478740408408;
 
     [Fact]
     public void Quantiles_of_an_exponential_time_are_approximated_closely()
     {
-        Assert.Equal(-Math.Log(0.01), GammaTime.Quantile(1, 1, Z99)[0], 0.01 * 4.6);
-        Assert.Equal(Math.Log(2), GammaTime.Quantile(1, 1, 0)[0], 0.02 * 0.7);
+        Assert.Equal(-Math.Log(0.01), GammaTime.Quantile(mean: 1, variance: 1, Z99)[0], 0.01 * 4.6);
+        Assert.Equal(Math.Log(2), GammaTime.Quantile(mean: 1, variance: 1, z: 0)[0], 0.02 * 0.7);
     }
 
     /// <summary>The 99th percentile of the chi-square distribution with 10 degrees of freedom is 23.209.</summary>
     [Fact]
     public void A_sum_of_five_service_times_has_the_chi_square_quantile() =>
-        Assert.Equal(23.209 / 2, GammaTime.Quantile(5, 5, Z99)[0], 0.02);
+        Assert.Equal(23.209 / 2, GammaTime.Quantile(mean: 5, variance: 5, Z99)[0], 0.02);
 
     [Fact]
     public void The_quantile_of_a_constant_time_is_that_time() =>
-        Assert.Equal(3, GammaTime.Quantile(3, 0, Z99)[0], 1e-4);
+        Assert.Equal(3, GammaTime.Quantile(mean: 3, variance: 0, Z99)[0], 1e-4);
 
     [Fact]
     public void Quantiles_are_never_negative_and_scale_with_time() =>

@@ -9,11 +9,11 @@ public class PhaseServiceTests
     {
         var service = new PhaseService(variability);
         var p = service.MaxPhasesProbability;
-        var less = service.MinPhases;
-        var more = service.MaxPhases;
+        var minPhases = service.MinPhases;
+        var maxPhases = service.MaxPhases;
         Assert.InRange(p, 0, 1);
-        var mean = (1 - p) * less + p * more;
-        var variance = p * (1 - p) * (more - less) * (more - less);
+        var mean = (1 - p) * minPhases + p * maxPhases;
+        var variance = p * (1 - p) * (maxPhases - minPhases) * (maxPhases - minPhases);
         Assert.Equal(mean, service.MeanPhases, 1e-12 * mean);
         Assert.Equal(variability, (variance + mean) / (mean * mean), 1e-9 * variability);
     });

@@ -27,24 +27,24 @@ internal static class RetrySimulation
     {
         var attempts = new PriorityQueue<int, double>();
         attempts.Enqueue(0, Exponential(fresh));
-        var free = new double[servers];
-        while (attempts.TryDequeue(out var number, out var now) && now < end)
+        var freeAt = new double[servers];
+        while (attempts.TryDequeue(out var attempt, out var now) && now < end)
         {
-            if (number == 0)
+            if (attempt == 0)
             {
                 attempts.Enqueue(0, now + Exponential(fresh));
             }
 
-            ref var server = ref free[isOneLine ? Array.IndexOf(free, free.Min()) : random.Next(servers)];
-            server = Math.Max(server, now) + Exponential(service);
-            if (server - now > longest)
+            ref var finish = ref freeAt[isOneLine ? Array.IndexOf(freeAt, freeAt.Min()) : random.Next(servers)];
+            finish = Math.Max(finish, now) + Exponential(service);
+            if (finish - now > longest)
             {
                 return now;
             }
 
-            if (server - now > timeout && number < retries)
+            if (finish - now > timeout && attempt < retries)
             {
-                attempts.Enqueue(number + 1, now + timeout + Exponential(1 / (backoff * (1 << number))));
+                attempts.Enqueue(attempt + 1, now + timeout + Exponential(1 / (backoff * (1 << attempt))));
             }
         }
 

@@ -9,7 +9,8 @@ public class JumpTailTests
 {
     private const double Day = 1 / 365.0;
 
-    private static readonly JumpTail Tail = new(Day, 0.6, 12, new NormalJumps(-0.05, 0.12));
+    private static readonly JumpTail Tail =
+        new(Day, volatility: 0.6, intensity: 12, new NormalJumps(Mean: -0.05, Deviation: 0.12));
 
     /// <summary>The expected values were computed independently with 36 digits.</summary>
     [Fact]
@@ -25,9 +26,11 @@ public class JumpTailTests
     [Theory]
     [InlineData(0.9, 0, 1)]
     [InlineData(0, 0, 1)]
-    public void Without_jumps_the_shortfall_ratio_is_1(double volatility, double intensity, double expected) =>
-        Assert.Equal(expected, new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1)).ShortfallRatio(0.01),
-            1e-12);
+    public void Without_jumps_the_shortfall_ratio_is_1(double volatility, double intensity, double expected)
+    {
+        var tail = new JumpTail(Day, volatility, intensity, new NormalJumps(0, 0.1));
+        Assert.Equal(expected, tail.ShortfallRatio(0.01), 1e-12);
+    }
 
     /// <summary>With more than 745 expected jumps, the probability of no jump underflows a double.</summary>
     [Theory]
@@ -43,9 +46,13 @@ public class JumpTailTests
     {
         var p = new MertonJumpMarket.Parameters
         {
-            Market = new() { Spot = new(100) }, Volatility = new(0.6), JumpIntensity = new(12), JumpMean = new(-0.05),
+            Market = new() { Spot = new(100) },
+            Volatility = new(0.6),
+            JumpIntensity = new(12),
+            JumpMean = new(-0.05),
             JumpVolatility = new(0.12),
         };
+        // One tick of a day on 400,000 paths, of which the worst 1 % are 4000.
         var (market, _) = MarketRig.Run(new MertonJumpMarket(p), 1, 400_000, 86_400);
         double[] losses =
             [.. market.MarketPrice.Price.Span.ToArray().Select(x => -Math.Log(x / 100)).OrderDescending().Take(4000)];

@@ -3,6 +3,10 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Risk;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/margin.txt and
+/// order-books.txt.
+/// </summary>
 public class PerpetualLiquidationTests
 {
     [Fact]
@@ -12,43 +16,46 @@ public class PerpetualLiquidationTests
         Check("MA1", PerpetualLiquidation.LiquidationPrice(-3, 1000 + 3 * 3000, 0.05, 0));
         Check("MA2", PerpetualLiquidation.LiquidationPrice(-1.5, 1000 + 1.5 * 3000, 0.05, 175));
         Check("MA10",
-            PerpetualLiquidation.LiquidationPrice(1, 6000 - 60_000, 1 / 80.0, 0),
+            PerpetualLiquidation.LiquidationPrice(
+                size: 1, quote: 6000 - 60_000, maintenance: 1 / 80.0, maintenanceOther: 0),
             PerpetualLiquidation.LiquidationPrice(-10, 3000 + 30_000, 1 / 50.0, 0));
     }
 
     [Fact]
     public void The_fillable_price_matches_the_published_cases()
     {
-        Check("Hy11",
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500),
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, adjustment: 2),
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, spread: 0.2));
-        Check("Hy12", PerpetualLiquidation.FillablePrice(-0.1, -5000, 500, 499, 500));
-        Check("Hy13", PerpetualLiquidation.FillablePrice(0.1, 300, 30, 10, 50));
-        Check("MA3",
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500),
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 499, 500, adjustment: 2),
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, 0, 500),
-            PerpetualLiquidation.FillablePrice(0.1, 5000, 500, -500, 500));
+        Check("Hy11", LongPrice(collateral: 499), LongPrice(499, adjustment: 2), LongPrice(499, spread: 0.2));
+        var shortPrice = PerpetualLiquidation.FillablePrice(
+            size: -0.1, notional: -5000, maintenance: 500, collateral: 499, maintenanceAll: 500);
+        Check("Hy12", shortPrice);
+        var priceWithOtherPositions = PerpetualLiquidation.FillablePrice(
+            size: 0.1, notional: 300, maintenance: 30, collateral: 10, maintenanceAll: 50);
+        Check("Hy13", priceWithOtherPositions);
+        Check("MA3", LongPrice(collateral: 499), LongPrice(499, adjustment: 2), LongPrice(0), LongPrice(-500));
+
+        static Vec LongPrice(double collateral, double adjustment = 1, double spread = 0.1) =>
+            PerpetualLiquidation.FillablePrice(
+                size: 0.1, notional: 5000, maintenance: 500, collateral, maintenanceAll: 500, adjustment, spread);
     }
 
     [Fact]
     public void The_bankruptcy_value_matches_the_published_cases() => Check("MA4",
-        BankruptcyValue(-5000, -500, 499, 500),
-        BankruptcyValue(-300, -30, 10, 50));
+        BankruptcyValue(notionalChange: -5000, maintenanceChange: -500, collateral: 499, maintenanceAll: 500),
+        BankruptcyValue(notionalChange: -300, maintenanceChange: -30, collateral: 10, maintenanceAll: 50));
 
     [Fact]
     public void The_insurance_fund_gains_and_pays_as_in_the_published_cases()
     {
-        var bankruptcy = BankruptcyValue(-5000, -500, -100, 500);
+        var bankruptcy = BankruptcyValue(
+            notionalChange: -5000, maintenanceChange: -500, collateral: -100, maintenanceAll: 500);
         Check("Hy14",
-            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 0.005),
-            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 0.025),
-            PerpetualLiquidation.InsuranceDelta(0.1 * 56_100, bankruptcy, 1));
+            PerpetualLiquidation.InsuranceDelta(fill: 0.1 * 56_100, bankruptcy, maxFee: 0.005),
+            PerpetualLiquidation.InsuranceDelta(fill: 0.1 * 56_100, bankruptcy, maxFee: 0.025),
+            PerpetualLiquidation.InsuranceDelta(fill: 0.1 * 56_100, bankruptcy, maxFee: 1));
         Check("Hy15",
-            PerpetualLiquidation.InsuranceDelta(0.1 * 51_051, bankruptcy, 0.005),
-            PerpetualLiquidation.InsuranceDelta(0.1 * 51_000, bankruptcy, 0.005));
-        Assert.Equal(-100, PerpetualLiquidation.InsuranceDelta(5000, bankruptcy, 0.005)[0], 1e-9);
+            PerpetualLiquidation.InsuranceDelta(fill: 0.1 * 51_051, bankruptcy, maxFee: 0.005),
+            PerpetualLiquidation.InsuranceDelta(fill: 0.1 * 51_000, bankruptcy, maxFee: 0.005));
+        Assert.Equal(-100, PerpetualLiquidation.InsuranceDelta(fill: 5000, bankruptcy, maxFee: 0.005)[0], 1e-9);
     }
 
     [Fact]

@@ -4,12 +4,12 @@ namespace ScenarioGrid.Models.Tests.Formulas.Risk;
 
 public class RiskBudgetTests
 {
-    private static readonly double[] Quarters = [0.25, 0.25, 0.25, 0.25];
+    private static readonly double[] EqualBudgets = [0.25, 0.25, 0.25, 0.25];
 
     /// <summary>
     /// The example of Maillard, Roncalli and Teiletche (2010). Volatilities are 10 to 40 %, and the correlation is 0.8
-    /// between the first two assets and -0.5 between the last two. The published weights are 38.4, 19.2, 24.3 and 18.2
-    /// %. Further digits were computed independently.
+    /// between the first two assets and -0.5 between the last two. The published weights are 38.4 %, 19.2 %, 24.3 % and
+    /// 18.2 %. Further digits were computed independently.
     /// </summary>
     private static readonly Vec[] Published = Matrix([0.1, 0.2, 0.3, 0.4], (0, 1, 0.8), (2, 3, -0.5));
 
@@ -18,13 +18,13 @@ public class RiskBudgetTests
         (0, 1, 0.82), (0, 2, 0.70), (1, 2, 0.78), (0, 3, 0.02), (1, 3, 0.01));
 
     [Fact]
-    public void Risk_parity_weights_match_the_paper() => Check(Published, Quarters, 0.1029340369284,
+    public void Risk_parity_weights_match_the_paper() => Check(Published, EqualBudgets, 0.1029340369284,
         0.383612506284, 0.191806253142, 0.2426178517566, 0.1819633888174);
 
     [Fact]
     public void Equal_correlations_give_inverse_volatility_weights() => Check(
         Matrix([0.1, 0.2, 0.3, 0.4], (0, 1, 0.5), (0, 2, 0.5), (0, 3, 0.5), (1, 2, 0.5), (1, 3, 0.5), (2, 3, 0.5)),
-        Quarters, 0.1517893276881, 0.48, 0.24, 0.16, 0.12);
+        EqualBudgets, 0.1517893276881, 0.48, 0.24, 0.16, 0.12);
 
     /// <summary>
     /// The portfolio has equal weights in the three volatile tokens. The expected value was computed independently.
@@ -40,14 +40,15 @@ public class RiskBudgetTests
     [Fact]
     public void A_stablecoin_receives_most_of_the_weight()
     {
-        Check(Tokens, Quarters, 0.08897535718039,
+        Check(Tokens, EqualBudgets, 0.08897535718039,
             0.05065369385064, 0.03777618241634, 0.03006970779421, 0.8815004159388);
         Check(Tokens, [0.5, 0.3, 0.15, 0.05], null,
             0.162955828416, 0.07667955333374, 0.03255575936409, 0.7278088588862);
     }
 
     /// <summary>
-    /// The minimum-variance weights are proportional to S^-1 1. The expected values were computed independently.
+    /// The minimum-variance weights are proportional to the inverse covariance matrix times a vector of ones. The
+    /// expected values were computed independently.
     /// </summary>
     [Fact]
     public void The_linear_solver_gives_the_minimum_variance_weights()
@@ -64,36 +65,36 @@ public class RiskBudgetTests
     [Fact]
     public void Every_token_contributes_its_risk_budget()
     {
-        Vec[] x = [1, 1, 1, 1];
-        RiskBudget.Solve(Published, Quarters, x);
-        Assert.Equal(0.25, RiskBudget.MaxRiskContribution(Published, x)[0], 1e-14);
+        Vec[] solution = [1, 1, 1, 1];
+        RiskBudget.Solve(Published, EqualBudgets, solution);
+        Assert.Equal(0.25, RiskBudget.MaxRiskContribution(Published, solution)[0], 1e-14);
     }
 
     /// <summary>The cold start has perfectly correlated tokens whose volatilities differ by a factor of 1000.</summary>
     [Fact]
     public void The_solver_converges_from_a_cold_start_and_within_four_steps_from_a_warm_start()
     {
-        var same = Matrix([0.001, 1, 1], (0, 1, 1), (0, 2, 1), (1, 2, 1));
-        Vec[] x = [1, 1, 1];
-        Assert.InRange(RiskBudget.Solve(same, [0.01, 0.01, 0.98], x), 1, 40);
-        Assert.Equal(0.98, RiskBudget.MaxRiskContribution(same, x)[0], 1e-12);
+        var correlated = Matrix([0.001, 1, 1], (0, 1, 1), (0, 2, 1), (1, 2, 1));
+        Vec[] solution = [1, 1, 1];
+        Assert.InRange(RiskBudget.Solve(correlated, [0.01, 0.01, 0.98], solution), 1, 40);
+        Assert.Equal(0.98, RiskBudget.MaxRiskContribution(correlated, solution)[0], 1e-12);
 
-        Vec[] near = [1, 1, 1, 1];
-        RiskBudget.Solve(Tokens, Quarters, near);
+        Vec[] warmStart = [1, 1, 1, 1];
+        RiskBudget.Solve(Tokens, EqualBudgets, warmStart);
         var after = Matrix([0.56, 0.73, 0.94, 0.05],
             (0, 1, 0.83), (0, 2, 0.71), (1, 2, 0.78), (0, 3, 0.02), (1, 3, 0.01));
-        Assert.InRange(RiskBudget.Solve(after, Quarters, near), 1, 4);
+        Assert.InRange(RiskBudget.Solve(after, EqualBudgets, warmStart), 1, 4);
     }
 
     private static void Check(Vec[] covariance, double[] budgets, double? volatility, params double[] expected)
     {
-        Vec[] x = [.. expected.Select(_ => new Vec(1.0))];
-        RiskBudget.Solve(covariance, budgets, x);
-        var sum = x.Sum(v => v[0]);
-        Assert.All(expected.Zip(x), pair => Assert.Equal(pair.First, pair.Second[0] / sum, 1e-12));
+        Vec[] solution = [.. expected.Select(_ => new Vec(1.0))];
+        RiskBudget.Solve(covariance, budgets, solution);
+        var sum = solution.Sum(v => v[0]);
+        Assert.All(expected.Zip(solution), pair => Assert.Equal(pair.First, pair.Second[0] / sum, 1e-12));
         if (volatility is { } known)
         {
-            Assert.Equal(known, RiskBudget.Volatility(covariance, x)[0] / sum, 1e-13);
+            Assert.Equal(known, RiskBudget.Volatility(covariance, solution)[0] / sum, 1e-13);
         }
     }
 
@@ -108,7 +109,8 @@ public class RiskBudgetTests
 
         foreach (var (a, b, correlation) in pairs)
         {
-            matrix[a * n + b] = matrix[b * n + a] = correlation * volatilities[a] * volatilities[b];
+            matrix[a * n + b] = correlation * volatilities[a] * volatilities[b];
+            matrix[b * n + a] = matrix[a * n + b];
         }
 
         return matrix;

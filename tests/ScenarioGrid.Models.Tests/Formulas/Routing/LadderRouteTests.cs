@@ -11,6 +11,7 @@ public class LadderRouteTests
         Gen.Select(Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6], Gen.Double[1, 1e6]).Sample(
             (x, between, other, y) =>
             {
+                // The first pool has the reserves (x, between), and the second (other, y).
                 var pool = MultiAssetRouting.Compose(new(x, between, 1), new(other, y, 1));
                 var depths = Depths(Pool(x), Pool(other), 1, between / x, y / other);
                 for (var point = 0; point < Points; point++)

@@ -27,13 +27,12 @@ public class LiquidityLadderTests
                 var depths = Roots(isSell).Select(r => input * (r - 1)).ToArray();
                 var amount = share * input;
                 double Tolerance(double value) => 1e-11 * value;
-                var paid = ConstantProduct.AmountOut(amount, input, output, 1)[0];
+                var paid = ConstantProduct.AmountOut(amount, input, output, gamma: 1)[0];
                 var actual = Read(isSell, price, depths, l => l.AmountOut(amount)[0]);
                 Assert.Equal(paid, actual, Tolerance(paid));
                 var inverse = (input + amount) * (input + amount) / (input * output);
                 var after = isSell ? 1 / inverse : inverse;
-                var reached = Read(isSell, price, depths,
-                    l => l.PriceAfter(amount)[0]);
+                var reached = Read(isSell, price, depths, l => l.PriceAfter(amount)[0]);
                 Assert.Equal(after, reached, Tolerance(after));
                 Assert.Equal(
                     amount, Read(isSell, price, depths, l => l.InputUntilPrice(after)[0]),
@@ -47,8 +46,8 @@ public class LiquidityLadderTests
             for (var bin = 0; bin < LiquidityLadder.Bins; bin++)
             {
                 var move = Moves[bin];
-                var at = price * (isSell ? 1 - move : 1 + move);
-                var amount = Read(isSell, price, depths, l => l.InputUntilPrice(at)[0]);
+                var pointPrice = price * (isSell ? 1 - move : 1 + move);
+                var amount = Read(isSell, price, depths, l => l.InputUntilPrice(pointPrice)[0]);
                 Assert.Equal(depths[bin], amount, 1e-10 * (1 + depths[^1]));
             }
         });
@@ -101,21 +100,21 @@ public class LiquidityLadderTests
     public void Input_beyond_all_liquidity_receives_no_output()
     {
         double[] depths = [10, 20, 30, 40, 40];
-        var all = Read(true, 100, depths, l => l.AmountOut(40)[0]);
-        Assert.InRange(all, 40 * 98, 40 * 100);
-        Assert.Equal(all, Read(true, 100, depths, l => l.AmountOut(1000)[0]));
-        Assert.Equal(0, Read(true, 100, depths, l => l.PriceAfter(41)[0]));
-        Assert.Equal(0, Read(true, 100, [0, 0, 0, 0, 0], l => l.AmountOut(5)[0]));
-        Assert.Equal(double.PositiveInfinity, Read(false, 100, depths, l => l.PriceAfter(41)[0]));
+        var maxOutput = Read(isSell: true, price: 100, depths, l => l.AmountOut(40)[0]);
+        Assert.InRange(maxOutput, 40 * 98, 40 * 100);
+        Assert.Equal(maxOutput, Read(isSell: true, price: 100, depths, l => l.AmountOut(1000)[0]));
+        Assert.Equal(0, Read(isSell: true, price: 100, depths, l => l.PriceAfter(41)[0]));
+        Assert.Equal(0, Read(isSell: true, price: 100, [0, 0, 0, 0, 0], l => l.AmountOut(5)[0]));
+        Assert.Equal(double.PositiveInfinity, Read(isSell: false, price: 100, depths, l => l.PriceAfter(41)[0]));
     }
 
     [Fact]
     public void The_price_jumps_over_a_gap()
     {
         double[] depths = [10, 10, 30, 40, 50];
-        Assert.Equal(99.9, Read(true, 100, depths, l => l.PriceAfter(10)[0]), 1e-9);
-        Assert.Equal(99.5, Read(true, 100, depths, l => l.PriceAfter(10 + 1e-9)[0]), 1e-6);
-        Assert.Equal(10, Read(true, 100, depths, l => l.InputUntilPrice(99.7)[0]), 1e-9);
+        Assert.Equal(99.9, Read(isSell: true, price: 100, depths, l => l.PriceAfter(10)[0]), 1e-9);
+        Assert.Equal(99.5, Read(isSell: true, price: 100, depths, l => l.PriceAfter(10 + 1e-9)[0]), 1e-6);
+        Assert.Equal(10, Read(isSell: true, price: 100, depths, l => l.InputUntilPrice(99.7)[0]), 1e-9);
     }
 
     private static double[] Roots(bool isSell) =>

@@ -4,6 +4,9 @@ using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Routing;
 
+/// <summary>
+/// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/routing.txt.
+/// </summary>
 public class OptimalSplitTests
 {
     private static readonly Pool[] Two = [new(100, 100, 1), new(1, 2, 1)];
@@ -31,12 +34,12 @@ public class OptimalSplitTests
     {
         var mu = 0.0;
         var (amounts, paid) = Run(Three, split => mu = split.Solve(50.0)[0]);
-        var five = Run(Three, s => s.Greedy(50.0, 5));
+        var fiveSlices = Run(Three, s => s.Greedy(50.0, 5));
         ReferenceCases.Check("A27", [.. amounts, mu, paid, Run(Three, s => s.ProRata(50.0)).Out,
             Run(Three, s => s.Uniform(50.0)).Out, Run(Three, s => s.BestQuote(50.0)).Out,
-            Run(Three, s => s.BestPrice(50.0)).Out, five.Out, Run(Three, s => s.Greedy(50.0, 10)).Out,
+            Run(Three, s => s.BestPrice(50.0)).Out, fiveSlices.Out, Run(Three, s => s.Greedy(50.0, 10)).Out,
             Run(Three, s => s.Greedy(50.0, 50)).Out]);
-        Assert.Equal([30, 20, 0], five.Amounts);
+        Assert.Equal([30, 20, 0], fiveSlices.Amounts);
     }
 
     [Fact]
@@ -65,7 +68,6 @@ public class OptimalSplitTests
                 Assert.Equal(pair.First, pair.Second, 1e-9 * (order + pools.Max(p => p.In))));
         });
 
-    // A property of load balancing, which is row 2 of docs/systems.md.
     [Fact]
     public void Pools_without_fee_at_one_price_act_as_one_merged_pool() =>
         Gen.Select(Gen.Double[1, 1e6].Array[2, 6], Gen.Double[0.01, 1e6], Gen.Double[0.1, 1e4]).Sample(
@@ -76,7 +78,8 @@ public class OptimalSplitTests
                 var total = reserves.Sum();
                 Assert.All(amounts.Zip(reserves), pair =>
                     Assert.Equal(order * pair.Second / total, pair.First, 1e-9 * (order + total)));
-                Assert.Equal(ConstantProduct.AmountOut(order, total, total * price, 1)[0], paid, 1e-9 * total * price);
+                Assert.Equal(
+                    ConstantProduct.AmountOut(order, total, total * price, gamma: 1)[0], paid, 1e-9 * total * price);
             });
 
     [Fact]
@@ -86,8 +89,8 @@ public class OptimalSplitTests
             var (amounts, paid) = Run(pools, split => split.Solve(order, gas));
             double Net(double[] split, double total) => total - gas * split.Count(a => a > 0);
             var net = Net(amounts, paid);
-            var (free, freePaid) = Run(pools, split => split.Solve(order));
-            Assert.True(net >= Net(free, freePaid) - 1e-9 * freePaid, "gas made the split worse than ignoring gas");
+            var (gasFree, freePaid) = Run(pools, split => split.Solve(order));
+            Assert.True(net >= Net(gasFree, freePaid) - 1e-9 * freePaid, "gas made the split worse than ignoring gas");
             var exact = Subsets(pools).Max(subset =>
             {
                 var (a, total) = Run(subset, split => split.Solve(order));

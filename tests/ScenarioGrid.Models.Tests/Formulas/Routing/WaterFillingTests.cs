@@ -121,6 +121,7 @@ public class WaterFillingTests
                 var (amounts, paid) = Solve(venues, s => rules[r](s));
                 Assert.True(paid <= best * (1 + 1e-9), $"rule {r} pays {paid:R} > {best:R}");
                 Assert.InRange(amounts.Sum(), 0, c.Order * (1 + 1e-9));
+                // Rule 7 is the depth-weighted rule.
                 if (r == 7 && amounts.Sum() == 0)
                 {
                     // No venue has depth within 100 basis points.
@@ -136,8 +137,8 @@ public class WaterFillingTests
         Cases.Sample(c =>
         {
             var (amounts, paid) = Solve(c.Venues, s => s.Solve(c.Order));
-            var (reversed, same) = Solve([.. c.Venues.Reverse()], s => s.Solve(c.Order));
-            Assert.Equal(paid, same, 1e-11 * paid);
+            var (reversed, reversedOutput) = Solve([.. c.Venues.Reverse()], s => s.Solve(c.Order));
+            Assert.Equal(paid, reversedOutput, 1e-11 * paid);
             Assert.All(amounts.Zip(reversed.Reverse()), p => Assert.Equal(
                 p.First, p.Second, 1e-9 * (c.Order + c.Venues.Sum(v => v.Size))));
         });
@@ -148,11 +149,13 @@ public class WaterFillingTests
         {
             var gas = level * level * c.Order * 0.05;
             double Net((double[] Amounts, double Out) s) => s.Out - gas * s.Amounts.Count(a => a > 0);
-            var free = Solve(c.Venues, s => s.Solve(c.Order));
-            var aware = Solve(c.Venues, s => s.Solve(c.Order, gas));
-            if (Math.Abs(free.Amounts.Sum() - aware.Amounts.Sum()) < 1e-9 * c.Order)
+            var ignoringGas = Solve(c.Venues, s => s.Solve(c.Order));
+            var withGas = Solve(c.Venues, s => s.Solve(c.Order, gas));
+            if (Math.Abs(ignoringGas.Amounts.Sum() - withGas.Amounts.Sum()) < 1e-9 * c.Order)
             {
-                Assert.True(Net(aware) >= Net(free) - 1e-9 * free.Out, $"{Net(aware):R} < {Net(free):R}");
+                Assert.True(
+                    Net(withGas) >= Net(ignoringGas) - 1e-9 * ignoringGas.Out,
+                    $"{Net(withGas):R} < {Net(ignoringGas):R}");
             }
         });
 
@@ -161,8 +164,8 @@ public class WaterFillingTests
     {
         Venue[] venues = [new(1000, 1, 0.997, null, null), new(1000, 1, 0.997, null, null)];
         Vec[] gas = [0.0, 0.0];
-        Vec[] keep = [0.99, 1.0];
-        var (amounts, _) = Solve(venues, s => s.SolveNetOfCosts(20.0, gas, keep));
+        Vec[] retained = [0.99, 1.0];
+        var (amounts, _) = Solve(venues, s => s.SolveNetOfCosts(20.0, gas, retained));
         Assert.Equal(20, amounts.Sum(), 1e-9);
         Assert.InRange(amounts[1] - amounts[0], 4.5, 5.5);
     }
@@ -186,16 +189,16 @@ public class WaterFillingTests
     {
         var split = new OptimalSplit(venues.Length, new Vec[OptimalSplit.ScratchPerVenue * venues.Length],
             new Vec[OptimalSplit.GeneralPerVenue * venues.Length]);
-        var all = new Vec(1.0) > Vec.Zero;
+        var allPaths = new Vec(1.0) > Vec.Zero;
         for (var v = 0; v < venues.Length; v++)
         {
             var venue = venues[v];
-            split.Set(v, venue.Size, venue.Size * venue.Price, venue.Gamma, all);
+            split.Set(v, venue.Size, venue.Size * venue.Price, venue.Gamma, allPaths);
             if (venue.Depths is { } d)
             {
                 var ladder = new LiquidityLadder(
                     new Vec[LiquidityLadder.MemorySize], isSell: true, venue.Price, [d[0], d[1], d[2], d[3], d[4]]);
-                split.SetLadder(v, ladder, venue.Gamma, all);
+                split.SetLadder(v, ladder, venue.Gamma, allPaths);
             }
 
             if (venue.Cap is { } cap)
@@ -209,8 +212,8 @@ public class WaterFillingTests
 
     private sealed record Venue(double Size, double Price, double Gamma, double[]? Depths, double? Cap)
     {
-        public double Capacity => Depths is null || Depths[^1] > Depths[^2] ? double.PositiveInfinity
-            : Depths[^1] / Gamma;
+        public double Capacity =>
+            Depths is null || Depths[^1] > Depths[^2] ? double.PositiveInfinity : Depths[^1] / Gamma;
 
         public double Until(double w)
         {

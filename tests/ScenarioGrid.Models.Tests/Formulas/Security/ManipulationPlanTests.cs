@@ -11,19 +11,27 @@ public class ManipulationPlanTests
     [Fact]
     public void Without_a_move_limit_the_spot_matches_the_closed_form()
     {
-        Equal(ManipulationCost.GeometricSpot(1.35, 144, 10), Spot(Averaging.Geometric, 1.35, 144, 10));
-        Equal(ManipulationCost.ArithmeticSpot(1.35, 144, 10), Spot(Averaging.Arithmetic, 1.35, 144, 10));
+        Equal(
+            ManipulationCost.GeometricSpot(multiple: 1.35, window: 144, held: 10),
+            Spot(Averaging.Geometric, target: 1.35, window: 144, held: 10));
+        Equal(
+            ManipulationCost.ArithmeticSpot(multiple: 1.35, window: 144, held: 10),
+            Spot(Averaging.Arithmetic, target: 1.35, window: 144, held: 10));
         var weight = 1 - Math.Exp(-1 / 72.0);
-        Equal(ManipulationCost.ExponentialSpot(1.35, weight, 10), Spot(Averaging.ExponentialGeometric, 1.35, 72, 10));
-        Equal(1 + 0.35 / (1 - Math.Pow(1 - weight, 10)), Spot(Averaging.ExponentialArithmetic, 1.35, 72, 10));
+        Equal(
+            ManipulationCost.ExponentialSpot(multiple: 1.35, weight, held: 10),
+            Spot(Averaging.ExponentialGeometric, target: 1.35, window: 72, held: 10));
+        Equal(
+            1 + 0.35 / (1 - Math.Pow(1 - weight, 10)),
+            Spot(Averaging.ExponentialArithmetic, target: 1.35, window: 72, held: 10));
     }
 
     [Fact]
     public void A_median_follows_once_more_than_half_of_its_window_is_held()
     {
-        Assert.False(Reaches(Averaging.Median, 1.35, 31, 15));
-        Assert.True(Reaches(Averaging.Median, 1.35, 31, 16));
-        Equal(1.35, Spot(Averaging.Median, 1.35, 31, 16));
+        Assert.False(Reaches(Averaging.Median, target: 1.35, window: 31, held: 15));
+        Assert.True(Reaches(Averaging.Median, target: 1.35, window: 31, held: 16));
+        Equal(1.35, Spot(Averaging.Median, target: 1.35, window: 31, held: 16));
     }
 
     [Fact]
@@ -62,8 +70,8 @@ public class ManipulationPlanTests
                 Assert.Equal(maxMove >= wanted, reachable.All);
                 if (reachable.All)
                 {
-                    Equal(wanted, ManipulationPlan.OracleMove((double)averaging, Math.Log(q), window, held, limit)[0],
-                        1e-7);
+                    var move = ManipulationPlan.OracleMove((double)averaging, Math.Log(q), window, held, limit)[0];
+                    Equal(wanted, move, 1e-7);
                     Assert.True(q >= Spot(averaging, target, window, held) * (1 - 1e-9));
                 }
             });
@@ -85,11 +93,11 @@ public class ManipulationPlanTests
     [Fact]
     public void An_arithmetic_mean_cannot_fall_further_than_a_zero_spot_price_allows()
     {
-        Equal(0.25, Spot(Averaging.Arithmetic, 0.95, 150, 10));
-        Equal(0.4, Spot(Averaging.Median, 0.4, 31, 16));
-        Assert.True(Reaches(Averaging.Arithmetic, 0.94, 150, 10));
-        Assert.False(Reaches(Averaging.Arithmetic, 0.93, 150, 10));
-        Assert.False(Reaches(Averaging.ExponentialArithmetic, 0.9, 150, 10));
+        Equal(0.25, Spot(Averaging.Arithmetic, target: 0.95, window: 150, held: 10));
+        Equal(0.4, Spot(Averaging.Median, target: 0.4, window: 31, held: 16));
+        Assert.True(Reaches(Averaging.Arithmetic, target: 0.94, window: 150, held: 10));
+        Assert.False(Reaches(Averaging.Arithmetic, target: 0.93, window: 150, held: 10));
+        Assert.False(Reaches(Averaging.ExponentialArithmetic, target: 0.9, window: 150, held: 10));
     }
 
     [Fact]
@@ -134,13 +142,13 @@ public class ManipulationPlanTests
                 mean += weight * (Math.Exp(-block * limit) - 1 - mean);
             }
 
-            Equal(mean, ManipulationPlan.OracleMove((double)Averaging.ExponentialArithmetic, -5.0, 100, 50, -limit)[0],
-                1e-5);
+            var move = ManipulationPlan.OracleMove((double)Averaging.ExponentialArithmetic, -5.0, 100, 50, -limit)[0];
+            Equal(mean, move, 1e-5);
         }
     }
 
-    // Reference case T18. With a limit of 9116 ticks per block and a window of 150 blocks, a 35 % move takes at least
-    // ten blocks.
+    // Uniswap's truncated oracle allows 9116 price steps of 0.01 % per block. With a window of 150 blocks, a 35 % move
+    // then takes at least ten blocks.
     [Fact]
     public void Truncation_puts_short_attacks_out_of_reach()
     {

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Formulas.Security;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Security;
 
-/// <summary>Reference cases CR-8, CR-10 and CR-12: the gas costs of EIP-1108, EIP-2537 and EIP-7623.</summary>
+/// <summary>The expected gas costs are those of EIP-1108, EIP-2537 and EIP-7623.</summary>
 public class ProofSystemsTests
 {
     [Theory]
@@ -25,12 +25,12 @@ public class ProofSystemsTests
     [InlineData(1000, 9000, 50_000, 391_000)]
     [InlineData(100, 2000, 30_000, 102_000)]
     public void Transactions_with_much_calldata_pay_the_floor_of_EIP_7623(
-        double zero, double other, double execution, double gas) =>
-        Assert.Equal(gas, ProofScheme.PostingGas(zero, other, execution));
+        double zero, double nonZero, double execution, double gas) =>
+        Assert.Equal(gas, ProofScheme.PostingGas(zero, nonZero, execution));
 
     [Theory]
     [InlineData(ProofSystem.GrothBls, ProofSystem.Groth)]
     [InlineData(ProofSystem.Groth, ProofSystem.Stark)]
-    public void More_security_bits_raise_the_cost_of_a_forgery(ProofSystem one, ProofSystem other) =>
-        Assert.True(ProofScheme.From(one).ForgeryUsd(0)[0] > 10 * ProofScheme.From(other).ForgeryUsd(0)[0]);
+    public void More_security_bits_raise_the_cost_of_a_forgery(ProofSystem stronger, ProofSystem weaker) =>
+        Assert.True(ProofScheme.From(stronger).ForgeryUsd(0)[0] > 10 * ProofScheme.From(weaker).ForgeryUsd(0)[0]);
 }

@@ -23,8 +23,9 @@ public class PushSizesTests
     public void Only_a_feasible_and_more_profitable_push_replaces_another(
         double gain, bool isReachable, bool isAffordable, double expectedMultiple)
     {
-        var known = new PushEstimate(2, 2, 10, 20, ToMask(true), ToMask(true));
-        var other = new PushEstimate(3, 3, 10, gain, ToMask(isReachable), ToMask(isAffordable));
+        var known = new PushEstimate(Multiple: 2, SpotMultiple: 2, Cost: 10, Gain: 20, ToMask(true), ToMask(true));
+        var other = new PushEstimate(
+            Multiple: 3, SpotMultiple: 3, Cost: 10, gain, ToMask(isReachable), ToMask(isAffordable));
 
         Assert.True(Vec.Equal(known.OrMoreProfitable(other).Multiple, expectedMultiple).Any);
     }
