@@ -40,8 +40,8 @@ public static class StoredRun
     /// <summary>Analyses the results of a run.</summary>
     /// <param name="folder">The run. For a large run, use <see cref="LargeRunSummary"/> instead.</param>
     /// <param name="withSeries">
-    /// True to simulate a few cells again for their time series and, unless the run has stored it, their feedback
-    /// attribution.
+    /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop is then
+    /// simulated too, unless the run has stored it.
     /// </param>
     public static RunOutcome Analyse(RunFolder folder, bool withSeries)
     {

@@ -13,7 +13,10 @@ namespace ScenarioGrid.Storage;
 /// </remarks>
 public static class ChecksummedParquet
 {
+    /// <summary>A Parquet file ends with the length of its footer and the text "PAR1", four bytes each.</summary>
     private const int TailBytes = 8;
+
+    /// <summary>The size of the checksum block: the eight bytes of the marker, and the hash.</summary>
     private const int ChecksumBytes = 8 + SHA256.HashSizeInBytes;
 
     /// <summary>The options for large tables.</summary>
@@ -63,8 +66,8 @@ public static class ChecksummedParquet
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(bytes.AsSpan(0, checksumStart));
         hash.AppendData(bytes.AsSpan(checksumStart + ChecksumBytes));
-        return hash.GetHashAndReset().AsSpan().SequenceEqual(
-            bytes.AsSpan(checksumStart + Marker.Length, SHA256.HashSizeInBytes))
+        var storedHash = bytes.AsSpan(checksumStart + Marker.Length, SHA256.HashSizeInBytes);
+        return hash.GetHashAndReset().AsSpan().SequenceEqual(storedHash)
             ? bytes
             : throw new InvalidDataException("its checksum does not match");
     }

@@ -4,11 +4,22 @@ using ScenarioGrid.Analysis.Attribution;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>The stored feedback attribution of a run, which lets a report be rewritten without simulating.</summary>
+/// <summary>
+/// The stored effects of the liquidation feedback loop in a run. They let a report be rewritten without simulating.
+/// </summary>
 public static class FeedbackTable
 {
     /// <summary>The name of the table and of its folder.</summary>
     public const string Name = "feedback";
+
+    /// <summary>The number of columns before the amounts: the cell and the instance.</summary>
+    private const int KeyColumns = 2;
+
+    /// <summary>
+    /// An effect has three columns: with price impact, without it, and the lower confidence bound of the difference.
+    /// </summary>
+    private const int ColumnsPerEffect = 3;
+
     private static readonly DataField[] Fields =
     [
         new DataField<long>("cell"), new DataField<string>("instance"),
@@ -25,9 +36,9 @@ public static class FeedbackTable
         {
             await group.WriteAsync<long>(Fields[0], loops.Select(l => l.Cell).ToArray());
             await group.WriteAsync(Fields[1], [.. loops.Select(l => l.Instance)]);
-            for (var i = 2; i < Fields.Length; i++)
+            for (var i = KeyColumns; i < Fields.Length; i++)
             {
-                await group.WriteAsync<double>(Fields[i], loops.Select(l => GetValues(l)[i - 2]).ToArray());
+                await group.WriteAsync<double>(Fields[i], loops.Select(l => GetValues(l)[i - KeyColumns]).ToArray());
             }
         }).GetAwaiter().GetResult());
     }
@@ -64,18 +75,18 @@ public static class FeedbackTable
         var names = new string?[group.RowCount];
         await group.ReadAsync(fields[0], cells.AsMemory());
         await group.ReadAsync(fields[1], names.AsMemory());
-        var numbers = new double[fields.Length - 2][];
+        var numbers = new double[fields.Length - KeyColumns][];
         for (var i = 0; i < numbers.Length; i++)
         {
             numbers[i] = new double[group.RowCount];
-            await group.ReadAsync(fields[i + 2], numbers[i].AsMemory());
+            await group.ReadAsync(fields[i + KeyColumns], numbers[i].AsMemory());
         }
 
         LoopEffect ReadEffect(int row, int column) =>
             new(numbers[column][row], numbers[column + 1][row], numbers[column + 2][row]);
 
-        return [.. cells.Select(
-            (cell, row) => new FeedbackAttribution(cell, names[row]!, ReadEffect(row, 0), ReadEffect(row, 3)))];
+        return [.. cells.Select((cell, row) =>
+            new FeedbackAttribution(cell, names[row]!, ReadEffect(row, 0), ReadEffect(row, ColumnsPerEffect)))];
     }
 
     private static double[] GetValues(FeedbackAttribution loop) =>

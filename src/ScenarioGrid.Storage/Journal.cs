@@ -11,6 +11,7 @@ namespace ScenarioGrid.Storage;
 /// </summary>
 public sealed class Journal : IDisposable
 {
+    /// <summary>A record's header holds its length in four bytes, followed by its checksum in eight.</summary>
     private const int HeaderBytes = 12;
     private readonly FileStream _file;
 

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Storage;
 /// <param name="Best">For each objective, the passing cell with the best estimate; null if no cell passes. Cells in
 /// which every attack was feasible take precedence.</param>
 /// <param name="FirstFailed">The first few cells that could not be computed.</param>
-/// <param name="ResultHash">SHA-256 of the canonical results in cell order.</param>
+/// <param name="ResultHash">SHA-256 of the binary form of the results, in cell order.</param>
 public sealed record LargeRunSummary(
     RunAssessment Assessment, IReadOnlyList<EvaluatedCell?> Best, IReadOnlyList<CellResult> FirstFailed,
     string ResultHash)
@@ -55,23 +55,24 @@ public sealed record LargeRunSummary(
             return;
         }
 
-        for (var o = 0; o < best.Length; o++)
+        for (var objective = 0; objective < best.Length; objective++)
         {
-            if (best[o] is not { } known || IsBetter(cell, known, o, campaign.Objectives[o].Maximise))
+            var maximise = campaign.Objectives[objective].Maximise;
+            if (best[objective] is not { } bestSoFar || IsBetter(cell, bestSoFar, objective, maximise))
             {
-                best[o] = cell;
+                best[objective] = cell;
             }
         }
     }
 
-    private static bool IsBetter(EvaluatedCell cell, EvaluatedCell known, int objective, bool maximise)
+    private static bool IsBetter(EvaluatedCell cell, EvaluatedCell bestSoFar, int objective, bool maximise)
     {
-        if (cell.IsTested != known.IsTested)
+        if (cell.IsTested != bestSoFar.IsTested)
         {
             return cell.IsTested;
         }
 
-        var difference = cell.Objectives[objective].Value - known.Objectives[objective].Value;
+        var difference = cell.Objectives[objective].Value - bestSoFar.Objectives[objective].Value;
         return maximise ? difference > 0 : difference < 0;
     }
 }

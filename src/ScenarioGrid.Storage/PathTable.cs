@@ -37,9 +37,13 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     public static double[]? ReadFirstObjective(RunFolder folder, long cell)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return !folder.IsInMemory && folder.Campaign is { RareEvent: null, Objectives: [var first, ..] }
-            && new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell)) is [var baseCase, ..]
-            ? baseCase.Values[first.Measure] : null;
+        if (folder.IsInMemory || folder.Campaign is not { RareEvent: null, Objectives: [var objective, ..] })
+        {
+            return null;
+        }
+
+        var cases = new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell));
+        return cases is [var baseCase, ..] ? baseCase.Values[objective.Measure] : null;
     }
 
     /// <inheritdoc/>
@@ -67,21 +71,22 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     {
         int[] measures = [.. Enumerable.Range(0, folder.Campaign.Measures.Count)
             .Where(m => cases[0].Values[m] is not null)];
+        var names = measures.Select(m => ResultTable.GetColumnName(folder.Campaign.Measures[m].Name, null));
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<int>("path"), new DataField<string>("settings"),
-            .. measures.Select(m => new DataField<double>(ResultTable.GetColumnName(folder.Campaign.Measures[m].Name, null))),
+            .. names.Select(name => new DataField<double>(name)),
         ];
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         AtomicFile.Write(path, to => ChecksummedParquet.WriteAsync(to, fields, async group =>
         {
-            await group.WriteAsync<long>(fields[0], cases.SelectMany(w => Enumerable.Repeat(cell, w.Count)).ToArray());
-            await group.WriteAsync<int>(fields[1], cases.SelectMany(w => Enumerable.Range(0, w.Count)).ToArray());
+            await group.WriteAsync<long>(fields[0], cases.SelectMany(c => Enumerable.Repeat(cell, c.Count)).ToArray());
+            await group.WriteAsync<int>(fields[1], cases.SelectMany(c => Enumerable.Range(0, c.Count)).ToArray());
             await group.WriteAsync(
-                fields[2], [.. cases.SelectMany(w => Enumerable.Repeat(FormatSettings(w.Settings), w.Count))]);
+                fields[2], [.. cases.SelectMany(c => Enumerable.Repeat(FormatSettings(c.Settings), c.Count))]);
             foreach (var (field, measure) in fields.Skip(3).Zip(measures))
             {
-                await group.WriteAsync<double>(field, cases.SelectMany(w => w.Values[measure]!).ToArray());
+                await group.WriteAsync<double>(field, cases.SelectMany(c => c.Values[measure]!).ToArray());
             }
         }, ChecksummedParquet.Compressed).GetAwaiter().GetResult());
     }
@@ -94,7 +99,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
         .Zip(settings, (axis, value) => FormattableString.Invariant($"{axis.Name}={value:R}")));
 
-    private static double[] Settings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+    private static double[] ParseSettings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Select(s => double.Parse(s.AsSpan(s.LastIndexOf('=') + 1), CultureInfo.InvariantCulture))];
 
     /// <summary>Reads the cases in a file. A missing or damaged file gives none, so they are simulated again.</summary>
@@ -130,8 +135,10 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
         double[]?[] values = [.. folder.Campaign.Measures.Select(
             m => columns.GetValueOrDefault(ResultTable.GetColumnName(m.Name, null)))];
+
+        // The rows of each case start with path 0.
         int[] starts = [.. Enumerable.Range(0, rows).Where(row => paths[row] == 0), rows];
         return [.. starts.Zip(starts.Skip(1), (first, end) =>
-            new StressCasePaths(Settings(settings[first]!), [.. values.Select(v => v?[first..end])]))];
+            new StressCasePaths(ParseSettings(settings[first]!), [.. values.Select(v => v?[first..end])]))];
     }
 }

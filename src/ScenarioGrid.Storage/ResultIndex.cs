@@ -10,6 +10,7 @@ internal sealed class ResultIndex(long cells)
     /// <summary>The approximate size of an array or a small object without its contents, in bytes.</summary>
     private const int ObjectBytes = 32;
 
+    /// <summary>One bit per cell, which is set if the cell has a result.</summary>
     private readonly ulong[] _present = new ulong[(cells + 63) / 64];
     private readonly Dictionary<long, CellResult> _results = [];
 
@@ -41,7 +42,9 @@ internal sealed class ResultIndex(long cells)
         }
     }
 
-    /// <summary>Records results, and stops holding any once those of all cells are projected to exceed a limit.
+    /// <summary>
+    /// Records results. If the results of all cells are projected to exceed a memory limit, discards them and holds no
+    /// more.
     /// </summary>
     public void AddWithinLimit(IEnumerable<CellResult> results, long maxBytes)
     {
@@ -90,6 +93,8 @@ internal sealed class ResultIndex(long cells)
 
         long estimateCount = result.Estimates.Length + result.StressCases.Sum(stressCase => stressCase.Length);
         long residuals = result.Residuals.Sum(batches => batches.Length);
+
+        // The four fixed objects are the result, its estimates and its lists of stress cases and residuals.
         var objects = 4 + result.StressCases.Count + result.Residuals.Count;
         return estimateCount * Unsafe.SizeOf<Estimate>() + residuals * sizeof(float) + objects * ObjectBytes;
     }

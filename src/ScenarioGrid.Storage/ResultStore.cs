@@ -4,7 +4,10 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Storage;
 
 /// <summary>The results of a run, which are stored on disk and, unless the run is large, cached in memory.</summary>
-/// <remarks>A shard's results are kept in a journal until the shard is complete, and then in a part.</remarks>
+/// <remarks>
+/// A shard's results are kept in a <see cref="Journal"/> until the shard is complete, and then in one Parquet file,
+/// called a part.
+/// </remarks>
 internal sealed class ResultStore : IDisposable
 {
     private readonly string? _runPath;
@@ -73,9 +76,9 @@ internal sealed class ResultStore : IDisposable
                     CheckFile(ShardFiles.GetPartPath(shard));
                 }
 
+                // For a large run, placeholders record only which cells have a result.
                 var results = IsLarge
-                    ? Enumerable.Range(0, CountCells(shard)).Select(
-                        i => new CellResult(GetFirstCell(shard) + i, [], null))
+                    ? GetCells(shard).Select(cell => new CellResult(cell, [], null))
                     : await ReadPartAsync(shard);
                 results.ToList().ForEach(_index.Add);
             }
@@ -204,31 +207,31 @@ internal sealed class ResultStore : IDisposable
     private void Add(int shard, IEnumerable<CellResult> results)
     {
         var known = _open.TryGetValue(shard, out var open) ? open.Results : GetShardResults(shard);
-        var fresh = new Dictionary<long, CellResult>();
+        var changed = new Dictionary<long, CellResult>();
         foreach (var result in results)
         {
             if (!known.TryGetValue(result.Cell, out var old) || !old.ToBytes().AsSpan().SequenceEqual(result.ToBytes()))
             {
-                fresh[result.Cell] = result;
+                changed[result.Cell] = result;
             }
         }
 
-        if (fresh.Count == 0)
+        if (changed.Count == 0)
         {
             return;
         }
 
-        var isComplete = known.Count + fresh.Keys.Count(c => !known.ContainsKey(c)) == CountCells(shard);
+        var isComplete = known.Count + changed.Keys.Count(c => !known.ContainsKey(c)) == CountCells(shard);
         if (!isComplete)
         {
             // Results that complete a shard skip the journal and go straight into the Parquet file.
             Directory.CreateDirectory(ShardFiles.JournalFolder);
             open = (open.Journal ?? new Journal(ShardFiles.GetJournalPath(shard)), known);
             _open[shard] = open;
-            open.Journal.Add(fresh.Values);
+            open.Journal.Add(changed.Values);
         }
 
-        foreach (var result in fresh.Values)
+        foreach (var result in changed.Values)
         {
             known[result.Cell] = result;
             _index.Add(result);
@@ -261,8 +264,7 @@ internal sealed class ResultStore : IDisposable
         try
         {
             var results = await _table.ReadAsync(ShardFiles.GetPartPath(shard));
-            return results.Select(r => r.Cell).SequenceEqual(
-                Enumerable.Range(0, CountCells(shard)).Select(i => GetFirstCell(shard) + i))
+            return results.Select(r => r.Cell).SequenceEqual(GetCells(shard))
                 ? results
                 : throw new InvalidDataException("it contains the wrong cells");
         }
@@ -312,6 +314,9 @@ internal sealed class ResultStore : IDisposable
             }
         }
     }
+
+    private IEnumerable<long> GetCells(int shard) =>
+        Enumerable.Range(0, CountCells(shard)).Select(i => GetFirstCell(shard) + i);
 
     private int CountCells(int shard) => (int)Math.Min(RunFolder.CellsPerShard, _cells - GetFirstCell(shard));
 

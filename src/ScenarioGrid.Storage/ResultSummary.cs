@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Storage;
 
 /// <summary>The values that the manifest records about the results of a completed run.</summary>
-/// <param name="Hash">SHA-256 of the canonical results in cell order.</param>
+/// <param name="Hash">SHA-256 of the binary form of the results, in cell order.</param>
 /// <param name="Status">The status that follows from the results alone.</param>
 internal sealed record ResultSummary(string Hash, RunStatus Status)
 {

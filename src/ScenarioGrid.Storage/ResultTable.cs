@@ -14,38 +14,48 @@ public sealed class ResultTable
 {
     /// <summary>The largest number of columns that is stored or queried as one Parquet table.</summary>
     /// <remarks>The Parquet library takes time quadratic in the number of columns. A system of 336 instances has about
-    /// 100,000 of them, and reading one part with all of them takes minutes.</remarks>
+    /// 100,000 columns, and reading one file with all of them takes minutes.</remarks>
     public const int MaxColumns = 10_000;
 
     private const string ErrorColumn = "error";
+
+    /// <summary>The column that holds the stress cases and residuals of a result, in Base64.</summary>
     private const string PackedColumn = "packed";
 
-    /// <summary>The column of a wide table's part that holds the whole <see cref="CellResult"/> in binary form.
+    /// <summary>
+    /// The column that holds the whole <see cref="CellResult"/> in binary form, if the table is too wide.
     /// </summary>
     private const string ResultColumn = "result";
 
-    private static readonly string[] Fields = ["", "_ciLo", "_ciHi", "_se"];
+    /// <summary>The suffixes of an estimate's columns: its value, confidence bounds and standard error.</summary>
+    private static readonly string[] EstimateSuffixes = ["", "_ciLo", "_ciHi", "_se"];
 
     private readonly Campaign _campaign;
     private readonly CellGrid _grid;
     private readonly DataField[] _fields;
 
     /// <summary>The measures that can be undefined on some paths. Each has a column for its path count.</summary>
-    private readonly int[] _partial;
+    private readonly int[] _partialMeasures;
 
     public ResultTable(Campaign campaign, CellGrid grid)
     {
         _campaign = campaign;
         _grid = grid;
-        _partial =
+        _partialMeasures =
             [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
         var estimates = campaign.Measures.SelectMany(m =>
-            campaign.Statistics.SelectMany(s => Fields.Select(f => GetColumnName(m.Name, s) + f)));
-        _fields = [new DataField<long>("cell"), .. grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
-            new DataField<int>("paths"), new DataField<string>(ErrorColumn),
-            .. estimates.Select(e => new DataField<double>(e)),
-            .. _partial.Select(m => new DataField<int>(GetColumnName(campaign.Measures[m].Name, "paths"))),
-            new DataField<string>(PackedColumn)];
+    campaign.Statistics.SelectMany(s => EstimateSuffixes.Select(suffix => GetColumnName(m.Name, s) + suffix)));
+        var pathCounts = _partialMeasures.Select(m => GetColumnName(campaign.Measures[m].Name, "paths"));
+        _fields =
+        [
+            new DataField<long>("cell"),
+            .. grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
+            new DataField<int>("paths"),
+            new DataField<string>(ErrorColumn),
+            .. estimates.Select(name => new DataField<double>(name)),
+            .. pathCounts.Select(name => new DataField<int>(name)),
+            new DataField<string>(PackedColumn),
+        ];
     }
 
     /// <summary>The names of the columns for users, which excludes the packed binary column.</summary>
@@ -64,13 +74,14 @@ public sealed class ResultTable
         return result.Error is not null
             ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - KeyColumns)
             : result.Estimates.SelectMany(e => new object?[] { e.Value, e.Low, e.High, e.StandardError })
-                .Concat(_partial.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
+                .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
     }
 
     /// <summary>Writes one row per result, with all columns.</summary>
     public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) => WriteColumnsAsync(to, results, _ => true);
 
-    /// <summary>Writes one row per result, with the cell, its settings, paths and error, and some other columns.
+    /// <summary>
+    /// Writes one row per result, with the cell, its settings, paths and error, and some other columns.
     /// </summary>
     /// <param name="to">Receives the Parquet file.</param>
     /// <param name="results">The results, in cell order.</param>
@@ -91,7 +102,7 @@ public sealed class ResultTable
         }, ChecksummedParquet.Compressed);
     }
 
-    /// <summary>Writes a part of a run, which <see cref="ReadAsync"/> reads back.</summary>
+    /// <summary>Writes the file of one shard (a part), which <see cref="ReadAsync"/> reads back.</summary>
     /// <remarks>A wide table has one binary column in place of its value columns.</remarks>
     public Task WritePartAsync(Stream to, IReadOnlyList<CellResult> results)
     {
@@ -133,6 +144,7 @@ public sealed class ResultTable
             {
                 throw new InvalidDataException("its columns do not match the measures of the campaign");
             }
+
             var columns = new List<Array>();
             foreach (var field in fields)
             {
@@ -177,29 +189,30 @@ public sealed class ResultTable
 
     private CellResult ReadRow(List<Array> columns, int row)
     {
-        var head = 1 + _grid.Axes.Count;
-        var error = (string)columns[head + 1].GetValue(row)!;
+        var pathsColumn = 1 + _grid.Axes.Count;
+        var error = (string)columns[pathsColumn + 1].GetValue(row)!;
         var cell = (long)columns[0].GetValue(row)!;
         if (error.Length > 0)
         {
             return new CellResult(cell, [], error);
         }
 
-        var paths = (int)columns[head].GetValue(row)!;
+        var paths = (int)columns[pathsColumn].GetValue(row)!;
         var estimates = new Estimate[_campaign.Measures.Count * _campaign.Statistics.Count];
         for (var i = 0; i < estimates.Length; i++)
         {
-            double At(int field) => ((double[])columns[head + 2 + i * Fields.Length + field])[row];
-            estimates[i] = new Estimate(At(0), At(1), At(2), At(3), paths);
+            double ReadField(int field) => ((double[])columns[KeyColumns + i * EstimateSuffixes.Length + field])[row];
+            estimates[i] = new Estimate(ReadField(0), ReadField(1), ReadField(2), ReadField(3), paths);
         }
 
-        foreach (var (place, measure) in _partial.Index())
+        var firstPathCountColumn = KeyColumns + estimates.Length * EstimateSuffixes.Length;
+        var statistics = _campaign.Statistics.Count;
+        foreach (var (position, measure) in _partialMeasures.Index())
         {
-            var known = (int)columns[head + 2 + estimates.Length * Fields.Length + place].GetValue(row)!;
-            foreach (ref var estimate in estimates.AsSpan(
-                measure * _campaign.Statistics.Count, _campaign.Statistics.Count))
+            var definedPaths = (int)columns[firstPathCountColumn + position].GetValue(row)!;
+            foreach (ref var estimate in estimates.AsSpan(measure * statistics, statistics))
             {
-                estimate = estimate with { Paths = known };
+                estimate = estimate with { Paths = definedPaths };
             }
         }
 
@@ -230,16 +243,16 @@ public sealed class ResultTable
     private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
     {
         var statistics = _campaign.Statistics.Count;
-        var estimateColumns = _campaign.Measures.Count * statistics * Fields.Length;
+        var estimateColumns = _campaign.Measures.Count * statistics * EstimateSuffixes.Length;
         var position = column - KeyColumns;
         if (position < estimateColumns)
         {
-            var (estimate, field) = Math.DivRem(position, Fields.Length);
+            var (estimate, field) = Math.DivRem(position, EstimateSuffixes.Length);
             await AddAsync(group, column, results.Select(r => GetEstimateField(r, estimate, field)).ToArray());
         }
-        else if (position < estimateColumns + _partial.Length)
+        else if (position < estimateColumns + _partialMeasures.Length)
         {
-            var measure = _partial[position - estimateColumns];
+            var measure = _partialMeasures[position - estimateColumns];
             var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
             await AddAsync(group, column, paths.ToArray());
         }

@@ -4,7 +4,8 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>The checks that this process reads the results of a run with the meaning that they were stored with.
+/// <summary>
+/// The checks that this process interprets the results of a run in the same way as the process that stored them.
 /// </summary>
 /// <remarks>
 /// Results are stored by position. A catalog in which a kind has other measures would shift those positions.

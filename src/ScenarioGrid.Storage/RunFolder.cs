@@ -65,7 +65,7 @@ public sealed class RunFolder : IDisposable
     /// <summary>All results in cell order. For a large run, stream them with <see cref="Read"/> instead.</summary>
     public IReadOnlyList<CellResult> Results => [.. Read()];
 
-    /// <summary>SHA-256 of the canonical results in cell order.</summary>
+    /// <summary>SHA-256 of the binary form of the results, in cell order.</summary>
     public string ResultHash => CellResult.Hash(Read());
 
     /// <summary>

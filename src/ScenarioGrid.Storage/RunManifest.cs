@@ -39,6 +39,7 @@ public sealed record RunManifest
 
     public required long Cells { get; init; }
 
+    /// <summary>The number of paths that are simulated together in one block.</summary>
     public required int BlockPaths { get; init; }
 
     /// <summary>SHA-256 of campaign.yaml.</summary>
@@ -53,7 +54,7 @@ public sealed record RunManifest
     /// <summary>One of running, interrupted, cancelled (on a cluster) and completed.</summary>
     public required string State { get; init; }
 
-    /// <summary>True if the run has completed, including the audit on a cluster.</summary>
+    /// <summary>True if the run has completed. On a cluster, that includes the verification of its results.</summary>
     [JsonIgnore]
     public bool IsFinished => State == "completed";
 
@@ -61,7 +62,7 @@ public sealed record RunManifest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunStatus? Status { get; init; }
 
-    /// <summary>SHA-256 of the canonical results, when completed.</summary>
+    /// <summary>SHA-256 of the binary form of the results, or null until the run has completed.</summary>
     public string? ResultHash { get; init; }
 
     /// <summary>

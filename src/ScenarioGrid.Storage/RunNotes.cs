@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>The sentences that a search stores in a run for its report.</summary>
+/// <summary>The sentences that a reverse stress test stores in a run for its report.</summary>
 public static class RunNotes
 {
     private const string FileName = "notes.txt";

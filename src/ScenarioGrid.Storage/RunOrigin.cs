@@ -9,8 +9,8 @@ namespace ScenarioGrid.Storage;
 /// <param name="CanBeFetched">False if the cluster has no campaign for the run, as for the result of a search.</param>
 public sealed record RunOrigin(string Cluster, string Engine, string? Layout, bool CanBeFetched = true)
 {
-    /// <summary>Checks that this process gives the values in the cluster's results the same names.</summary>
-    /// <remarks>Without a recorded hash, only the same engine version is known to do so.</remarks>
+    /// <summary>Checks that this process and the cluster agree on the meaning of each value in a result.</summary>
+    /// <remarks>If the cluster has recorded no layout hash, both must have the same engine version.</remarks>
     /// <param name="id">The campaign's id on the cluster.</param>
     /// <param name="campaign">The campaign, as this process has read it.</param>
     /// <exception cref="RunFolderException">The layout differs, or may differ.</exception>

@@ -21,7 +21,7 @@ public sealed record Chart
     /// <summary>The ID of the chart's element on the page.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Heading.</summary>
+    /// <summary>The heading above the chart.</summary>
     public required string Title { get; init; }
 
     /// <summary>A description of the chart, which screen readers also use.</summary>
@@ -32,13 +32,16 @@ public sealed record Chart
 
     public IReadOnlyList<Picker> Pickers { get; init; } = [];
 
-    /// <summary>The changes to the option for each combination of picker indices, keyed as in "0|2".</summary>
+    /// <summary>
+    /// The changes to <see cref="Option"/> for each selection in the pickers. The key "0|2" stands for option 0 of the
+    /// first picker and option 2 of the second.
+    /// </summary>
     public IReadOnlyDictionary<string, object> Patches { get; init; } = new Dictionary<string, object>();
 
     /// <summary>The layout of the chart's table view: "cells", "columns" or "grid".</summary>
     public required string Table { get; init; }
 
-    /// <summary>The column headings for the "columns" layout.</summary>
+    /// <summary>The column headings of the table view, if its layout is "columns".</summary>
     public IReadOnlyList<string> Head { get; init; } = [];
 
     /// <summary>Footnotes that explain omitted data and numbered marks.</summary>

@@ -5,18 +5,21 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>A column of settings. With few distinct levels, rows hold the position in <see cref="Labels"/>.</summary>
+/// <summary>
+/// The column of one swept parameter. If the parameter has few distinct values, each row holds an index into
+/// <see cref="Labels"/> instead of the value.
+/// </summary>
 public sealed record SettingColumn(string Name, string Unit, IReadOnlyList<string>? Labels);
 
-/// <summary>A column of objective estimates: value, low and high.</summary>
+/// <summary>The three columns of one objective: its estimate and both ends of its confidence interval.</summary>
 public sealed record ObjectiveColumn(string Name, string Axis, string Unit, bool IsMaximised);
 
 /// <summary>The cell data that all charts of a page share.</summary>
 /// <remarks>
 /// A row contains the cell number, its standing (0 dominated, 1 frontier, 2 recommended), whether it passes (1 or 0),
 /// one setting per axis, and the value and confidence bounds of each objective. With more than <see cref="MaxCells"/>
-/// cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced dominated cells and
-/// all named cells.
+/// cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced dominated cells, the
+/// current configuration and the presets. <see cref="Omitted"/> is then a note that describes the sample.
 /// </remarks>
 public sealed record ChartData(
     IReadOnlyList<SettingColumn> Settings, IReadOnlyList<ObjectiveColumn> Objectives, IReadOnlyList<double?[]> Rows,
@@ -34,8 +37,15 @@ public sealed record ChartData(
     /// <summary>Position of the first setting in a row.</summary>
     public const int FirstSettingColumn = 3;
 
+    /// <summary>Position of the standing in a row.</summary>
+    internal const int StandingColumn = 1;
+
+    /// <summary>An objective takes three columns: the estimate and its lower and upper confidence bounds.</summary>
+    private const int ColumnsPerObjective = 3;
+
     /// <summary>Returns the position of an objective's value in a row.</summary>
-    public int GetObjectiveColumn(int objective) => FirstSettingColumn + Settings.Count + 3 * objective;
+    public int GetObjectiveColumn(int objective) =>
+        FirstSettingColumn + Settings.Count + ColumnsPerObjective * objective;
 
     public static ChartData Create(ReportData data)
     {
@@ -56,7 +66,8 @@ public sealed record ChartData(
         GetStanding(data, cell.Index),
         cell.Passes ? 1 : 0,
         .. columns.Select((c, i) => c.Place(cell.Settings[i])),
-        .. cell.Objectives.SelectMany((e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Convert)),
+        .. cell.Objectives.SelectMany(
+            (e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Convert)),
     ];
 
     private static int GetStanding(ReportData data, long cell)
@@ -68,7 +79,8 @@ public sealed record ChartData(
 
         return data.IsOnFrontier(cell) ? 1 : 0;
     }
-    private static (IReadOnlyList<EvaluatedCell>, string?) SelectCells(ReportData data)
+
+    private static (IReadOnlyList<EvaluatedCell> Drawn, string? Note) SelectCells(ReportData data)
     {
         if (data.Cells.Count <= MaxCells)
         {
@@ -79,19 +91,22 @@ public sealed record ChartData(
         var frontier = data.Cells.Where(IsProminent)
             .OrderByDescending(c => data.Recommendation?.Cell.Index == c.Index)
             .ThenByDescending(c => data.GetFrontierProbability(c.Index)).ThenBy(c => c.Index).Take(MaxCells).ToList();
-        var rest = data.Cells.Where(c => !IsProminent(c)).ToList();
-        var room = Math.Min(MaxCells - frontier.Count, rest.Count);
-        var sample = Enumerable.Range(0, room).Select(i => rest[(int)((long)i * rest.Count / room)]);
-        var total = data.Cells.Count(IsProminent);
-        return ([.. frontier.Concat(sample).Union(data.NamedCells).OrderBy(c => c.Index)], string.Create(
+        var dominated = data.Cells.Where(c => !IsProminent(c)).ToList();
+        var sampleSize = Math.Min(MaxCells - frontier.Count, dominated.Count);
+        var sample = Enumerable.Range(0, sampleSize)
+            .Select(i => dominated[(int)((long)i * dominated.Count / sampleSize)]);
+        var frontierCount = data.Cells.Count(IsProminent);
+        var note = string.Create(
             CultureInfo.InvariantCulture,
-            $"Drawn: {frontier.Count} of {total} frontier cells and {room} of {rest.Count} dominated cells, "
-            + $"evenly spaced by cell number."));
+            $"Drawn: {frontier.Count} of {frontierCount} frontier cells and "
+            + $"{sampleSize} of {dominated.Count} dominated cells, evenly spaced by cell number.");
+        return ([.. frontier.Concat(sample).Union(data.NamedCells).OrderBy(c => c.Index)], note);
     }
 
     /// <summary>The mapping of a parameter's values to chart positions, by level or in display units.</summary>
     public sealed record Column(SettingColumn Info, double[]? Levels, DisplayUnit Unit)
     {
+        /// <summary>Returns the position of a value: the index of its level, or the value in display units.</summary>
         public double? Place(double value) => Levels is null ? Unit.Convert(value) : Array.BinarySearch(Levels, value);
 
         public static Column Create(ReportData data, int axis, IReadOnlyList<EvaluatedCell> cells)

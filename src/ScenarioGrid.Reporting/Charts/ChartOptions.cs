@@ -17,9 +17,16 @@ internal static class ChartOptions
     /// <summary>Maximum length of an identifier that is not shortened.</summary>
     private const int MaxIdentifierLength = 34;
 
+    /// <summary>Number of characters of an instance name that remain when an identifier is shortened.</summary>
+    private const int MinInstanceLength = 6;
+
+    /// <summary>Approximate number of intervals between the ticks of a numeric axis.</summary>
+    private const int TickIntervals = 5;
+
     /// <summary>Maximum length of a display label that is not shortened.</summary>
     private const int MaxLabelLength = 76;
 
+    /// <summary>Returns a marker for a colour of the page's theme. <see cref="Chart"/> explains markers.</summary>
     public static object Color(string name) => new Dictionary<string, object> { ["$color"] = name };
 
     /// <summary>Returns a marker that formats numbers with a given number of significant digits.</summary>
@@ -30,17 +37,23 @@ internal static class ChartOptions
     /// <summary>A marker that formats a point as the name of its cell.</summary>
     public static object Name { get; } = new Dictionary<string, object> { ["$name"] = true };
 
+    /// <summary>Returns a marker for a tooltip function in report.js.</summary>
     public static object Tooltip(string kind) => new Dictionary<string, object> { ["$tooltip"] = kind };
 
+    /// <summary>Returns a marker for a function in report.js that draws a custom series.</summary>
     public static object Render(string kind) => new Dictionary<string, object> { ["$render"] = kind };
 
+    /// <summary>Returns a marker for a group of rows of the <see cref="ChartData"/>, such as "frontier".</summary>
     public static object Rows(string standing) => new Dictionary<string, object> { ["$cells"] = standing };
 
     /// <summary>The style of the recommended cell's diamond on a coloured background.</summary>
     public static object ChoiceStyle { get; } =
         new { color = Color("choice"), borderColor = "#ffffff", borderWidth = 1.5, opacity = 1 };
 
-    /// <summary>Creates a series that labels the named cells. It is drawn on top and ignores the pointer.</summary>
+    /// <summary>
+    /// Creates a series that labels the current configuration and the presets. It is drawn on top and ignores the
+    /// pointer.
+    /// </summary>
     public static object NamedPoints(int dataset) => new
     {
         type = "scatter",
@@ -85,7 +98,7 @@ internal static class ChartOptions
     public const int BarWidth = 48;
 
     /// <summary>Returns the series type. Categories have no order, so they are drawn as bars.</summary>
-    public static string LineOrBar(bool isNamed) => isNamed ? "bar" : "line";
+    public static string LineOrBar(bool isCategorical) => isCategorical ? "bar" : "line";
 
     public static object TextStyle { get; } = new { fontFamily = Font, fontSize = 12 };
 
@@ -102,40 +115,41 @@ internal static class ChartOptions
         axisPointer = new { type = "line", lineStyle = new { color = Color("muted") } },
     };
 
-    /// <summary>Creates a numeric axis.</summary>
-    public static Dictionary<string, object?> ValueAxis(string? name, bool scale = true, bool isLower = false) => new()
+    /// <summary>Creates a numeric axis. With <paramref name="scale"/>, the axis need not include zero.</summary>
+    public static Dictionary<string, object?> ValueAxis(
+        string? name, bool scale = true, bool isHorizontal = false) => new()
     {
         ["type"] = "value",
         ["scale"] = scale,
         ["name"] = name,
         ["nameLocation"] = "middle",
         ["nameTextStyle"] = new { color = Color("muted"), fontSize = 12 },
-        ["nameGap"] = isLower ? NameGap : null,
+        ["nameGap"] = isHorizontal ? NameGap : null,
         ["nameTruncate"] = new { maxWidth = 260, ellipsis = "\u2026" },
         ["axisLine"] = new { show = false },
         ["axisTick"] = new { show = false },
         ["axisLabel"] = new { color = Color("muted"), formatter = Number, hideOverlap = true },
         ["splitLine"] = new { lineStyle = new { color = Color("grid") } },
-        ["splitNumber"] = 5,
+        ["splitNumber"] = TickIntervals,
     };
 
     /// <summary>Creates a category axis.</summary>
     public static Dictionary<string, object?> CategoryAxis(
-        string? name, IReadOnlyList<string>? labels, bool isUpright = false, bool isLower = false) => new()
+        string? name, IReadOnlyList<string>? labels, bool isVertical = false, bool isHorizontal = false) => new()
     {
         ["type"] = "category",
         ["data"] = labels,
         ["name"] = name,
         ["nameLocation"] = "middle",
         ["nameTextStyle"] = new { color = Color("muted"), fontSize = 12 },
-        ["nameGap"] = isLower ? NameGap : null,
+        ["nameGap"] = isHorizontal ? NameGap : null,
         ["nameTruncate"] = new { maxWidth = 260, ellipsis = "\u2026" },
         ["axisLine"] = new { lineStyle = new { color = Color("line") } },
         ["axisTick"] = new { show = false },
         ["axisLabel"] = new
         {
             color = Color("muted"), hideOverlap = true,
-            width = isUpright ? VerticalLabelWidth : LabelWidth, overflow = "truncate",
+            width = isVertical ? VerticalLabelWidth : LabelWidth, overflow = "truncate",
         },
         ["splitLine"] = new { show = false },
     };
@@ -162,22 +176,27 @@ internal static class ChartOptions
             return name.Length <= MaxIdentifierLength ? name : name[..(MaxIdentifierLength - 1)] + "\u2026";
         }
 
-        var kept = Math.Clamp(MaxIdentifierLength - 1 - (name.Length - dot), Math.Min(6, dot), dot);
-        var cut = kept < dot ? name[..kept] + "\u2026" + name[dot..] : name;
-        return cut.Length <= 2 * MaxIdentifierLength ? cut : cut[..(2 * MaxIdentifierLength)] + "\u2026";
+        var available = MaxIdentifierLength - 1 - (name.Length - dot);
+        var instanceLength = Math.Clamp(available, Math.Min(MinInstanceLength, dot), dot);
+        var shortened = instanceLength < dot ? name[..instanceLength] + "\u2026" + name[dot..] : name;
+        return shortened.Length <= 2 * MaxIdentifierLength
+            ? shortened
+            : shortened[..(2 * MaxIdentifierLength)] + "\u2026";
     }
 
     /// <summary>Returns an axis range that contains two values and has round ends and ticks.</summary>
     public static AxisRange ChooseScale(double low, double high)
     {
         var span = high > low ? high - low : Math.Max(Math.Abs(high), 1);
-        var power = PowerBelow(span / 5);
-        var lead = span / 5 / power;
+        var power = PowerBelow(span / TickIntervals);
+        var mantissa = span / TickIntervals / power;
         double[] multiples = [1, 2, 2.5, 5];
-        var step = power * multiples.FirstOrDefault(multiple => lead <= multiple, 10);
+        var step = power * multiples.FirstOrDefault(multiple => mantissa <= multiple, 10);
         var first = Math.Floor(low / step + 1e-9);
         var last = Math.Ceiling(high / step - 1e-9);
-        return new AxisRange(RemoveRoundingError(first * step), RemoveRoundingError(Math.Max(last, first + 1) * step),
+        return new AxisRange(
+            RemoveRoundingError(first * step),
+            RemoveRoundingError(Math.Max(last, first + 1) * step),
             RemoveRoundingError(step));
     }
 
@@ -188,8 +207,8 @@ internal static class ChartOptions
     public static double PowerBelow(double value)
     {
         var digits = value.ToString("E15", CultureInfo.InvariantCulture);
-        return double.Parse(
-            "1" + digits[digits.IndexOf('E', StringComparison.Ordinal)..], CultureInfo.InvariantCulture);
+        var exponent = digits[digits.IndexOf('E', StringComparison.Ordinal)..];
+        return double.Parse("1" + exponent, CultureInfo.InvariantCulture);
     }
 
     private static double RemoveRoundingError(double value) =>

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The charts of a report and their shared data, which the page embeds as JSON.</summary>
 /// <param name="Cells">The cells that are drawn.</param>
-/// <param name="Standings">The labels of the standings 0, 1 and 2.</param>
+/// <param name="Standings">The labels for a cell that is dominated, on the frontier or recommended.</param>
 /// <param name="Charts">The charts that apply to the run.</param>
 public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
 {
@@ -16,11 +16,14 @@ public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, 
         Chart?[] charts =
         [
             VerdictChart.Create(data, cells),
-            ParetoChart.Create(data, cells), HeatMapChart.Create(data) ?? ResponseChart.Create(data, cells),
-            .. FanChart.Create(data), .. EffectCharts.Create(data), ParallelChart.Create(data, cells),
+            ParetoChart.Create(data, cells),
+            HeatMapChart.Create(data) ?? ResponseChart.Create(data, cells),
+            .. FanChart.Create(data),
+            .. EffectCharts.Create(data),
+            ParallelChart.Create(data, cells),
         ];
-        var others = data.Recommendation is null ? "measured" : "dominated";
-        return new ChartSet(cells, [others, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);
+        var offFrontierLabel = data.Recommendation is null ? "measured" : "dominated";
+        return new ChartSet(cells, [offFrontierLabel, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);
     }
 
     /// <summary>Returns the chart with a given ID, or null.</summary>

@@ -20,16 +20,17 @@ internal static class EffectCharts
         }
 
         var objectives = effects.Select(e => ChartOptions.Shorten(data.ObjectiveLabels[e.Objective])).ToList();
-        return [Shares(effects, objectives), Levels(data, effects, objectives)];
+        return [CreateVarianceChart(effects, objectives), CreateMainEffectChart(data, effects, objectives)];
     }
 
-    private static Chart Shares(List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
+    private static Chart CreateVarianceChart(
+        List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
     {
         var isExact = effects[0].Effect.IsExact;
-        var hasIndices = effects[0].Effect.Axes[0].Indices is not null;
-        var hasTotals = isExact || hasIndices;
+        var hasIntervals = effects[0].Effect.Axes[0].Indices is not null;
+        var hasTotals = isExact || hasIntervals;
         var precision = isExact ? "" : ", with 95 % intervals";
-        var axis = ChartOptions.ValueAxis("share of variance (%)", scale: false, isLower: true);
+        var axis = ChartOptions.ValueAxis("share of variance (%)", scale: false, isHorizontal: true);
         axis["max"] = 100;
         axis["min"] = 0;
         return new Chart
@@ -49,56 +50,58 @@ internal static class EffectCharts
                 grid = ChartOptions.Grid(top: 40),
                 xAxis = axis,
                 yAxis = CreateVerticalAxis(effects[0].Effect),
-                series = new[] { Bars("first order", "accent"), Spans("first order"), Bars("total", "accent2"),
-                    Spans("total") }.Where(IsDrawn).ToArray(),
+                series = new[]
+                {
+                    CreateBarSeries("first order", "accent"), CreateIntervalSeries("first order"),
+                    CreateBarSeries("total", "accent2"), CreateIntervalSeries("total"),
+                }.Where(IsDrawn).ToArray(),
             },
             Pickers = [new Picker("Objective", objectives)],
             Patches = effects.Select((e, i) => (Key: $"{i}", Patch: (object)new
             {
                 series = new[]
                 {
-                    Series(e.Effect, a => a.Share), Intervals(e.Effect, i => i.First),
-                    Series(e.Effect, a => a.TotalShare), Intervals(e.Effect, i => i.Total),
+                    GetBarData(e.Effect, a => a.Share), GetIntervalData(e.Effect, i => i.First),
+                    GetBarData(e.Effect, a => a.TotalShare), GetIntervalData(e.Effect, i => i.Total),
                 }.Where(IsDrawn).ToArray(),
             })).ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
-            Head =
-            [
-                "setting", .. new[] { "first order (%)", "from", "to", "total (%)", "from", "to" }
-                    .Where((_, i) => IsDrawn(null, i % 3 == 0 ? i / 3 * 2 : i / 3 * 2 + 1)),
-            ],
+            Head = ["setting", .. GetHeadings("first order (%)"), .. hasTotals ? GetHeadings("total (%)") : []],
             Height = 130 + 46 * effects[0].Effect.Axes.Count,
         };
 
         // The series alternate between bars and intervals, and the first order precedes the total.
-        bool IsDrawn(object? part, int i) => (i < 2 || hasTotals) && (i % 2 == 0 || hasIndices);
+        bool IsDrawn(object? series, int i) => (i < 2 || hasTotals) && (i % 2 == 0 || hasIntervals);
+
+        string[] GetHeadings(string share) => hasIntervals ? [share, "from", "to"] : [share];
     }
 
     private static Dictionary<string, object?> CreateVerticalAxis(SensitivityAnalysis effect)
     {
-        var axis = ChartOptions.CategoryAxis(null, [.. effect.Axes.Select(a => ChartOptions.Shorten(a.Parameter))], isUpright: true);
+        string[] labels = [.. effect.Axes.Select(a => ChartOptions.Shorten(a.Parameter))];
+        var axis = ChartOptions.CategoryAxis(null, labels, isVertical: true);
         axis["inverse"] = true;
         return axis;
     }
 
-    private static object Series(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
+    private static object GetBarData(SensitivityAnalysis effect, Func<AxisEffect, double> share) =>
         new { data = effect.Axes.Select(a => new DisplayUnit(0.01, "%").Convert(share(a))).ToArray() };
 
-    private static object Intervals(
-        SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) =>
-        new
+    private static object GetIntervalData(
+        SensitivityAnalysis effect, Func<(Estimate First, Estimate Total), Estimate> select) => new
     {
-        data = effect.Axes.Select((a, i) => a.Indices is { } both
-            ? new[] { i, 100 * select(both).Low, 100 * select(both).High } : [i]).ToArray(),
+        data = effect.Axes.Select((a, i) => a.Indices is { } indices
+            ? new[] { i, 100 * select(indices).Low, 100 * select(indices).High }
+            : [i]).ToArray(),
     };
 
-    private static object Spans(string name) => new
+    private static object CreateIntervalSeries(string name) => new
     {
         type = "custom", name = $"{name}, 95 %", renderItem = ChartOptions.Render("span"), silent = true,
         encode = new { x = new[] { 1, 2 }, y = 0 }, z = 4,
     };
 
-    private static object Bars(string name, string color) => new
+    private static object CreateBarSeries(string name, string color) => new
     {
         type = "bar",
         name,
@@ -107,29 +110,32 @@ internal static class EffectCharts
         itemStyle = new { color = ChartOptions.Color(color), borderRadius = 2 },
     };
 
-    private static Chart Levels(
+    private static Chart CreateMainEffectChart(
         ReportData data, List<(SensitivityAnalysis Effect, int Objective)> effects, List<string> objectives)
     {
         var patches = new Dictionary<string, object>();
-        foreach (var (effect, i) in effects.Select((e, i) => (e, i)))
+        foreach (var (i, effect) in effects.Index())
         {
             var unit = data.ObjectiveUnits[effect.Objective];
             var measure = data.ObjectiveLabels[effect.Objective];
-            foreach (var (axis, a) in effect.Effect.Axes.Select((x, a) => (x, a)))
+            foreach (var (axisIndex, axis) in effect.Effect.Axes.Index())
             {
-                patches[$"{i}|{a}"] = new
+                patches[$"{i}|{axisIndex}"] = new
                 {
                     xAxis = new
                     {
                         name = ChartOptions.Shorten(axis.Parameter),
-                        data = axis.Levels.Select(l => data.Label(a, l.Setting)).ToArray(),
+                        data = axis.Levels.Select(l => data.Label(axisIndex, l.Setting)).ToArray(),
                     },
-                    yAxis = new { name = unit.Label(ChartOptions.Shorten(measure)), scale = !data.IsCategorical(a) },
+                    yAxis = new
+                    {
+                        name = unit.Label(ChartOptions.Shorten(measure)), scale = !data.IsCategorical(axisIndex),
+                    },
                     series = new[]
                     {
                         new
                         {
-                            type = ChartOptions.LineOrBar(data.IsCategorical(a)),
+                            type = ChartOptions.LineOrBar(data.IsCategorical(axisIndex)),
                             data = axis.Levels.Select(l => unit.Convert(l.Mean)).ToArray(),
                         },
                     },
@@ -149,7 +155,7 @@ internal static class EffectCharts
                 textStyle = ChartOptions.TextStyle,
                 tooltip = ChartOptions.CreateTooltip("category", "axis"),
                 grid = ChartOptions.Grid(top: 20),
-                xAxis = ChartOptions.CategoryAxis(null, [], isLower: true),
+                xAxis = ChartOptions.CategoryAxis(null, [], isHorizontal: true),
                 yAxis = ChartOptions.ValueAxis(null),
                 series = new object[]
                 {

@@ -12,8 +12,15 @@ internal static class FanChart
     /// <summary>Start times that are closer than this share of the horizon share one label.</summary>
     private const double OnsetGap = 0.05;
 
+    /// <summary>The index of the median in <see cref="CellSeries.Levels"/>.</summary>
+    private const int MedianIndex = 3;
+
     private static readonly QuantileBand[] Bands =
-        [new(0, 6, "1\u201399 %", 0.16), new(1, 5, "5\u201395 %", 0.22), new(2, 4, "25\u201375 %", 0.34)];
+    [
+        new(Low: 0, High: 6, "1\u201399 %", Opacity: 0.16),
+        new(Low: 1, High: 5, "5\u201395 %", Opacity: 0.22),
+        new(Low: 2, High: 4, "25\u201375 %", Opacity: 0.34),
+    ];
 
     /// <summary>Creates one chart per cell that has series. Constant measures are listed in a note instead.</summary>
     public static IEnumerable<Chart> Create(ReportData data)
@@ -22,28 +29,32 @@ internal static class FanChart
         var constant = data.Outcome.Series.GroupBy(s => s.Measure)
             .Where(g => g.SelectMany(s => s.Quantiles).SelectMany(q => q).Distinct().Take(2).Count() < 2)
             .Select(g => g.First()).ToList();
-        Chart[] service = data.Outcome.Service is not { } curve ? []
-            : [Cell(data, curve.Series.Cell, [curve.Series], 0, []) with
-            {
-                Id = "fan-service", Title = "Service of the whole system", About = ServiceText.Describe(curve),
-            }];
-        return data.Outcome.Series.Where(s => constant.TrueForAll(o => o.Measure != s.Measure)).GroupBy(s => s.Cell)
-            .Select((group, i) => Cell(data, group.Key, [.. group], i, constant)).Concat(service);
+        var charts = data.Outcome.Series.Where(s => constant.TrueForAll(o => o.Measure != s.Measure))
+            .GroupBy(s => s.Cell)
+            .Select((group, i) => CreateChart(data, group.Key, [.. group], i, constant));
+        return data.Outcome.Service is { } curve ? charts.Append(CreateServiceChart(data, curve)) : charts;
     }
 
-    private static Chart Cell(ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> constant)
+    private static Chart CreateServiceChart(ReportData data, ServiceCurve curve) =>
+        CreateChart(data, curve.Series.Cell, [curve.Series], position: 0, constant: []) with
+        {
+            Id = "fan-service", Title = "Service of the whole system", About = ServiceText.Describe(curve),
+        };
+
+    private static Chart CreateChart(
+        ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> constant)
     {
         var horizon = data.Campaign.Ticks * data.Campaign.TickSeconds;
         var time = DisplayUnit.Choose(Second.Info, [horizon]);
-        var constants = constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}");
+        var constantTexts = constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}");
         var isChosen = data.Recommendation?.Cell.Index == cell;
         return new Chart
         {
             Id = $"fan-{position}",
             Title = $"{(isChosen ? Prose.Capitalise(data.ChoiceName) : "For comparison")}: cell {cell}",
-            About = $"{data.FormatSettings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: median,"
-                + " and the bands that hold the middle 50, 90 and 98 % of the paths.",
-            Option = Base(data, time, horizon),
+            About = $"{data.FormatSettings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: "
+                + "median, and the bands that hold the middle 50, 90 and 98 % of the paths.",
+            Option = CreateOption(data, time, horizon),
             Pickers = [new Picker("Measure", [.. series.Select(s => ChartOptions.Shorten(GetLabel(data, s)))])],
             Patches = series.Select((s, i) => (Key: $"{i}", Patch: Patch(data, s, time)))
                 .ToDictionary(p => p.Key, p => p.Patch),
@@ -52,24 +63,26 @@ internal static class FanChart
             Notes =
             [
                 .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.FormatDuration(o.Seconds)}"),
-                .. constant.Count == 0 ? Array.Empty<string>()
-                    : [$"unchanged: {string.Join(", ", constants)}"],
+                .. constant.Count == 0 ? Array.Empty<string>() : [$"unchanged: {string.Join(", ", constantTexts)}"],
             ],
             Height = 340,
         };
     }
 
-    private static string FormatConstant(ReportData data, CellSeries series) => DisplayUnit.Format(series.Quantiles[0][0],
-        data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
-            ? data.Campaign.Measures[measure].Port.Unit : null);
+    private static string FormatConstant(ReportData data, CellSeries series)
+    {
+        var measure = data.Campaign.IndexOfMeasure(series.Measure);
+        var unit = measure >= 0 ? data.Campaign.Measures[measure].Port.Unit : null;
+        return DisplayUnit.Format(series.Quantiles[0][0], unit);
+    }
 
     private static string GetLabel(ReportData data, CellSeries series) =>
         data.Campaign.IndexOfMeasure(series.Measure) is >= 0 and var measure
             ? MeasureLabels.Get(data.Campaign, measure) : series.Measure;
 
-    private static object Base(ReportData data, DisplayUnit time, double horizon)
+    private static object CreateOption(ReportData data, DisplayUnit time, double horizon)
     {
-        var axis = ChartOptions.ValueAxis($"time ({time.Name})", scale: false, isLower: true);
+        var axis = ChartOptions.ValueAxis($"time ({time.Name})", scale: false, isHorizontal: true);
         axis["max"] = time.Convert(horizon);
         axis["splitLine"] = new { show = false };
         axis["axisLine"] = new { lineStyle = new { color = ChartOptions.Color("line") }, onZero = false };
@@ -90,20 +103,20 @@ internal static class FanChart
     {
         var measure = data.Campaign.IndexOfMeasure(series.Measure);
         // All cells share the scale of a measure, so that charts side by side can be compared.
-        double[] all = [.. data.Outcome.Series.Where(s => s.Measure == series.Measure).DefaultIfEmpty(series)
+        double[] values = [.. data.Outcome.Series.Where(s => s.Measure == series.Measure).DefaultIfEmpty(series)
             .SelectMany(s => s.Quantiles).SelectMany(q => q).Where(double.IsFinite).DefaultIfEmpty(0)];
-        var unit = DisplayUnit.Choose(
-            measure < 0 ? Fraction.Info : data.Campaign.Measures[measure].Port.Unit, all);
+        var unit = DisplayUnit.Choose(measure < 0 ? Fraction.Info : data.Campaign.Measures[measure].Port.Unit, values);
         double?[] At(int point, params int[] levels) =>
             [time.Convert(series.Seconds[point]), .. levels.Select(l => unit.Convert(series.Quantiles[l][point]))];
-        var (low, high, step) = ChartOptions.ChooseScale(unit.Convert(all.Min())!.Value, unit.Convert(all.Max())!.Value);
+        var (low, high, step) =
+            ChartOptions.ChooseScale(unit.Convert(values.Min())!.Value, unit.Convert(values.Max())!.Value);
         var points = Enumerable.Range(0, series.Seconds.Length).ToArray();
         var bands = Bands.Select(b => (object)new { data = points.Select(p => At(p, b.Low, b.High)).ToArray() });
+        var name = unit.Label(ChartOptions.Shorten(GetLabel(data, series)));
         return new
         {
-            yAxis = new { name = unit.Label(
-                ChartOptions.Shorten(GetLabel(data, series))), min = low, max = high, interval = step },
-            series = bands.Append(new { data = points.Select(p => At(p, 3)).ToArray() }).ToArray(),
+            yAxis = new { name, min = low, max = high, interval = step },
+            series = bands.Append(new { data = points.Select(p => At(p, MedianIndex)).ToArray() }).ToArray(),
         };
     }
 
@@ -156,8 +169,8 @@ internal static class FanChart
             var label = i - first == 1
                 ? $"{onsets[first].Number}"
                 : $"{onsets[first].Number}\u2013{onsets[i - 1].Number}";
-            var places = onsets.Skip(first).Take(i - first).Select(o => o.Seconds).Distinct();
-            marks.AddRange(places.Select((p, k) => new
+            var startTimes = onsets.Skip(first).Take(i - first).Select(o => o.Seconds).Distinct();
+            marks.AddRange(startTimes.Select((p, k) => new
             {
                 xAxis = time.Convert(p),
                 label = new { show = isNumbered && k == 0, formatter = label },

@@ -5,7 +5,10 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>A heat map of one statistic over two parameters, with the others fixed as in the reported cell.</summary>
+/// <summary>
+/// A heat map of one statistic over two parameters. The other parameters are fixed as in the cell that the report is
+/// about.
+/// </summary>
 internal static class HeatMapChart
 {
     /// <summary>Maximum total number of values in all views of a heat map. Further measures are omitted.</summary>
@@ -20,6 +23,9 @@ internal static class HeatMapChart
     /// <summary>Maximum number of squares for which borders are drawn.</summary>
     private const int MaxBorderedSquares = 600;
 
+    /// <summary>The index of the colour position in the data of a square, after x, y and the value.</summary>
+    private const int ColourDimension = 3;
+
     /// <summary>Creates the chart. Returns null unless at least two parameters span a full grid.</summary>
     public static Chart? Create(ReportData data)
     {
@@ -33,14 +39,15 @@ internal static class HeatMapChart
         var pairs = Pairs(data, slice);
 
         // Statistics that are constant in every view are omitted.
-        var all = Response.GetAll(data).Where(r => pairs.Exists(p => Varies(data, slice, p, r))).ToList();
-        if (all.Count == 0)
+        var responses = Response.GetAll(data).Where(r => pairs.Exists(p => Varies(data, slice, p, r))).ToList();
+        if (responses.Count == 0)
         {
             return null;
         }
 
-        var squares = pairs.Sum(p => slice.Levels(p.X).Length * slice.Levels(p.Y).Length);
-        var shown = all.Take(Math.Max(1, MaxValues / squares)).ToList();
+        var squareCount = pairs.Sum(p => slice.Levels(p.X).Length * slice.Levels(p.Y).Length);
+        var shown = responses.Take(Math.Max(1, MaxValues / squareCount)).ToList();
+        var omitted = responses.Count - shown.Count;
         var patches = new Dictionary<string, object>();
         for (var p = 0; p < pairs.Count; p++)
         {
@@ -61,7 +68,7 @@ internal static class HeatMapChart
             Id = "heat",
             Title = "Response to two parameters",
             About = $"One statistic over two parameters. All other parameters are set as in the {centre}.",
-            Option = Base(),
+            Option = CreateOption(),
             Pickers =
             [
                 new Picker("Settings", [.. pairs.Select(p => PairName(data, p))],
@@ -70,8 +77,8 @@ internal static class HeatMapChart
             ],
             Patches = patches,
             Table = "grid",
-            Notes = shown.Count == all.Count ? [] : [FormattableString.Invariant(
-                $"{all.Count - shown.Count} of {all.Count} measures are not shown here; cells.csv has them.")],
+            Notes = omitted == 0 ? [] : [FormattableString.Invariant(
+                $"{omitted} of {responses.Count} measures are not shown here; cells.csv has them.")],
             Height = 460,
         };
     }
@@ -87,15 +94,15 @@ internal static class HeatMapChart
     private static string PairName(ReportData data, (int X, int Y) pair) =>
         $"{ChartOptions.Shorten(data.Axes[pair.X].Name)} \u00d7 {ChartOptions.Shorten(data.Axes[pair.Y].Name)}";
 
-    private static object Base() => new
+    private static object CreateOption() => new
     {
         animation = false,
         textStyle = ChartOptions.TextStyle,
         tooltip = ChartOptions.CreateTooltip("grid"),
         grid = ChartOptions.Grid(top: 12, bottom: 64),
-        xAxis = ChartOptions.CategoryAxis(null, [], isLower: true),
+        xAxis = ChartOptions.CategoryAxis(null, [], isHorizontal: true),
         yAxis = ChartOptions.CategoryAxis(null, []),
-        visualMap = ChartOptions.CreateColorScale(dimension: 3),
+        visualMap = ChartOptions.CreateColorScale(ColourDimension),
         series = new object[]
         {
             new
@@ -138,13 +145,15 @@ internal static class HeatMapChart
     private static List<GridValue> Squares(
         ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
-        var xs = slice.Levels(pair.X);
-        var ys = slice.Levels(pair.Y);
-        long CellAt(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xs[x]), pair.Y, ys[y]);
-        return [.. from x in Enumerable.Range(0, xs.Length)
-                   from y in Enumerable.Range(0, ys.Length)
-                   select new GridValue(x, y, data.GetEstimate(CellAt(x, y), response.Measure, response.Statistic)?.Value
-                       ?? double.NaN)];
+        var xLevels = slice.Levels(pair.X);
+        var yLevels = slice.Levels(pair.Y);
+        long GetCell(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xLevels[x]), pair.Y, yLevels[y]);
+        var squares =
+            from x in Enumerable.Range(0, xLevels.Length)
+            from y in Enumerable.Range(0, yLevels.Length)
+            let estimate = data.GetEstimate(GetCell(x, y), response.Measure, response.Statistic)
+            select new GridValue(x, y, estimate?.Value ?? double.NaN);
+        return [.. squares];
     }
 
     /// <summary>
@@ -155,13 +164,13 @@ internal static class HeatMapChart
     {
         var low = values.Min();
         var high = values.Max();
-        double[] above = [.. values.Select(v => v - low).Where(v => v > 0).Order()];
-        if (above.Length == 0)
+        double[] excesses = [.. values.Select(v => v - low).Where(v => v > 0).Order()];
+        if (excesses.Length == 0)
         {
             return (false, _ => 0);
         }
 
-        var median = above[above.Length / 2];
+        var median = excesses[excesses.Length / 2];
         var isLog = high - low > ExtremeRatio * median;
         return (isLog, value => isLog
             ? LaneMath.Log(1 + (value - low) / median) / LaneMath.Log(1 + (high - low) / median)
@@ -170,16 +179,16 @@ internal static class HeatMapChart
 
     private static object Patch(ReportData data, Slice slice, (int X, int Y) pair, Response response)
     {
-        var xs = slice.Levels(pair.X);
-        var ys = slice.Levels(pair.Y);
-        var places = Squares(data, slice, pair, response);
-        var values = places.Select(p => p.Value).ToList();
+        var xLevels = slice.Levels(pair.X);
+        var yLevels = slice.Levels(pair.Y);
+        var squares = Squares(data, slice, pair, response);
+        var values = squares.Select(p => p.Value).ToList();
         var unit = DisplayUnit.Choose(response.Unit, values);
         double[] finite = [.. values.Where(double.IsFinite).DefaultIfEmpty(0)];
         var low = unit.Convert(finite.Min())!.Value;
         var high = unit.Convert(finite.Max())!.Value;
-        var (isLog, share) = CreateColourScale(finite);
-        var isLabelled = places.Count <= MaxLabelledSquares;
+        var (isLog, toColour) = CreateColourScale(finite);
+        var isLabelled = squares.Count <= MaxLabelledSquares;
         return new
         {
             xAxis = new { name = ChartOptions.Shorten(data.Axes[pair.X].Name), data = slice.Labels(pair.X) },
@@ -188,7 +197,8 @@ internal static class HeatMapChart
             {
                 text = new[]
                 {
-                    $"{Short(high)} {unit.Name}{(isLog ? ", log colours" : "")}", $"{Short(low)} {unit.Name}",
+                    $"{QuantityFormat.Number(high)} {unit.Name}{(isLog ? ", log colours" : "")}",
+                    $"{QuantityFormat.Number(low)} {unit.Name}",
                 },
             },
             series = new object[]
@@ -198,49 +208,50 @@ internal static class HeatMapChart
                     name = unit.Label(response.Name),
                     itemStyle = new
                     {
-                        borderColor = ChartOptions.Color("panel"), borderWidth = places.Count <= MaxBorderedSquares ? 1 : 0,
+                        borderColor = ChartOptions.Color("panel"),
+                        borderWidth = squares.Count <= MaxBorderedSquares ? 1 : 0,
                     },
                     label = new { show = isLabelled, formatter = ChartOptions.NumberFormat(3), fontSize = 11 },
-                    data = places.Select(p => Square(p, unit, share, isLabelled)).ToArray(),
+                    data = squares.Select(p => Square(p, unit, toColour, isLabelled)).ToArray(),
                 },
-                new { data = Chosen(slice, pair, xs, ys) },
-                new { data = Named(data, slice, pair, xs, ys) },
+                new { data = LocateChosenCell(slice, pair, xLevels, yLevels) },
+                new { data = LabelNamedCells(data, slice, pair, xLevels, yLevels) },
             },
         };
     }
 
     /// <summary>Creates the data of a square: its position, its value and its position on the colour scale.</summary>
     private static object Square(
-        GridValue square, DisplayUnit unit, Func<double, double> share, bool isLabelled)
+        GridValue square, DisplayUnit unit, Func<double, double> toColour, bool isLabelled)
     {
-        double? place = double.IsFinite(square.Value) ? Math.Round(share(square.Value), 4) : null;
+        double? colour = double.IsFinite(square.Value) ? Math.Round(toColour(square.Value), 4) : null;
         return new
         {
-            value = new[] { square.X, square.Y, unit.Convert(square.Value), place },
-            label = isLabelled && place is { } at ? new { color = Viridis.TextOn(at) } : null,
+            value = new[] { square.X, square.Y, unit.Convert(square.Value), colour },
+            label = isLabelled && colour is { } position ? new { color = Viridis.TextOn(position) } : null,
         };
     }
 
-    private static int[][] Chosen(Slice slice, (int X, int Y) pair, int[] xs, int[] ys) =>
-        !slice.IsChosen
-        ? []
-        : [[Array.IndexOf(xs, slice.Level(pair.X)), Array.IndexOf(ys, slice.Level(pair.Y))]];
+    /// <summary>Returns the position of the recommended cell's marker, if the slice contains that cell.</summary>
+    private static int[][] LocateChosenCell(Slice slice, (int X, int Y) pair, int[] xLevels, int[] yLevels) =>
+        slice.IsChosen
+            ? [[Array.IndexOf(xLevels, slice.Level(pair.X)), Array.IndexOf(yLevels, slice.Level(pair.Y))]]
+            : [];
 
-    /// <summary>Creates the labels of the named cells.</summary>
-    private static object[] Named(ReportData data, Slice slice, (int X, int Y) pair, int[] xs, int[] ys)
+    /// <summary>Creates the labels of the current configuration and the presets.</summary>
+    private static object[] LabelNamedCells(
+        ReportData data, Slice slice, (int X, int Y) pair, int[] xLevels, int[] yLevels)
     {
         var grid = data.Outcome.Grid;
         var namedCells = slice.Named(pair.X, pair.Y);
         var labels =
             from named in namedCells
-            let x = Array.IndexOf(xs, grid.Level(named.Cell, pair.X))
-            let y = Array.IndexOf(ys, grid.Level(named.Cell, pair.Y))
+            let x = Array.IndexOf(xLevels, grid.Level(named.Cell, pair.X))
+            let y = Array.IndexOf(yLevels, grid.Level(named.Cell, pair.Y))
             where x >= 0 && y >= 0
             select new { name = named.Name, value = new[] { x, y } };
         return [.. labels];
     }
-
-    private static string Short(double value) => QuantityFormat.Number(value);
 
     private sealed record GridValue(int X, int Y, double Value);
 }

@@ -7,8 +7,11 @@ namespace ScenarioGrid.Reporting.Charts;
 /// </summary>
 internal static class ParallelChart
 {
+    /// <summary>Horizontal space per axis, in pixels.</summary>
     private const int AxisWidth = 128;
-    private const int NameLength = 20;
+
+    /// <summary>Maximum number of characters in one line of an axis name.</summary>
+    private const int MaxNameLength = 20;
 
     /// <summary>Creates the chart. Returns null if there are fewer than two cells or two columns.</summary>
     public static Chart? Create(ReportData data, ChartData cells)
@@ -22,9 +25,10 @@ internal static class ParallelChart
         }
 
         var settingAxes = cells.Settings.Select(
-            (s, i) => Axis(cells, ChartData.FirstSettingColumn + i, s.Name, s.Unit, s.Labels, true));
-        var axes = settingAxes
-            .Concat(cells.Objectives.Select((o, i) => Axis(cells, cells.GetObjectiveColumn(i), o.Name, o.Unit, null, false)));
+    (s, i) => Axis(cells, ChartData.FirstSettingColumn + i, s.Name, s.Unit, s.Labels, isSetting: true));
+        var objectiveAxes = cells.Objectives.Select(
+            (o, i) => Axis(cells, cells.GetObjectiveColumn(i), o.Name, o.Unit, labels: null, isSetting: false));
+        string[] legend = ["dominated", "frontier", data.ChoiceName, data.NamedCellsLabel];
         return new Chart
         {
             Id = "parallel",
@@ -37,16 +41,15 @@ internal static class ParallelChart
                 animation = false,
                 textStyle = ChartOptions.TextStyle,
                 tooltip = ChartOptions.CreateTooltip("cell"),
-                legend = ChartOptions.Legend([.. new[] { "dominated", "frontier", data.ChoiceName, data.NamedCellsLabel }
-                    .Where(n => n.Length > 0)]),
+                legend = ChartOptions.Legend([.. legend.Where(name => name.Length > 0)]),
                 parallel = new { left = 70, right = 70, top = 92, bottom = 16 },
-                parallelAxis = axes.ToArray(),
+                parallelAxis = settingAxes.Concat(objectiveAxes).ToArray(),
                 series = new object?[]
                 {
-                    Lines("dominated", "dominated", ChartOptions.Color("faint"), 1, 0.35),
-                    Lines("frontier", "frontier", ChartOptions.Color("accent"), 1.6, 0.8),
-                    Lines("recommended", data.ChoiceName, ChartOptions.Color("choice"), 3.5, 1),
-                    data.NamedCells.Count > 0 ? Dashes(data.NamedCellsLabel) : null,
+                    Lines("dominated", "dominated", ChartOptions.Color("faint"), width: 1, opacity: 0.35),
+                    Lines("frontier", "frontier", ChartOptions.Color("accent"), width: 1.6, opacity: 0.8),
+                    Lines("recommended", data.ChoiceName, ChartOptions.Color("choice"), width: 3.5, opacity: 1),
+                    data.NamedCells.Count > 0 ? DashedLines(data.NamedCellsLabel) : null,
                 }.Where(s => s is not null).ToArray(),
             },
             Table = "cells",
@@ -61,7 +64,7 @@ internal static class ParallelChart
     {
         var axis = labels is null ? ChartOptions.ValueAxis(null) : ChartOptions.CategoryAxis(null, labels);
         axis["dim"] = column;
-        axis["name"] = TwoLines(name, unit);
+        axis["name"] = FormatAxisName(name, unit);
         axis["nameLocation"] = "end";
         axis["nameGap"] = 12;
         axis["nameTextStyle"] = new
@@ -95,15 +98,15 @@ internal static class ParallelChart
     /// <summary>
     /// Puts the instance, the parameter and the unit on separate lines, so that adjacent names do not overlap.
     /// </summary>
-    private static string TwoLines(string name, string unit)
+    private static string FormatAxisName(string name, string unit)
     {
         var dot = name.IndexOf('.', StringComparison.Ordinal);
         var parts = dot > 0 ? new[] { name[..dot], name[(dot + 1)..] } : [name];
-        return string.Join('\n', parts.Select(p => p.Length > NameLength ? p[..(NameLength - 1)] + "\u2026" : p))
-            + (unit.Length > 0 ? $"\n({unit})" : "\n ");
+        var lines = parts.Select(p => p.Length > MaxNameLength ? p[..(MaxNameLength - 1)] + "\u2026" : p);
+        return string.Join('\n', lines) + (unit.Length > 0 ? $"\n({unit})" : "\n ");
     }
 
-    private static object Dashes(string name) => new
+    private static object DashedLines(string name) => new
     {
         type = "parallel",
         name,

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>A scatter chart of the cells over two objectives, which highlights the Pareto frontier.</summary>
 internal static class ParetoChart
 {
-    /// <summary>Maximum number of frontier cells for which confidence intervals are drawn.</summary>
+    /// <summary>Maximum number of frontier cells for which confidence intervals are drawn, as crosses.</summary>
     private const int MaxCrosses = 60;
 
     /// <summary>Ratio of the largest to the smallest value above which an axis is logarithmic.</summary>
@@ -21,7 +21,7 @@ internal static class ParetoChart
             return null;
         }
 
-        var withCrosses = cells.Rows.Count(r => r[1] > 0) <= MaxCrosses;
+        var withCrosses = cells.Rows.Count(row => row[ChartData.StandingColumn] > 0) <= MaxCrosses;
         var names = cells.Objectives.Select(o => ChartOptions.Shorten(o.Name)).ToList();
         var patches = new Dictionary<string, object>();
         foreach (var x in Enumerable.Range(0, names.Count))
@@ -40,8 +40,8 @@ internal static class ParetoChart
                 + " highlighted, dominated cells are faint and the chosen cell is a diamond."
                 + (data.NamedCells.Count > 0 ? $" Rings: {data.NamedCellsLabel}." : "")
                 + (withCrosses ? " Crosses are 95 % confidence intervals." : ""),
-            Option = Base(data, withCrosses),
-            Pickers = [new Picker("X axis", names), new Picker("Y axis", names, 1)],
+            Option = CreateOption(data, withCrosses),
+            Pickers = [new Picker("X axis", names), new Picker("Y axis", names, Picked: 1)],
             Patches = patches,
             Table = "cells",
             Notes = cells.Omitted is null ? [] : [cells.Omitted],
@@ -49,14 +49,14 @@ internal static class ParetoChart
         };
     }
 
-    private static object Base(ReportData data, bool withCrosses) => new
+    private static object CreateOption(ReportData data, bool withCrosses) => new
     {
         animation = false,
         textStyle = ChartOptions.TextStyle,
         tooltip = ChartOptions.CreateTooltip("cell"),
         legend = ChartOptions.Legend("dominated", "frontier", data.ChoiceName),
         grid = ChartOptions.Grid(top: 40),
-        xAxis = ChartOptions.ValueAxis(null, isLower: true),
+        xAxis = ChartOptions.ValueAxis(null, isHorizontal: true),
         yAxis = ChartOptions.ValueAxis(null),
         dataset = new object[]
         {
@@ -67,29 +67,30 @@ internal static class ParetoChart
         },
         series = new object?[]
         {
-            Points("dominated", 0, "circle", 7, ChartOptions.Color("faint"), 0.55),
-            Points("frontier", 1, "circle", 10, ChartOptions.Color("accent"), 0.95),
-            Points(data.ChoiceName, 2, "diamond", 20, ChartOptions.Color("choice"), 1),
-            ChartOptions.NamedPoints(3),
-            withCrosses ? Cross(1, "accent") : null,
-            withCrosses ? Cross(2, "choice") : null,
+            Points("dominated", dataset: 0, "circle", size: 7, ChartOptions.Color("faint"), opacity: 0.55),
+            Points("frontier", dataset: 1, "circle", size: 10, ChartOptions.Color("accent"), opacity: 0.95),
+            Points(data.ChoiceName, dataset: 2, "diamond", size: 20, ChartOptions.Color("choice"), opacity: 1),
+            ChartOptions.NamedPoints(dataset: 3),
+            withCrosses ? Cross(dataset: 1, "accent") : null,
+            withCrosses ? Cross(dataset: 2, "choice") : null,
         }.Where(s => s is not null).ToArray(),
     };
 
     private static object Patch(ReportData data, ChartData cells, int x, int y, bool withCrosses)
     {
-        object Points() => new { encode = new { x = cells.GetObjectiveColumn(x), y = cells.GetObjectiveColumn(y) } };
-        object Cross() => new
-        {
-            encode = new { x = Triple(cells.GetObjectiveColumn(x)), y = Triple(cells.GetObjectiveColumn(y)) },
-        };
+        var xColumn = cells.GetObjectiveColumn(x);
+        var yColumn = cells.GetObjectiveColumn(y);
+        object points = new { encode = new { x = xColumn, y = yColumn } };
+        object crosses = new { encode = new { x = WithBounds(xColumn), y = WithBounds(yColumn) } };
         return new
         {
             xAxis = Axis(data, cells, x),
             yAxis = Axis(data, cells, y),
+
+            // There is one entry for each series of the option.
             series = withCrosses
-                ? new[] { Points(), Points(), Points(), Points(), Cross(), Cross() }
-                : [Points(), Points(), Points(), Points()],
+                ? new[] { points, points, points, points, crosses, crosses }
+                : [points, points, points, points],
         };
     }
 
@@ -99,20 +100,22 @@ internal static class ParetoChart
     /// </summary>
     private static object Axis(ReportData data, ChartData cells, int objective)
     {
-        var at = cells.GetObjectiveColumn(objective);
-        double[] values = [.. cells.Rows.Select(r => r[at]).OfType<double>().DefaultIfEmpty(0)];
+        var columnIndex = cells.GetObjectiveColumn(objective);
+        double[] values = [.. cells.Rows.Select(r => r[columnIndex]).OfType<double>().DefaultIfEmpty(0)];
         var isLog = values.Min() > 0 && values.Max() > LogRatio * values.Min();
         var column = cells.Objectives[objective];
         return new
         {
-            name = data.ObjectiveUnits[objective].Label(ChartOptions.Shorten(column.Name)) + (isLog ? ", log scale" : "")
+            name = data.ObjectiveUnits[objective].Label(ChartOptions.Shorten(column.Name))
+                + (isLog ? ", log scale" : "")
                 + (column.IsMaximised ? "  \u2191 better" : "  \u2193 better"),
             type = isLog ? "log" : "value",
             min = isLog ? ChartOptions.PowerBelow(values.Min()) : (double?)null,
         };
     }
 
-    private static int[] Triple(int first) => [first, first + 1, first + 2];
+    /// <summary>Returns the column of an estimate, followed by the columns of its confidence bounds.</summary>
+    private static int[] WithBounds(int column) => [column, column + 1, column + 2];
 
     private static object Points(string name, int dataset, string symbol, int size, object color, double opacity) => new
     {
@@ -124,7 +127,10 @@ internal static class ParetoChart
         symbol,
         symbolSize = size,
         z = 3 + dataset,
-        itemStyle = new { color, opacity, borderColor = ChartOptions.Color("panel"), borderWidth = dataset == 0 ? 0 : 1 },
+        itemStyle = new
+        {
+            color, opacity, borderColor = ChartOptions.Color("panel"), borderWidth = dataset == 0 ? 0 : 1,
+        },
         emphasis = new
         {
             scale = 1.5,

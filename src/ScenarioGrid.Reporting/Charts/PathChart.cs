@@ -10,10 +10,15 @@ public static class PathChart
     /// <summary>Maximum number of losses that are drawn individually when the rest are summed.</summary>
     private const int MaxNamedLosses = 5;
 
-    private const int Left = 62;
-    private const int Right = 20;
+    // The margins of both charts, in pixels.
+    private const int LeftMargin = 62;
+    private const int RightMargin = 20;
 
-    private static readonly (string Color, string Line)[] Styles =
+    // ECharts calls the area of a chart its grid.
+    private const int PriceGrid = 0;
+    private const int LossGrid = 1;
+
+    private static readonly (string Color, string Line)[] LossStyles =
     [
         ("lit", "solid"), ("accent", "solid"), ("good", "dashed"), ("unsure", "dashed"), ("muted", "dotted"),
         ("faint", "dotted"),
@@ -35,14 +40,14 @@ public static class PathChart
         var time = DisplayUnit.Choose(Second.Info, [path.Horizon]);
         var price = path.MainPrice;
         var losses = Losses(path);
-        var money = DisplayUnit.Choose(Usd.Info, losses.SelectMany(l => l.Values));
+        var lossUnit = DisplayUnit.Choose(Usd.Info, losses.SelectMany(l => l.Values));
         var priceUnit = DisplayUnit.Choose(price?.Port.Unit, price?.Values ?? []);
         var priceName = price is null ? "no market" : priceUnit.Label($"price of {path.System[price.Instance].Name}");
         object[] series =
         [
-            Line(path, time, priceName, price?.Values ?? [], priceUnit, 0, ("accent", "solid"), true),
+            Line(path, time, priceName, price?.Values ?? [], priceUnit, PriceGrid, ("accent", "solid"), isMarked: true),
             .. losses.Select((l, i) => Line(
-                path, time, money.Label(l.Name), l.Values, money, 1, Styles[i], i == 0)),
+                path, time, lossUnit.Label(l.Name), l.Values, lossUnit, LossGrid, LossStyles[i], isMarked: i == 0)),
         ];
         return new Chart
         {
@@ -57,32 +62,35 @@ public static class PathChart
                 textStyle = ChartOptions.TextStyle,
                 tooltip = ChartOptions.CreateTooltip("category", "axis"),
                 axisPointer = new { link = new[] { new { xAxisIndex = "all" } } },
-                legend = Legend(losses.Select(l => money.Label(l.Name))),
+                legend = Legend(losses.Select(l => lossUnit.Label(l.Name))),
                 grid = new object[]
                 {
-                    new { left = Left, right = Right, top = 46, height = 110, outerBoundsMode = "none" },
-                    new { left = Left, right = Right, top = 224, bottom = 44, outerBoundsMode = "none" },
+                    new { left = LeftMargin, right = RightMargin, top = 46, height = 110, outerBoundsMode = "none" },
+                    new { left = LeftMargin, right = RightMargin, top = 224, bottom = 44, outerBoundsMode = "none" },
                 },
-                xAxis = new[] { Time(path, time, 0), Time(path, time, 1) },
-                yAxis = new[] { CreateVerticalAxis(priceName, 0),
-                    CreateVerticalAxis(money.Label("cumulative loss"), 1) },
+                xAxis = new[] { CreateTimeAxis(path, time, PriceGrid), CreateTimeAxis(path, time, LossGrid) },
+                yAxis = new[]
+                {
+                    CreateVerticalAxis(priceName, PriceGrid),
+                    CreateVerticalAxis(lossUnit.Label("cumulative loss"), LossGrid),
+                },
                 series,
             },
             Table = "columns",
-            Head = [$"time ({time.Name})", priceName, .. losses.Select(l => money.Label(l.Name))],
+            Head = [$"time ({time.Name})", priceName, .. losses.Select(l => lossUnit.Label(l.Name))],
             Height = 470,
         };
     }
 
     private static List<(string Name, IReadOnlyList<double> Values)> Losses(PathSeries path)
     {
-        var named = path.Losses.Count > MaxNamedLosses + 1 ? MaxNamedLosses : path.Losses.Count;
-        var lines = path.Losses.Take(named)
+        var namedCount = path.Losses.Count > MaxNamedLosses + 1 ? MaxNamedLosses : path.Losses.Count;
+        var lines = path.Losses.Take(namedCount)
             .Select(l => ($"{l.Port.DisplayName}, {path.System[l.Instance].Name}", l.Values)).ToList();
-        if (named < path.Losses.Count || named == 0)
+        if (namedCount < path.Losses.Count || namedCount == 0)
         {
-            lines.Add((named == 0 ? "nothing lost" : $"{path.Losses.Count - named} others",
-                [.. path.Seconds.Select((_, t) => path.Losses.Skip(named).Sum(l => l.Values[t]))]));
+            lines.Add((namedCount == 0 ? "nothing lost" : $"{path.Losses.Count - namedCount} others",
+                [.. path.Seconds.Select((_, t) => path.Losses.Skip(namedCount).Sum(l => l.Values[t]))]));
         }
 
         return lines;
@@ -99,7 +107,7 @@ public static class PathChart
         itemStyle = new { color = ChartOptions.Color(style.Color) },
         lineStyle = new { color = ChartOptions.Color(style.Color), width = 2, type = style.Line },
         data = values.Select((v, t) => new[] { time.Convert(path.Seconds[t]), unit.Convert(v) }).ToArray(),
-        markLine = isMarked ? FanChart.MarkLine(Events(path), time, path.Horizon, grid == 0) : null,
+        markLine = isMarked ? FanChart.MarkLine(Events(path), time, path.Horizon, isNumbered: grid == PriceGrid) : null,
     };
 
     private static object Legend(IEnumerable<string> names) => new
@@ -116,16 +124,17 @@ public static class PathChart
         pageIconInactiveColor = ChartOptions.Color("line"),
     };
 
-    private static Dictionary<string, object?> Time(PathSeries path, DisplayUnit time, int grid)
+    private static Dictionary<string, object?> CreateTimeAxis(PathSeries path, DisplayUnit time, int grid)
     {
-        var axis = ChartOptions.ValueAxis(grid == 0 ? null : $"time ({time.Name})", scale: false, isLower: true);
+        var name = grid == PriceGrid ? null : $"time ({time.Name})";
+        var axis = ChartOptions.ValueAxis(name, scale: false, isHorizontal: true);
         axis["gridIndex"] = grid;
         axis["min"] = 0;
         axis["max"] = time.Convert(path.Horizon);
         axis["splitLine"] = new { show = false };
         axis["axisLine"] = new { lineStyle = new { color = ChartOptions.Color("line") }, onZero = false };
         axis["axisPointer"] = new { label = new { formatter = $"{{value}} {time.Name}", precision = 2 } };
-        if (grid == 0)
+        if (grid == PriceGrid)
         {
             axis["axisLabel"] = new { show = false };
         }
@@ -136,13 +145,14 @@ public static class PathChart
     /// <summary>Creates a vertical axis with its name on top, where it also fits on a narrow page.</summary>
     private static Dictionary<string, object?> CreateVerticalAxis(string name, int grid)
     {
-        var axis = ChartOptions.ValueAxis(name, scale: grid == 0);
+        var axis = ChartOptions.ValueAxis(name, scale: grid == PriceGrid);
         axis["gridIndex"] = grid;
         axis["nameLocation"] = "end";
-        axis["nameGap"] = grid == 0 ? 22 : 8;
+        axis["nameGap"] = grid == PriceGrid ? 22 : 8;
         axis["nameTextStyle"] = new
         {
-            color = ChartOptions.Color("muted"), fontSize = 12, align = "left", padding = new[] { 0, 0, 0, 8 - Left },
+            color = ChartOptions.Color("muted"), fontSize = 12, align = "left",
+            padding = new[] { 0, 0, 0, 8 - LeftMargin },
         };
         axis["splitNumber"] = 3;
         return axis;

@@ -4,7 +4,7 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>A statistic that a chart can show over the settings.</summary>
+/// <summary>A response variable: a statistic of a measure that a chart plots against the swept parameters.</summary>
 internal sealed record Response(int Measure, string Statistic, string Name, UnitInfo Unit)
 {
     /// <summary>

@@ -9,6 +9,9 @@ namespace ScenarioGrid.Reporting.Charts;
 /// </summary>
 internal static class ResponseChart
 {
+    /// <summary>The index of the swept parameter in a line chart, which has only one.</summary>
+    private const int SweptAxis = 0;
+
     /// <summary>Creates the chart. Returns null if a heat map applies or nothing is swept.</summary>
     public static Chart? Create(ReportData data, ChartData cells)
     {
@@ -21,17 +24,18 @@ internal static class ResponseChart
 
         if (data.Outcome.Grid.IsFullGrid)
         {
-            return data.Outcome.Grid.SweptAxes.Count == 1 ? Line(data) : null;
+            return data.Outcome.Grid.SweptAxes.Count == 1 ? CreateLineChart(data) : null;
         }
 
-        return cells.Objectives.Count > 0 ? Points(data, cells) : null;
+        return cells.Objectives.Count > 0 ? CreateScatterChart(data, cells) : null;
     }
 
-    private static Chart Line(ReportData data)
+    private static Chart CreateLineChart(ReportData data)
     {
         var slice = new Slice(data);
         var responses = Response.GetAll(data);
-        var axis = ChartOptions.CategoryAxis(ChartOptions.Shorten(data.Axes[0].Name), slice.Labels(0), isLower: true);
+        var name = ChartOptions.Shorten(data.Axes[SweptAxis].Name);
+        var axis = ChartOptions.CategoryAxis(name, slice.Labels(SweptAxis), isHorizontal: true);
         axis["boundaryGap"] = true;
         return new Chart
         {
@@ -50,8 +54,8 @@ internal static class ResponseChart
                 {
                     new
                     {
-                        type = "custom", name = "95 % interval", renderItem = ChartOptions.Render("band"), silent = true,
-                        encode = new { x = 0, y = new[] { 1, 2 } },
+                        type = "custom", name = "95 % interval", renderItem = ChartOptions.Render("band"),
+                        silent = true, encode = new { x = 0, y = new[] { 1, 2 } },
                         itemStyle = new { color = ChartOptions.Color("accent"), opacity = 0.2 },
                     },
                     new
@@ -73,19 +77,19 @@ internal static class ResponseChart
         };
     }
 
-    /// <summary>Creates vertical lines at the chosen cell and at the named cells.</summary>
+    /// <summary>Creates vertical lines at the recommendation, the current configuration and the presets.</summary>
     private static object Marks(ReportData data, Slice slice)
     {
-        int GetPosition(int level) => Array.IndexOf(slice.Levels(0), level);
+        int GetPosition(int level) => Array.IndexOf(slice.Levels(SweptAxis), level);
 
-        var namedCells = slice.Named(0).Where(named => named.Cell != data.Recommendation?.Cell.Index);
+        var namedCells = slice.Named(SweptAxis).Where(named => named.Cell != data.Recommendation?.Cell.Index);
         var namedLines = namedCells.Select(named => new
         {
-            xAxis = GetPosition(data.Outcome.Grid.Level(named.Cell, 0)),
+            xAxis = GetPosition(data.Outcome.Grid.Level(named.Cell, SweptAxis)),
             lineStyle = new { color = ChartOptions.Color("muted") },
             label = new { color = ChartOptions.Color("ink"), formatter = named.Name },
         });
-        object[] chosenLines = slice.IsChosen ? [new { xAxis = GetPosition(slice.Level(0)) }] : [];
+        object[] chosenLines = slice.IsChosen ? [new { xAxis = GetPosition(slice.Level(SweptAxis)) }] : [];
         object[] lines = [.. namedLines, .. chosenLines];
         return new
         {
@@ -99,44 +103,45 @@ internal static class ResponseChart
 
     private static object LinePatch(ReportData data, Slice slice, Response response)
     {
-        var estimates = slice.Levels(0).Select(l =>
-            data.GetEstimate(slice.At(slice.Centre, 0, l), response.Measure, response.Statistic)).ToList();
+        var estimates = slice.Levels(SweptAxis).Select(level =>
+            data.GetEstimate(slice.At(slice.Centre, SweptAxis, level), response.Measure, response.Statistic)).ToList();
+        var isCategorical = data.IsCategorical(SweptAxis);
         var unit = DisplayUnit.Choose(response.Unit, estimates.Select(e => e?.Value ?? 0));
-        double? Show(double? value) => value is { } v ? unit.Convert(v) : null;
+        double? Convert(double? value) => value is { } v ? unit.Convert(v) : null;
         return new
         {
-            yAxis = new { name = unit.Label(ChartOptions.Shorten(response.Name)), scale = !data.IsCategorical(0) },
+            yAxis = new { name = unit.Label(ChartOptions.Shorten(response.Name)), scale = !isCategorical },
             series = new object[]
             {
                 new
                 {
-                    renderItem = ChartOptions.Render(data.IsCategorical(0) ? "whisker" : "band"),
-                    data = estimates.Select((e, i) => new[] { i, Show(e?.Low), Show(e?.High) }).ToArray(),
+                    renderItem = ChartOptions.Render(isCategorical ? "whisker" : "band"),
+                    data = estimates.Select((e, i) => new[] { i, Convert(e?.Low), Convert(e?.High) }).ToArray(),
                 },
                 new
                 {
-                    type = ChartOptions.LineOrBar(data.IsCategorical(0)),
-                    data = estimates.Select((e, i) => new[] { i, Show(e?.Value) }).ToArray(),
+                    type = ChartOptions.LineOrBar(isCategorical),
+                    data = estimates.Select((e, i) => new[] { i, Convert(e?.Value) }).ToArray(),
                 },
             },
         };
     }
 
-    private static Chart Points(ReportData data, ChartData cells)
+    private static Chart CreateScatterChart(ReportData data, ChartData cells)
     {
         var names = data.Outcome.Grid.SweptAxes.Select(a => ChartOptions.Shorten(a.Name)).ToList();
-        var isSingle = names.Count == 1;
+        var hasOneParameter = names.Count == 1;
         var patches = new Dictionary<string, object>();
-        for (var o = 0; o < cells.Objectives.Count; o++)
+        for (var objective = 0; objective < cells.Objectives.Count; objective++)
         {
             for (var x = 0; x < names.Count; x++)
             {
                 for (var y = 0; y < names.Count; y++)
                 {
-                    if (isSingle || x != y)
+                    if (hasOneParameter || x != y)
                     {
-                        var key = isSingle ? $"{x}|{o}" : $"{x}|{y}|{o}";
-                        patches[key] = PointPatch(data, cells, x, isSingle ? -1 : y, o);
+                        var key = hasOneParameter ? $"{x}|{objective}" : $"{x}|{y}|{objective}";
+                        patches[key] = ScatterPatch(data, cells, x, hasOneParameter ? -1 : y, objective);
                     }
                 }
             }
@@ -146,12 +151,12 @@ internal static class ResponseChart
         return new Chart
         {
             Id = "response",
-            Title = isSingle ? "Response to the parameter" : "Response to two parameters",
+            Title = hasOneParameter ? "Response to the parameter" : "Response to two parameters",
             About = "Each point is a cell, coloured by its estimate of an objective. All parameters vary at once.",
-            Option = PointBase(isSingle),
-            Pickers = isSingle
+            Option = CreateScatterOption(hasOneParameter),
+            Pickers = hasOneParameter
                 ? [new Picker("X axis", names), objectives]
-                : [new Picker("X axis", names), new Picker("Y axis", names, 1), objectives],
+                : [new Picker("X axis", names), new Picker("Y axis", names, Picked: 1), objectives],
             Patches = patches,
             Table = "cells",
             Notes = cells.Omitted is null ? [] : [cells.Omitted],
@@ -159,7 +164,7 @@ internal static class ResponseChart
         };
     }
 
-    private static object PointBase(bool isSingle) => new
+    private static object CreateScatterOption(bool hasOneParameter) => new
     {
         animation = false,
         textStyle = ChartOptions.TextStyle,
@@ -176,33 +181,39 @@ internal static class ResponseChart
         {
             new
             {
-                type = "scatter", datasetIndex = 0, cells = true, progressive = 0, symbolSize = isSingle ? 9 : 10,
+                type = "scatter", datasetIndex = 0, cells = true, progressive = 0,
+                symbolSize = hasOneParameter ? 9 : 10,
                 itemStyle = new { borderColor = ChartOptions.Color("line"), borderWidth = 0.5 },
-                emphasis = new { scale = 1.6, itemStyle = new { borderColor = ChartOptions.Color("ink"), borderWidth = 2 } },
+                emphasis = new
+                {
+                    scale = 1.6, itemStyle = new { borderColor = ChartOptions.Color("ink"), borderWidth = 2 },
+                },
             },
             new
             {
                 type = "scatter", datasetIndex = 1, symbol = "diamond", symbolSize = 20, silent = true,
                 itemStyle = ChartOptions.ChoiceStyle,
             },
-            ChartOptions.NamedPoints(2),
+            ChartOptions.NamedPoints(dataset: 2),
         },
     };
 
-    private static object PointPatch(ReportData data, ChartData cells, int x, int y, int objective)
+    /// <summary>Plots the parameters with the indices x and y. If y is -1, the objective is on the y axis.</summary>
+    private static object ScatterPatch(ReportData data, ChartData cells, int x, int y, int objective)
     {
         var column = cells.GetObjectiveColumn(objective);
         double[] values = [.. cells.Rows.Select(r => r[column] ?? double.NaN).Where(double.IsFinite).DefaultIfEmpty(0)];
         var low = values.Min();
         var high = values.Max();
         var unit = data.ObjectiveUnits[objective];
-        var encode = new { x = ChartData.FirstSettingColumn + x, y = y < 0 ? column : ChartData.FirstSettingColumn + y };
+        var yColumn = y < 0 ? column : ChartData.FirstSettingColumn + y;
+        var encode = new { x = ChartData.FirstSettingColumn + x, y = yColumn };
         return new
         {
-            xAxis = Axis(cells.Settings[x], true),
+            xAxis = Axis(cells.Settings[x], isHorizontal: true),
             yAxis = y < 0
                 ? ChartOptions.ValueAxis(unit.Label(ChartOptions.Shorten(cells.Objectives[objective].Name)))
-                : Axis(cells.Settings[y], false),
+                : Axis(cells.Settings[y], isHorizontal: false),
             visualMap = new
             {
                 dimension = column, min = low, max = high > low ? high : low + 1,
@@ -212,7 +223,11 @@ internal static class ResponseChart
         };
     }
 
-    private static Dictionary<string, object?> Axis(SettingColumn column, bool isLower) => column.Labels is { } labels
-        ? ChartOptions.CategoryAxis(ChartOptions.Shorten(column.Name), labels, isLower: isLower)
-        : ChartOptions.ValueAxis(new DisplayUnit(1, column.Unit).Label(ChartOptions.Shorten(column.Name)), isLower: isLower);
+    private static Dictionary<string, object?> Axis(SettingColumn column, bool isHorizontal)
+    {
+        var name = ChartOptions.Shorten(column.Name);
+        return column.Labels is { } labels
+            ? ChartOptions.CategoryAxis(name, labels, isHorizontal: isHorizontal)
+            : ChartOptions.ValueAxis(new DisplayUnit(1, column.Unit).Label(name), isHorizontal: isHorizontal);
+    }
 }

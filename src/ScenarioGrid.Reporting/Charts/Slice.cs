@@ -4,20 +4,22 @@ namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>
 /// A slice through a full grid along one or two axes. The other parameters are fixed as in the grid cell that is
-/// nearest to the reported cell.
+/// nearest to the cell that the report is about. A level is the index of a value on its axis.
 /// </summary>
 internal sealed class Slice(ReportData data)
 {
     /// <summary>The cell through which the slice passes.</summary>
     public long Centre { get; } = data.Outcome.Grid.Nearest(data.Reported!.Index);
 
-    /// <summary>True if the centre is the chosen cell itself, rather than the grid cell nearest to a preset.</summary>
+    /// <summary>True if the centre is the recommended cell. A recommended preset can lie off the grid.</summary>
     public bool IsChosen => data.Recommendation?.Cell.Index == Centre;
 
     /// <summary>Maximum number of levels drawn per axis. Longer axes are sampled evenly.</summary>
     public const int MaxLevels = 60;
 
-    /// <summary>Returns the named cells that lie in the slice along the given axes.</summary>
+    /// <summary>
+    /// Returns the current configuration and the presets, if they lie in the slice along the given axes.
+    /// </summary>
     public IEnumerable<(long Cell, string Name)> Named(params int[] axes) => data.NamedCells
         .Where(c => c.IsSwept && Enumerable.Range(0, data.Axes.Count).Except(axes)
             .All(a => data.Outcome.Grid.Level(c.Index, a) == Level(a)))
@@ -40,9 +42,9 @@ internal sealed class Slice(ReportData data)
     public long At(long cell, int axis, int level)
     {
         var stride = 1L;
-        for (var later = data.Axes.Count - 1; later > axis; later--)
+        for (var laterAxis = data.Axes.Count - 1; laterAxis > axis; laterAxis--)
         {
-            stride *= data.Axes[later].Levels;
+            stride *= data.Axes[laterAxis].Levels;
         }
 
         return cell + stride * (level - data.Outcome.Grid.Level(cell, axis));

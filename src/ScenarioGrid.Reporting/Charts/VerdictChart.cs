@@ -9,8 +9,11 @@ internal static class VerdictChart
     private static readonly (Verdict Verdict, string Color)[] VerdictColours =
         [(Verdict.Pass, "good"), (Verdict.Undecided, "unsure"), (Verdict.Fail, "bad")];
 
-    /// <summary>Maximum number of named cells that get their own bar.</summary>
+    /// <summary>Maximum number of separate bars for the current configuration and the presets.</summary>
     private const int MaxNamedCells = 20;
+
+    /// <summary>Takes the place of an axis index when all cells form one bar.</summary>
+    private const int NoAxis = -1;
 
     /// <summary>
     /// Creates the chart. Returns null without limits or with only one cell. If every parameter has too many levels,
@@ -27,13 +30,14 @@ internal static class VerdictChart
 
         var swept = cells.Settings.Index().Where(s => s.Item.Labels is not null && data.Axes[s.Index].IsSwept);
         var settings = swept
-            .Select(s => (Axis: s.Index, s.Item.Name, Labels: Swept(data, s.Index, s.Item.Labels!))).ToList();
+            .Select(s => (Axis: s.Index, s.Item.Name, Labels: GetSweptLabels(data, s.Index, s.Item.Labels!)))
+            .ToList();
         if (settings.Count == 0)
         {
-            settings.Add((-1, "all", ["all configurations"]));
+            settings.Add((NoAxis, "all", ["all configurations"]));
         }
 
-        var axis = ChartOptions.CategoryAxis(null, [], isUpright: true);
+        var axis = ChartOptions.CategoryAxis(null, [], isVertical: true);
         axis["inverse"] = true;
         return new Chart
         {
@@ -48,7 +52,7 @@ internal static class VerdictChart
                 tooltip = ChartOptions.CreateTooltip("category", "axis"),
                 legend = ChartOptions.Legend([.. VerdictColours.Select(p => ReportData.FormatVerdict(p.Verdict))]),
                 grid = ChartOptions.Grid(top: 36),
-                xAxis = ChartOptions.ValueAxis("configurations", scale: false, isLower: true),
+                xAxis = ChartOptions.ValueAxis("configurations", scale: false, isHorizontal: true),
                 yAxis = axis,
                 series = VerdictColours.Select(p => new
                 {
@@ -61,27 +65,27 @@ internal static class VerdictChart
                 .ToDictionary(p => p.Key, p => p.Patch),
             Table = "columns",
             Head = ["level", .. VerdictColours.Select(p => ReportData.FormatVerdict(p.Verdict))],
-            Height = 110 + 28 * (settings.Max(s => s.Labels.Count) + Named(data).Count()),
+            Height = 110 + 28 * (settings.Max(s => s.Labels.Count) + GetNamedBars(data).Count()),
         };
     }
 
     /// <summary>Returns the levels that occur in the sweep.</summary>
-    private static IReadOnlyList<string> Swept(ReportData data, int axis, IReadOnlyList<string> labels)
+    private static IReadOnlyList<string> GetSweptLabels(ReportData data, int axis, IReadOnlyList<string> labels)
     {
         var swept = data.Cells.Where(c => c.IsSwept).Select(c => data.Label(axis, c.Settings[axis])).ToHashSet();
         return [.. labels.Where(swept.Contains)];
     }
 
-    /// <summary>Returns the cells that get their own bar.</summary>
-    private static IEnumerable<(string Name, Verdict Verdict)> Named(ReportData data) =>
+    /// <summary>Returns the bars of the current configuration and the presets.</summary>
+    private static IEnumerable<(string Name, Verdict Verdict)> GetNamedBars(ReportData data) =>
         data.NamedCells.Take(MaxNamedCells).Select(c => (data.Campaign.GetCellName(c.Index)!, c.Verdict));
 
     private static object Patch(ReportData data, int axis, IReadOnlyList<string> levels)
     {
-        var verdicts = data.Cells.Where(c => c.IsSwept || axis < 0)
-            .Select(c => (axis < 0 ? levels[0] : data.Label(axis, c.Settings[axis]), c.Verdict));
-        var counts = verdicts.Concat(Named(data)).CountBy(verdict => verdict).ToDictionary();
-        string[] labels = [.. levels, .. Named(data).Select(n => n.Name)];
+        var verdicts = data.Cells.Where(c => c.IsSwept || axis == NoAxis)
+            .Select(c => (axis == NoAxis ? levels[0] : data.Label(axis, c.Settings[axis]), c.Verdict));
+        var counts = verdicts.Concat(GetNamedBars(data)).CountBy(verdict => verdict).ToDictionary();
+        string[] labels = [.. levels, .. GetNamedBars(data).Select(n => n.Name)];
         return new
         {
             yAxis = new { data = labels },

@@ -23,6 +23,7 @@ public sealed record CellComparison(IReadOnlyList<SettingDifference> Settings, C
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
         var settings = SettingDifference.Find(SettingsText.Format(from), SettingsText.Format(to));
-        return new CellComparison(settings, ChangeAssessment.Compute(from, to, limits, settings.Count == 0));
+        var hasSameSettings = settings.Count == 0;
+        return new CellComparison(settings, ChangeAssessment.Compute(from, to, limits, hasSameSettings));
     }
 }

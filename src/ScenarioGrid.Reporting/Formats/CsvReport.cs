@@ -31,26 +31,28 @@ public sealed class CsvReport : ReportFormat
 
     private static IEnumerable<string> GetHeadings(ReportData data)
     {
-        string[] first = ["cell", "status", "onFrontier", "frontierProbability", "name"];
+        string[] leading = ["cell", "status", "onFrontier", "frontierProbability", "name"];
         var axes = data.Axes.Select(a => AppendUnit(a.Name, a.Unit?.Symbol));
         var campaign = data.Campaign;
         var numbers = campaign.Measures.SelectMany((m, i) => campaign.Statistics.SelectMany(s =>
         {
             var unit = data.Campaign.GetUnit(i, s).Symbol;
-            return new[] { "", ".ciLow", ".ciHigh" }.Select(end => AppendUnit($"{m.Name}.{s}{end}", unit));
+            return new[] { "", ".ciLow", ".ciHigh" }.Select(suffix => AppendUnit($"{m.Name}.{s}{suffix}", unit));
         }));
-        return [.. first, .. axes, .. numbers, .. campaign.Limits.Select(t => t.Text), "runStatus", "error"];
+        return [.. leading, .. axes, .. numbers, .. campaign.Limits.Select(t => t.Text), "runStatus", "error"];
     }
 
     private static IEnumerable<string> GetFields(ReportData data, CellResult result)
     {
         var cell = data.FindCell(result.Cell);
-        var count = data.Campaign.Measures.Count * data.Campaign.Statistics.Count;
+
+        // Each estimate has three fields: the value and both ends of its confidence interval.
+        var numberCount = data.Campaign.Measures.Count * data.Campaign.Statistics.Count * 3;
         var settings = data.Outcome.Grid.Settings(result.Cell)
             .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v));
         var numbers = result.Error is null
             ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
-            : Enumerable.Repeat("", count * 3);
+            : Enumerable.Repeat("", numberCount);
         var verdicts = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
             ?? Enumerable.Repeat("", data.Campaign.Limits.Count);
         return

@@ -18,23 +18,23 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var data = new ReportData(outcome);
         using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
-        writer.WriteLine($"## {Plain(data.Campaign.Name)}\n");
+        writer.WriteLine($"## {Escape(data.Campaign.Name)}\n");
         if (data.Campaign.Description.Length > 0)
         {
-            writer.WriteLine($"{Plain(data.Campaign.Description)}\n");
+            writer.WriteLine($"{Escape(data.Campaign.Description)}\n");
         }
 
-        writer.WriteLine($"**{Plain(VerdictText.GetHeadline(data))}**\n");
-        writer.WriteLine($"{Plain(string.Join(' ', ExecutiveSummary.GetSentences(data)))}\n");
+        writer.WriteLine($"**{Escape(VerdictText.GetHeadline(data))}**\n");
+        writer.WriteLine($"{Escape(string.Join(' ', ExecutiveSummary.GetSentences(data)))}\n");
         WriteLimits(data, writer);
-        writer.Write(outcome.Service is { } service ? $"{Plain(ServiceText.Describe(service))}\n\n" : "");
+        writer.Write(outcome.Service is { } service ? $"{Escape(ServiceText.Describe(service))}\n\n" : "");
         WriteFeedback(data, writer);
         WriteChoice(data, writer);
 
         var run = outcome.Provenance;
         writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"{data.Outcome.Results.Count} cells x {data.Campaign.PathsText} paths, seed {data.Campaign.Seed}, "
-            + $"run `{Code(run.Run)}`, engine {Plain(run.Engine)}, "
+            + $"run `{EscapeCode(run.Run)}`, engine {Escape(run.Engine)}, "
             + $"input `{ShortenHash(run.InputHash)}`, results `{ShortenHash(run.ResultHash)}`."));
     }
 
@@ -47,8 +47,8 @@ internal sealed class MarkdownReport : ReportFormat
 
         foreach (var cell in data.CellsWithLimitTables)
         {
-            var head = cell.Index == data.Reported.Index ? "limit" : "limit (current configuration)";
-            writer.WriteLine($"| {head} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
+            var heading = cell.Index == data.Reported.Index ? "limit" : "limit (current configuration)";
+            writer.WriteLine($"| {heading} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
             foreach (var line in VerdictText.GetLimitRows(data, cell))
             {
                 WriteRow([line.Text, line.Value, line.Interval, ReportData.FormatVerdict(line.Verdict)], writer);
@@ -66,7 +66,7 @@ internal sealed class MarkdownReport : ReportFormat
             return;
         }
 
-        writer.WriteLine($"{Plain(string.Join(' ', sentences))}\n");
+        writer.WriteLine($"{Escape(string.Join(' ', sentences))}\n");
         WriteRow(FeedbackText.Headings, writer);
         writer.WriteLine("|---|---|--:|--:|--:|--:|--:|");
         foreach (var (_, texts) in FeedbackText.GetRows(data))
@@ -78,7 +78,7 @@ internal sealed class MarkdownReport : ReportFormat
     }
 
     private static void WriteRow(IEnumerable<string> cells, StreamWriter writer) =>
-        writer.WriteLine($"| {string.Join(" | ", cells.Select(Plain))} |");
+        writer.WriteLine($"| {string.Join(" | ", cells.Select(Escape))} |");
 
     private static void WriteChoice(ReportData data, StreamWriter writer)
     {
@@ -89,14 +89,15 @@ internal sealed class MarkdownReport : ReportFormat
 
         foreach (var reason in data.Reasons)
         {
-            writer.WriteLine($"- {Plain(reason)}");
+            writer.WriteLine($"- {Escape(reason)}");
         }
 
-        var others = data.NamedAlternatives.Where(o => choice.RunnersUp.All(r => r.Cell.Index != o.Cell.Index)).ToList();
+        var others = data.NamedAlternatives
+            .Where(other => choice.RunnersUp.All(runnerUp => runnerUp.Cell.Index != other.Cell.Index)).ToList();
         if (others.Count > 0)
         {
             writer.WriteLine($"\nFor comparison ({data.NamedCellsLabel}):\n");
-            others.ForEach(o => writer.WriteLine($"- {Plain(data.Describe(o))}"));
+            others.ForEach(o => writer.WriteLine($"- {Escape(data.Describe(o))}"));
         }
 
         if (choice.RunnersUp.Count > 0)
@@ -106,33 +107,33 @@ internal sealed class MarkdownReport : ReportFormat
 
         foreach (var other in choice.RunnersUp)
         {
-            writer.WriteLine($"- {Plain(data.Describe(other))}");
+            writer.WriteLine($"- {Escape(data.Describe(other))}");
         }
 
         writer.WriteLine();
     }
 
-    private static string ShortenHash(string hash) => Code(hash[..Math.Min(12, hash.Length)]);
+    private static string ShortenHash(string hash) => EscapeCode(hash[..Math.Min(12, hash.Length)]);
 
-    private static string Code(string text) => text.Replace('`', '\'');
+    private static string EscapeCode(string text) => text.Replace('`', '\'');
 
     /// <summary>Escapes text so that none of it is interpreted as Markdown or HTML.</summary>
-    private static string Plain(string text)
+    private static string Escape(string text)
     {
-        var plain = new StringBuilder();
-        foreach (var letter in text)
+        var escaped = new StringBuilder();
+        foreach (var character in text)
         {
-            plain.Append(letter switch
+            escaped.Append(character switch
             {
                 '<' => "&lt;",
                 '>' => "&gt;",
                 '&' => "&amp;",
                 '\n' or '\r' or '\t' => " ",
-                '\\' or '`' or '*' or '_' or '[' or ']' or '#' or '|' or '~' or '!' => $"\\{letter}",
-                _ => letter.ToString(),
+                '\\' or '`' or '*' or '_' or '[' or ']' or '#' or '|' or '~' or '!' => $"\\{character}",
+                _ => character.ToString(),
             });
         }
 
-        return plain.ToString();
+        return escaped.ToString();
     }
 }

@@ -9,7 +9,9 @@ namespace ScenarioGrid.Reporting.Formats;
 /// <summary>Writes the derived files of a finished run.</summary>
 internal static class RunWriter
 {
-    /// <summary>Writes the time series, the feedback attribution, the checks and the report in every format.</summary>
+    private const int MaxFailuresListed = 1000;
+
+    /// <summary>Writes the time series, the feedback attribution, checks.json and the report in every format.</summary>
     public static void Write(RunFolder folder, RunOutcome outcome)
     {
         if (outcome.Series.Count > 0)
@@ -33,8 +35,8 @@ internal static class RunWriter
 
     private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)
     {
-        var rows = series.SelectMany(s => s.Seconds.Select((t, i) =>
-            (s.Cell, s.Measure, t, Values: s.Quantiles.Select(q => q[i]).ToArray()))).ToList();
+        var rows = series.SelectMany(s => s.Seconds.Select((seconds, i) =>
+            (s.Cell, s.Measure, Seconds: seconds, Values: s.Quantiles.Select(q => q[i]).ToArray()))).ToList();
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<string>("measure"), new DataField<double>("seconds"),
@@ -44,7 +46,7 @@ internal static class RunWriter
         {
             await group.WriteAsync<long>(fields[0], rows.Select(r => r.Cell).ToArray());
             await group.WriteAsync(fields[1], [.. rows.Select(r => r.Measure)]);
-            await group.WriteAsync<double>(fields[2], rows.Select(r => r.t).ToArray());
+            await group.WriteAsync<double>(fields[2], rows.Select(r => r.Seconds).ToArray());
             for (var q = 0; q < CellSeries.Levels.Count; q++)
             {
                 await group.WriteAsync<double>(fields[3 + q], rows.Select(r => r.Values[q]).ToArray());
@@ -52,6 +54,7 @@ internal static class RunWriter
         });
     }
 
+    /// <summary>Writes a short summary for scripts: the cell counts, the result hash and the errors.</summary>
     private static void WriteChecks(Stream to, RunOutcome outcome)
     {
         using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true });
@@ -63,7 +66,7 @@ internal static class RunWriter
         json.WriteBoolean("complete", outcome.Results.Count == outcome.Grid.Count);
         json.WriteString("resultHash", outcome.Provenance.ResultHash);
         json.WriteStartArray("failures");
-        foreach (var failed in outcome.Frontier.Failed.Take(1000))
+        foreach (var failed in outcome.Frontier.Failed.Take(MaxFailuresListed))
         {
             json.WriteStartObject();
             json.WriteNumber("cell", failed.Cell);

@@ -72,7 +72,7 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     internal static string FormatOneIn(double probability) =>
         $"1 in {QuantityFormat.Text(QuantityFormat.Rounded(1 / probability, 2), Count.Info)}";
 
-    /// <summary>Formats a difference between two values. Percentages differ by points.</summary>
+    /// <summary>Formats a difference between two values. That of two percentages is in percentage points.</summary>
     public static string FormatDifference(double value, UnitInfo unit)
     {
         var text = Format(value, unit);

@@ -16,7 +16,7 @@ public static class QuantityFormatter
     /// <summary>The number of significant digits for settings and for values that are close to each other.</summary>
     private const int PreciseDigits = 4;
 
-    private static readonly (double Seconds, string Name)[] Times =
+    private static readonly (double Seconds, string Name)[] TimeUnits =
         [(Day, "day"), (Hour, "hour"), (60, "minute"), (1, "second"), (1e-3, "millisecond")];
 
     /// <summary>Formats a value, as in "2.4M USD", "15 minutes" or "98.5 %".</summary>
@@ -35,7 +35,7 @@ public static class QuantityFormatter
     /// <summary>Formats a duration, preferring the largest unit in which it is an integer.</summary>
     public static string FormatDuration(double seconds)
     {
-        var unit = Times.FirstOrDefault(
+        var unit = TimeUnits.FirstOrDefault(
             t => seconds >= t.Seconds && IsInteger(seconds / t.Seconds), ChooseTimeUnit(seconds));
         return FormatDuration(seconds, unit, PreciseDigits);
     }
@@ -47,7 +47,8 @@ public static class QuantityFormatter
     private static (double Seconds, string Name) ChooseTimeUnit(double seconds)
     {
         bool Fits((double Seconds, string Name) unit) => Math.Abs(seconds) >= (unit.Seconds > 1 ? 2 : 1) * unit.Seconds;
-        return seconds == 0 ? Times[3] : Times.FirstOrDefault(Fits, Times[^1]);
+        var second = TimeUnits.First(unit => unit.Seconds == 1);
+        return seconds == 0 ? second : TimeUnits.FirstOrDefault(Fits, TimeUnits[^1]);
     }
 
     private static string FormatDuration(double seconds, (double Seconds, string Name) unit, int digits)

@@ -18,20 +18,23 @@ public sealed partial record DocParagraph(string Text, bool IsCode)
     {
         var paragraphs = new List<(StringBuilder Text, bool IsCode)> { (new StringBuilder(), false) };
         Append(element, paragraphs);
-        return [.. paragraphs.Select(p => new DocParagraph(Clean(p.Text.ToString()), p.IsCode)).Where(
-            p => p.Text.Length > 0)];
+        var cleaned = paragraphs.Select(p => new DocParagraph(Clean(p.Text.ToString()), p.IsCode));
+        return [.. cleaned.Where(p => p.Text.Length > 0)];
     }
 
-    private static string Clean(string text) =>
-        Gaps().Replace(string.Join('\n', text.Split('\n').Select(l => l.TrimEnd())), "\n\n").Trim('\n');
+    private static string Clean(string text)
+    {
+        var trimmed = string.Join('\n', text.Split('\n').Select(line => line.TrimEnd()));
+        return RepeatedEmptyLines().Replace(trimmed, "\n\n").Trim('\n');
+    }
 
     private static void Append(XElement element, List<(StringBuilder Text, bool IsCode)> paragraphs)
     {
         foreach (var node in element.Nodes())
         {
-            if (node is XText words)
+            if (node is XText textNode)
             {
-                AppendWords(words.Value, paragraphs[^1].Text);
+                AppendText(textNode.Value, paragraphs[^1].Text);
             }
             else if (node is XElement inner)
             {
@@ -66,13 +69,13 @@ public sealed partial record DocParagraph(string Text, bool IsCode)
     }
 
     /// <summary>Appends running text. White space is collapsed, and removed at the start of a paragraph.</summary>
-    private static void AppendWords(string words, StringBuilder text)
+    private static void AppendText(string source, StringBuilder text)
     {
-        foreach (var letter in words)
+        foreach (var character in source)
         {
-            if (!char.IsWhiteSpace(letter))
+            if (!char.IsWhiteSpace(character))
             {
-                text.Append(letter);
+                text.Append(character);
             }
             else if (text.Length > 0 && text[^1] is not ' ')
             {
@@ -90,5 +93,5 @@ public sealed partial record DocParagraph(string Text, bool IsCode)
     }
 
     [GeneratedRegex("\n{3,}")]
-    private static partial Regex Gaps();
+    private static partial Regex RepeatedEmptyLines();
 }

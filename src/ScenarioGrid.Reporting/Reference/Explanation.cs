@@ -24,7 +24,10 @@ public sealed record FactTable(
     string Name, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<FormattedValue>> Rows)
 {
     /// <summary>Creates a table that contains only text.</summary>
-    public static FactTable FromText(string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
-        new(name, columns,
-            [.. rows.Select(r => (IReadOnlyList<FormattedValue>)[.. r.Select(t => new FormattedValue(t, t))])]);
+    public static FactTable FromText(
+        string name, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows) =>
+        new(name, columns, [.. rows.Select(ToValues)]);
+
+    private static IReadOnlyList<FormattedValue> ToValues(IReadOnlyList<string> row) =>
+        [.. row.Select(text => new FormattedValue(text, text))];
 }

@@ -59,7 +59,8 @@ public sealed class Glossary(ComponentCatalog catalog)
         if (FindOwner(name) is { } owner)
         {
             var member = name[(owner.Name.Length + 1)..];
-            return $"{owner.NameWithArticle} has no '{member}'{Suggestion.Text(member, KindPages.GetMemberNames(owner))}";
+            var suggestion = Suggestion.Text(member, KindPages.GetMemberNames(owner));
+            return $"{owner.NameWithArticle} has no '{member}'{suggestion}";
         }
 
         return $"'{name}' is not a kind, statistic, shock, crisis or unit{Hint(name)}";
@@ -99,9 +100,12 @@ public sealed class Glossary(ComponentCatalog catalog)
            select (kind, port),
     ];
 
-    private static FactTable CreateMeasureTable(List<(ComponentKind Kind, PortInfo Port)> measures) => FactTable.FromText(
-        "measures", ["name", "meaning"],
-        measures.Select(m => new[] { $"{m.Kind.Name}.{m.Port.Name}", GetFirstSentence(XmlDocs.Summary(m.Port)) }));
+    private static FactTable CreateMeasureTable(List<(ComponentKind Kind, PortInfo Port)> measures) =>
+        CreateNameTable("measures", measures.Select(
+            m => new[] { $"{m.Kind.Name}.{m.Port.Name}", GetFirstSentence(XmlDocs.Summary(m.Port)) }));
+
+    private static FactTable CreateNameTable(string title, IEnumerable<string[]> rows) =>
+        FactTable.FromText(title, ["name", "meaning"], rows);
 
     /// <summary>Returns the index page.</summary>
     public Explanation GetIndex()
@@ -110,27 +114,30 @@ public sealed class Glossary(ComponentCatalog catalog)
             .ThenBy(k => k.Family.ToString(), StringComparer.Ordinal)
             .ThenBy(k => k.Name, StringComparer.Ordinal);
         var attacks = catalog.Components.Values.Where(k => k.IsAttack).OrderBy(k => k.Name, StringComparer.Ordinal);
-        return new Explanation("scenariogrid", "index of everything that a campaign can use", "", [], [],
+        var shocks = catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal);
+        var componentRows = components.Select(
+            k => new[] { k.Family.ToString(), k.Name, GetFirstSentence(XmlDocs.Summary(k.Type)) });
+        var crisisRows = CrisisLibrary.All.Select(c => new[] { c.Name, GetFirstSentence(c.Description) });
+        var statisticRows = StatisticCatalog.Names.Select(n => new[] { n, StatisticCatalog.Find(n)!.Definition });
+        var unitRows = Units.Select(
+            u => new[] { GetName(u), string.Join(", ", u.Suffixes.Select(a => a.Suffix)), u.Example });
+        var formatRows = ReportFormats.All.Select(f => new[] { f.Key, f.Value.FileName });
+        FactTable[] tables =
         [
-            FactTable.FromText("kinds", ["family", "name", "meaning"], components.Select(k => (IReadOnlyList<string>)
-                [k.Family.ToString(), k.Name, GetFirstSentence(XmlDocs.Summary(k.Type))])),
-            Kinds("attacks", attacks),
-            Kinds("shocks", catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal)),
-            FactTable.FromText("crises", ["name", "meaning"], CrisisLibrary.All.Select(c => (IReadOnlyList<string>)
-                [c.Name, GetFirstSentence(c.Description)])),
-            FactTable.FromText("statistics", ["name", "meaning"], StatisticCatalog.Names.Select(n => (IReadOnlyList<string>)
-                [n, StatisticCatalog.Find(n)!.Definition])),
-            FactTable.FromText("units", ["name", "accepted", "example"], Units.Select(u => (IReadOnlyList<string>)
-                [GetName(u), string.Join(", ", u.Suffixes.Select(a => a.Suffix)), u.Example])),
-            FactTable.FromText("formats", ["name", "file"],
-                ReportFormats.All.Select(f => (IReadOnlyList<string>)[f.Key, f.Value.FileName])),
-            FactTable.FromText("skipped", ["class"], catalog.Skipped.Select(s => (IReadOnlyList<string>)[s])),
-        ]);
+            FactTable.FromText("kinds", ["family", "name", "meaning"], componentRows),
+            CreateKindTable("attacks", attacks),
+            CreateKindTable("shocks", shocks),
+            CreateNameTable("crises", crisisRows),
+            CreateNameTable("statistics", statisticRows),
+            FactTable.FromText("units", ["name", "accepted", "example"], unitRows),
+            FactTable.FromText("formats", ["name", "file"], formatRows),
+            FactTable.FromText("skipped", ["class"], catalog.Skipped.Select(s => new[] { s })),
+        ];
+        return new Explanation("scenariogrid", "index of everything that a campaign can use", "", [], [], tables);
     }
 
-    private static FactTable Kinds(string name, IEnumerable<ComponentKind> kinds) => FactTable.FromText(
-        name, ["name", "meaning"],
-            kinds.Select(k => (IReadOnlyList<string>)[k.Name, GetFirstSentence(XmlDocs.Summary(k.Type))]));
+    private static FactTable CreateKindTable(string title, IEnumerable<ComponentKind> kinds) =>
+        CreateNameTable(title, kinds.Select(k => new[] { k.Name, GetFirstSentence(XmlDocs.Summary(k.Type)) }));
 
     /// <summary>Returns the name of a unit without its article.</summary>
     private static string GetName(UnitInfo unit) => unit.Name[(unit.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
@@ -166,24 +173,26 @@ public sealed class Glossary(ComponentCatalog catalog)
     private string Hint(string name)
     {
         var dot = name.IndexOf('.', StringComparison.Ordinal);
-        var typed = dot > 0 ? name[..dot] : name;
+        var firstPart = dot > 0 ? name[..dot] : name;
         var measures = catalog.Components.Values.SelectMany(k => k.Ports).Where(p => p.Aggregation != Aggregation.None)
             .Select(p => p.DisplayName).Distinct();
-        if (name.Contains(' ', StringComparison.Ordinal)
-            && Suggestion.Text(StatisticCatalog.ParseLabel(name)?.Measure ?? name, measures) is { Length: > 0 } words)
+        var isLabel = name.Contains(' ', StringComparison.Ordinal);
+        var similarLabel = isLabel ? Suggestion.Text(StatisticCatalog.ParseLabel(name)?.Measure ?? name, measures) : "";
+        if (similarLabel.Length > 0)
         {
-            return words;
+            return similarLabel;
         }
 
-        if (Suggestion.Text(typed, Names) is { Length: > 0 } near)
+        if (Suggestion.Text(firstPart, Names) is { Length: > 0 } similarName)
         {
-            return near;
+            return similarName;
         }
 
         var owners = catalog.Components.Values.Concat(catalog.Shocks.Values)
             .Where(k => KindPages.GetMemberNames(k).Contains(name)).Select(k => $"{k.Name}.{name}")
-                .Order(StringComparer.Ordinal).Take(5).ToList();
-        return owners.Count > 0 ? $" (did you mean {string.Join(" or ", owners)}?)"
+            .Order(StringComparer.Ordinal).Take(5).ToList();
+        return owners.Count > 0
+            ? $" (did you mean {string.Join(" or ", owners)}?)"
             : "; run 'scenariogrid explain' for a list";
     }
 }

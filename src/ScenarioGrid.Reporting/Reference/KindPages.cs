@@ -18,8 +18,8 @@ internal static class KindPages
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
     public static Explanation CreateKindPage(ComponentKind kind) => new(
-        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind), GetFacts(kind),
-            GetTables(kind));
+        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind),
+        GetFacts(kind), GetTables(kind));
 
     /// <summary>Creates the page of a crisis from the library.</summary>
     public static Explanation CreateCrisisPage(Crisis crisis)
@@ -32,7 +32,8 @@ internal static class KindPages
         ];
         var roles = FactTable.FromText(
             "roles", ["name", "meaning"], crisis.Roles.Select(r => new[] { r.Name, r.Description }));
-        var events = FactTable.FromText("events", ["kind", "settings"], crisis.Events.Select(e => CreateEventRow(e.Entry)));
+        var events = FactTable.FromText(
+            "events", ["kind", "settings"], crisis.Events.Select(e => CreateEventRow(e.Entry)));
         return new Explanation(crisis.Name, "crisis", crisis.Description, [], facts, [roles, events]);
     }
 
@@ -66,9 +67,10 @@ internal static class KindPages
 
     private static string[] CreateEventRow(SpecMap entry)
     {
-        var entries = entry.Entries.ToLookup(e => e.Key is "shock" or "attack");
-        var settings = entries[false].Select(e => $"{e.Key} {Setting(entry, e)}");
-        return [Setting(entry, entries[true].First()), string.Join(", ", settings)];
+        static bool IsKind(SpecEntry e) => e.Key is "shock" or "attack";
+
+        var settings = entry.Entries.Where(e => !IsKind(e)).Select(e => $"{e.Key} {Setting(entry, e)}");
+        return [Setting(entry, entry.Entries.First(IsKind)), string.Join(", ", settings)];
     }
 
     private static List<Fact> GetFacts(ComponentKind kind)
@@ -79,8 +81,10 @@ internal static class KindPages
             [
                 Fact.FromText("applies to", $"the instance named by {shock.Slot}"),
                 Fact.FromText("stress input", shock.StressInput),
-                Fact.FromText("schedule", "at (start time), severity (1 is full size, 0 is off), jitter (random delay, as a "
-                    + "share of the start time), scale (2 takes twice as long); after, with"),
+                Fact.FromText(
+                    "schedule",
+                    "at (start time), severity (1 is full size, 0 is off), jitter (random delay, as a share of the "
+                    + "start time), scale (2 takes twice as long); after, with"),
             ];
         }
 
@@ -105,14 +109,21 @@ internal static class KindPages
     private static IReadOnlyList<FactTable> GetTables(ComponentKind kind) =>
     [
         new FactTable("parameters", ParameterColumns, [.. kind.Parameters.Select(p => ParameterRow(p))]),
-        FactTable.FromText("slots", ["name", "takes", "required", "reads"], kind.Slots.Select(s => (IReadOnlyList<string>)
-            [s.Name, s.IsList ? "names" : "a name", DescribeRequirement(kind, s),
-                string.Join(", ", s.Ports.Select(p => p.Name))])),
+        FactTable.FromText(
+            "slots", ["name", "takes", "required", "reads"], kind.Slots.Select(slot => CreateSlotRow(kind, slot))),
         Ports("measures", kind, p => p.Aggregation != Aggregation.None),
         Ports("stress inputs", kind, p => p.Kind == LaneKind.StressInput),
-        Cases(kind),
+        CreateReferenceCaseTable(kind),
         Ports("ports", kind,
             p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
+    ];
+
+    private static string[] CreateSlotRow(ComponentKind kind, SlotInfo slot) =>
+    [
+        slot.Name,
+        slot.IsList ? "names" : "a name",
+        DescribeRequirement(kind, slot),
+        string.Join(", ", slot.Ports.Select(p => p.Name)),
     ];
 
     private static string DescribeRequirement(ComponentKind kind, SlotInfo slot)
@@ -126,12 +137,21 @@ internal static class KindPages
         return group is null ? "no" : string.Join(" or ", group);
     }
 
-    private static FactTable Cases(ComponentKind kind) => new("reference cases",
+    private static FactTable CreateReferenceCaseTable(ComponentKind kind) => new(
+        "reference cases",
         ["id", "case", "expected", "reproduced", "allowed error", "error", "source"],
-        [.. ReferenceTables.GetCases(kind).Select(c => (IReadOnlyList<FormattedValue>)
-            [Text(c.Id), Abbreviate(c.Case), Abbreviate(string.Join(" ", c.Expected.Select(Number))),
-                Text(c.UsesTestOracle ? "through a test oracle" : "directly"), Text(Number(c.Tolerance)),
-                Text(ErrorText(c)), Text(c.Source)])]);
+        [.. ReferenceTables.GetCases(kind).Select(CreateReferenceCaseRow)]);
+
+    private static IReadOnlyList<FormattedValue> CreateReferenceCaseRow(ReferenceCase row) =>
+    [
+        Text(row.Id),
+        Abbreviate(row.Case),
+        Abbreviate(string.Join(" ", row.Expected.Select(Number))),
+        Text(row.UsesTestOracle ? "through a test oracle" : "directly"),
+        Text(Number(row.Tolerance)),
+        Text(ErrorText(row)),
+        Text(row.Source),
+    ];
 
     private static string ErrorText(ReferenceCase row) => row switch
     {
@@ -161,8 +181,8 @@ internal static class KindPages
 
     private static Explanation Parameter(ComponentKind kind, ParameterInfo parameter)
     {
-        var facts = new List<Fact> { Fact.FromText("unit", DescribeType(parameter)),
-            new("default", Value(parameter, parameter.Default)) };
+        List<Fact> facts =
+            [Fact.FromText("unit", DescribeType(parameter)), new("default", Value(parameter, parameter.Default))];
         if (parameter.Unit is { } unit)
         {
             facts.Add(new Fact("low", Value(parameter, parameter.Low)));
@@ -174,7 +194,9 @@ internal static class KindPages
         if (parameter.Uncertainty is { } uncertainty)
         {
             var operation = uncertainty.Direction == AdverseDirection.Higher ? "multiplies" : "divides";
-            facts.Add(Fact.FromText("uncertain", $"the default stress case '{uncertainty.StressCase}' {operation} it by 1.5, "
+            facts.Add(Fact.FromText(
+                "uncertain",
+                $"the default stress case '{uncertainty.StressCase}' {operation} it by 1.5, "
                 + "unless the campaign declares its own uncertainties"));
         }
 
@@ -184,26 +206,33 @@ internal static class KindPages
 
     private static Explanation Port(ComponentKind kind, PortInfo port)
     {
-        var facts = new List<Fact> { Fact.FromText("role", DescribeRole(port)),
-            Fact.FromText("unit", $"{port.Unit.Name} {Symbol(port.Unit)}".Trim()) };
+        List<Fact> facts =
+        [
+            Fact.FromText("role", DescribeRole(port)),
+            Fact.FromText("unit", $"{port.Unit.Name} {Symbol(port.Unit)}".Trim()),
+        ];
         if (port is { Kind: not LaneKind.Output, Route: { } route })
         {
             facts.Add(Fact.FromText(port.Kind == LaneKind.Push ? "writes" : "reads", route.ToString()));
         }
 
-        if (port.Fallback is { } absent)
+        if (port.Fallback is { } fallback)
         {
-            facts.Add(new Fact("fallback", CellValues.Quantity(absent, port.Unit)));
+            facts.Add(new Fact("fallback", CellValues.Quantity(fallback, port.Unit)));
         }
 
         return new Explanation($"{kind.Name}.{port.Name}", port.Aggregation == Aggregation.None ? "port" : "measure",
             XmlDocs.Summary(port), XmlDocs.Remarks(port.Property), facts, []);
     }
 
-    private static Explanation Slot(ComponentKind kind, SlotInfo slot) => new(
-        $"{kind.Name}.{slot.Name}", "slot",
-        $"Names {(slot.IsList ? "one or more instances" : "an instance")} that {kind.NameWithArticle} is coupled to"
-        + (slot.Required ? "." : ". It is optional."), [], [], [Ports("ports", kind, slot.Ports.Contains)]);
+    private static Explanation Slot(ComponentKind kind, SlotInfo slot)
+    {
+        var instances = slot.IsList ? "one or more instances" : "an instance";
+        var summary = $"Names {instances} that {kind.NameWithArticle} is coupled to"
+            + (slot.Required ? "." : ". It is optional.");
+        return new Explanation(
+            $"{kind.Name}.{slot.Name}", "slot", summary, [], [], [Ports("ports", kind, slot.Ports.Contains)]);
+    }
 
     private static string Setting(SpecMap map, SpecEntry entry) => entry.Value is SpecScalar scalar
         ? scalar.Text

@@ -5,7 +5,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Reporting.Reference;
 
-/// <summary>The reference cases that ship with the models.</summary>
+/// <summary>The reference cases that ship with the models: known results that a component must reproduce.</summary>
 internal static class ReferenceTables
 {
     private static readonly ConcurrentDictionary<Assembly, ImmutableArray<ReferenceCase>> Cache = new();

@@ -65,14 +65,15 @@ public static class XmlDocs
     private static IReadOnlyList<DocParagraph> Remarks(XElement? member) =>
         member?.Element("remarks") is { } found ? DocParagraph.Parse(found) : [];
 
-    private static string Text(Type type, string part) => Text(Find(type, null), part);
+    private static string Text(Type type, string tag) => Text(Find(type, null), tag);
 
-    private static string Text(XElement? member, string part) => member?.Element(part) is { } found ? ToPlainText(found) : "";
+    private static string Text(XElement? member, string tag) =>
+        member?.Element(tag) is { } found ? ToPlainText(found) : "";
 
     private static XElement? Find(Type type, PropertyInfo? property)
     {
-        var open = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
-        var name = open.FullName!.Replace('+', '.');
+        var definition = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
+        var name = definition.FullName!.Replace('+', '.');
         var members = Members.GetOrAdd(type.Assembly, Load);
         return members.GetValueOrDefault(property is null ? $"T:{name}" : $"P:{name}.{property.Name}");
     }
@@ -82,8 +83,8 @@ public static class XmlDocs
         var file = Path.ChangeExtension(assembly.Location, ".xml");
         try
         {
-            return XDocument.Parse(File.ReadAllText(file)).Descendants("member").Where(
-                m => m.Attribute("name") is not null)
+            return XDocument.Parse(File.ReadAllText(file)).Descendants("member")
+                .Where(m => m.Attribute("name") is not null)
                 .DistinctBy(m => m.Attribute("name")!.Value).ToDictionary(m => m.Attribute("name")!.Value);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException)

@@ -25,10 +25,10 @@ internal static class BlockedAttackText
             return $"{subject} could not succeed: {reason}.";
         }
 
-        var current = finding.GetFigure("currentSuccessRate") is > 0 and var share
+        var currentNote = finding.GetFigure("currentSuccessRate") is > 0 and var share
             ? $" In the current configuration it succeeds on {QuantityFormatter.Format(share, Fraction.Info)} of paths."
             : "";
-        return $"{subject} never started: {reason}.{current}";
+        return $"{subject} never started: {reason}.{currentNote}";
     }
 
     private static string? GetReason(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
@@ -51,7 +51,7 @@ internal static class BlockedAttackText
         var remedy = attack.HasDefaultBudget
             ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
             : $"Raise {attack.Name}.budget to test it";
-        return HasStakes(finding)
+        return HasCostAndGain(finding)
             ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}, but it needs more capital than "
                 + $"its budget. {remedy}"
             : $"it needs more capital than its budget. {remedy}";
@@ -59,21 +59,21 @@ internal static class BlockedAttackText
 
     private static string DescribeUnprofitable(InstanceSpec attack, Finding finding)
     {
-        if (!HasStakes(finding))
+        if (!HasCostAndGain(finding))
         {
             return "it would cost more than it gains";
         }
 
-        var stakes = $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}";
+        var costAndGain = $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}";
         var holdTime = attack.Kind.IndexOf(WellKnownNames.Parameters.HoldTime) is >= 0 and var parameter
             ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{stakes} with the price held for {QuantityFormatter.FormatDuration(holdTime)}. "
+            ? $"{costAndGain} with the price held for {QuantityFormatter.FormatDuration(holdTime)}. "
                 + $"A different {attack.Name}.holdTime may cost less"
-            : stakes;
+            : costAndGain;
     }
 
-    private static bool HasStakes(Finding finding) =>
+    private static bool HasCostAndGain(Finding finding) =>
         finding.Figures.ContainsKey("cost") && finding.Figures.ContainsKey("potentialGain");
 
     private static string FormatCost(Finding finding)

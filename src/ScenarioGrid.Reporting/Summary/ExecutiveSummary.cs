@@ -27,7 +27,8 @@ public static class ExecutiveSummary
             sentences.Add(DescribeStressTest(data, choice) + DescribeUnprovenCases(data, choice.Cell));
         }
 
-        return [.. sentences, .. data.Outcome.ReverseStressNotes, .. FindingText.GetSentences(data, data.Assessment.Findings)];
+        var caveats = FindingText.GetSentences(data, data.Assessment.Findings);
+        return [.. sentences, .. data.Outcome.ReverseStressNotes, .. caveats];
     }
 
     /// <summary>Returns the sentence that states the recommended settings, or why there are none.</summary>
@@ -36,7 +37,8 @@ public static class ExecutiveSummary
         ArgumentNullException.ThrowIfNull(data);
         return data switch
         {
-            { Outcome.DisputedCells: > 0 } => "Do not act on this run until a third silo has resolved its disputed results.",
+            { Outcome.DisputedCells: > 0 } =>
+                "Do not act on this run until a third silo has resolved its disputed results.",
             { Recommendation: { } choice } => DescribeChoice(data, choice),
             { Cells.Count: 0 } => "No cell could be computed.",
             _ => "No objectives are set, so no configuration is recommended.",
@@ -53,7 +55,8 @@ public static class ExecutiveSummary
         {
             var axis = data.Axes[index];
             var isAmbiguous = data.Axes.Count(other => other.Field == axis.Field) > 1;
-            return $"{(isAmbiguous ? DescribeAxis(axis) : DescribeField(axis))} at {FormatValue(axis, cell.Settings[index])}";
+            var name = isAmbiguous ? DescribeAxis(axis) : DescribeField(axis);
+            return $"{name} at {FormatValue(axis, cell.Settings[index])}";
         }
 
         return Prose.List(
@@ -76,7 +79,7 @@ public static class ExecutiveSummary
         ArgumentNullException.ThrowIfNull(data);
         var cases = data.Campaign.StressCases;
         return cases.IsUserDefined
-            && cases.All.FirstOrDefault(w => w.Name == name) is { Uncertainty: >= 0, Settings: { } settings } stressCase
+            && cases.All.FirstOrDefault(c => c.Name == name) is { Uncertainty: >= 0, Settings: { } settings } stressCase
             && cases.Axes[stressCase.Uncertainty] is { Target: not AxisTarget.Substitute } axis
             ? $"{DescribeAxis(axis)} at {FormatValue(axis, settings[stressCase.Uncertainty])}"
             : name;
@@ -97,19 +100,19 @@ public static class ExecutiveSummary
             return $"The scenario's settings {(isUndecided ? "may" : "do not")} meet {DescribeRequirement(data)}.";
         }
 
-        var hasSettings = (preset is null ? "" : $", {preset},")
+        var sentenceEnd = (preset is null ? "" : $", {preset},")
             + $" has {(settings.Length == 0 ? "the scenario's settings" : settings)}.";
         if (data.Outcome.IsInProgress)
         {
-            return $"The best configuration so far{hasSettings}";
+            return $"The best configuration so far{sentenceEnd}";
         }
 
         if (!choice.Passes)
         {
             var requirement = DescribeRequirement(data);
             return isUndecided
-                ? $"No configuration meets {requirement} at 95 % confidence yet. The most likely one{hasSettings}"
-                : $"No configuration that was tested meets {requirement}. The closest one{hasSettings}";
+                ? $"No configuration meets {requirement} at 95 % confidence yet. The most likely one{sentenceEnd}"
+                : $"No configuration that was tested meets {requirement}. The closest one{sentenceEnd}";
         }
 
         if (data.Campaign.Current == choice.Cell.Index)
@@ -181,12 +184,13 @@ public static class ExecutiveSummary
     /// </summary>
     private static IEnumerable<RunnerUp> SelectAlternatives(ReportData data, Recommendation choice)
     {
-        var named = data.NamedAlternatives.Select(o => o.Cell).ToList();
-        bool IsEquivalent(RunnerUp other) => !named.Contains(other.Cell)
+        var namedCells = data.NamedAlternatives.Select(o => o.Cell).ToList();
+        bool IsEquivalent(RunnerUp other) => !namedCells.Contains(other.Cell)
             && other.Cell.Passes == choice.Passes
             && other.Changes.All(c => c.Change == Change.NotSignificant);
 
-        var cells = named.Concat(choice.RunnersUp.Select(r => r.Cell)).Concat(choice.Steps.Select(s => s.Neighbour));
+        var cells = namedCells.Concat(choice.RunnersUp.Select(r => r.Cell))
+            .Concat(choice.Steps.Select(s => s.Neighbour));
         return cells.DistinctBy(c => c.Index).Select(c => data.Compare(choice.Cell, c))
             .OrderBy(IsEquivalent).Take(MaxAlternatives);
     }
@@ -198,7 +202,8 @@ public static class ExecutiveSummary
         string Describe(ObjectiveChange change, ObjectiveSpec objective)
         {
             var unit = campaign.GetUnit(objective.Measure, objective.Statistic);
-            return $"{GetShortLabel(campaign, objective)} is {QuantityFormatter.FormatPair(change.From, change.To, unit).To}";
+            var value = QuantityFormatter.FormatPair(change.From, change.To, unit).To;
+            return $"{GetShortLabel(campaign, objective)} is {value}";
         }
 
         IEnumerable<string> DescribeLargest(Change kind) => other.Changes.Zip(campaign.Objectives)
@@ -264,10 +269,11 @@ public static class ExecutiveSummary
             return "No stress cases were evaluated.";
         }
 
-        var weaker = SelectAlternatives(data, choice).Select(o => o.Cell)
+        var lessRobust = SelectAlternatives(data, choice).Select(o => o.Cell)
             .FirstOrDefault(c => c.Passes && c.PassedCaseCount < cell.PassedCaseCount);
-        var contrast = weaker?.StressCases.FirstOrDefault(c => c.Fails) is { } failed
-            ? $" The alternative with {DescribeDifferences(data, weaker, cell)} fails with {DescribeStressCase(data, failed.Name)}."
+        var contrast = lessRobust?.StressCases.FirstOrDefault(c => c.Fails) is { } failed
+            ? $" The alternative with {DescribeDifferences(data, lessRobust, cell)} "
+                + $"fails with {DescribeStressCase(data, failed.Name)}."
             : "";
         return DescribeStressCases(data, cell) + contrast;
     }
@@ -278,23 +284,23 @@ public static class ExecutiveSummary
         string Describe(StressCaseResult result) =>
             $"{DescribeStressCase(data, result.Name)}, {DescribeViolation(data.Campaign, result.Limits)}.";
 
-        var tally = $"The configuration passes {RecommendationText.DescribePassedCases(cell)}";
+        var passedCases = $"The configuration passes {RecommendationText.DescribePassedCases(cell)}";
         var failed = cell.StressCases.Where(c => c.Fails).ToList();
         if (failed.MinBy(GetMargin) is { } worst)
         {
             var worstText = worst == failed[0] ? "" : $" In the worst case, with {Describe(worst)}";
-            return $"{tally}. With {Describe(failed[0])}{worstText}";
+            return $"{passedCases}. With {Describe(failed[0])}{worstText}";
         }
 
         if (cell.StressCases.Where(c => c.IsInconclusive).MinBy(GetMargin) is { } undecided)
         {
             var paths = data.Campaign.StressCases.GetPathCount(data.Campaign.Paths);
-            return $"{tally} after {paths} paths. With {Describe(undecided)}";
+            return $"{passedCases} after {paths} paths. With {Describe(undecided)}";
         }
 
         var names = cell.StressCases.Take(MaxCasesNamed).Select(c => DescribeStressCase(data, c.Name)).ToList();
         var unnamed = cell.StressCases.Count - names.Count;
-        return $"{tally}: {Prose.List(unnamed > 0 ? names.Append($"{unnamed} more") : names)}.";
+        return $"{passedCases}: {Prose.List(unnamed > 0 ? names.Append($"{unnamed} more") : names)}.";
     }
 
     /// <summary>
@@ -313,6 +319,8 @@ public static class ExecutiveSummary
 
         var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
         var isUpperLimit = limit.Sign[0] == '<';
+
+        // The margin is the headroom relative to the size of the limit, so the estimate can be recovered from it.
         var headroom = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
         var estimate = limit.Limit + (isUpperLimit ? -headroom : headroom);
         var (value, bound) = QuantityFormatter.FormatPair(estimate, limit.Limit, unit);
@@ -380,6 +388,7 @@ public static class ExecutiveSummary
     private static string DescribeField(Axis axis) => $"the {DisplayNames.FromIdentifier(axis.Field)}";
 
     /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
-    public static string FormatValue(Axis axis, double value) =>
-        axis.Unit?.Symbol == "s" && double.IsFinite(value) ? QuantityFormatter.FormatDuration(value) : axis.Label(value);
+    public static string FormatValue(Axis axis, double value) => axis.Unit?.Symbol == "s" && double.IsFinite(value)
+        ? QuantityFormatter.FormatDuration(value)
+        : axis.Label(value);
 }

@@ -14,21 +14,26 @@ public static class FeedbackText
         "without price impact", "bad debt", "without price impact",
     ];
 
-    /// <summary>Returns one sentence per instance with a material loop, on the first cell in which it occurs.</summary>
+    /// <summary>
+    /// Returns one sentence per instance with a material loop. The sentence describes the first cell in which the loop
+    /// is material.
+    /// </summary>
     public static IEnumerable<string> GetSentences(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        return data.Outcome.Feedback.Where(l => l.IsMaterial).DistinctBy(l => l.Instance).Select(l => Describe(data, l));
+        return data.Outcome.Feedback.Where(loop => loop.IsMaterial).DistinctBy(loop => loop.Instance)
+            .Select(loop => Describe(data, loop));
     }
 
     /// <summary>
-    /// Returns a table row for each of these instances in every cell that has a feedback attribution.
+    /// Returns a table row for each instance with a material loop, in every cell for which the loop was measured.
     /// </summary>
     public static IEnumerable<(long Cell, IReadOnlyList<string> Texts)> GetRows(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        var material = data.Outcome.Feedback.Where(l => l.IsMaterial).Select(l => l.Instance).ToHashSet();
-        return data.Outcome.Feedback.Where(l => material.Contains(l.Instance)).Select(l => (l.Cell, FormatRow(data, l)));
+        var instances = data.Outcome.Feedback.Where(loop => loop.IsMaterial).Select(loop => loop.Instance).ToHashSet();
+        return data.Outcome.Feedback.Where(loop => instances.Contains(loop.Instance))
+            .Select(loop => (loop.Cell, FormatRow(data, loop)));
     }
 
     private static IReadOnlyList<string> FormatRow(ReportData data, FeedbackAttribution loop) =>

@@ -17,8 +17,9 @@ public sealed class RecommendationText(
     Func<int, double, string> formatSetting,
     Func<int, double, string> formatObjective)
 {
-    /// <summary>Largest relative change that is written as a percentage. Larger ones are written as
-    /// multiples.</summary>
+    /// <summary>
+    /// Largest relative change that is written as a percentage. Larger ones are written as multiples.
+    /// </summary>
     private const double MaxPercentageChange = 9;
 
     /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
@@ -98,12 +99,12 @@ public sealed class RecommendationText(
         var cell = choice.Cell;
         string[] failed = [.. cell.StressCases.Where(result => result.Fails).Select(result => $"'{result.Name}'")];
         var failures = failed.Length == 0 ? "" : $" It fails {Prose.List(failed)}.";
-        var weaker = choice.Passing - choice.EquallyRobustCount;
-        var comparison = weaker switch
+        var lessRobustCount = choice.Passing - choice.EquallyRobustCount;
+        var comparison = lessRobustCount switch
         {
             0 => " Every passing cell passes the same number.",
             1 => " One other passing cell passes fewer.",
-            _ => $" Another {weaker} passing cells pass fewer.",
+            _ => $" Another {lessRobustCount} passing cells pass fewer.",
         };
         return $"It passes {DescribePassedCases(cell)}.{comparison}{failures}";
     }

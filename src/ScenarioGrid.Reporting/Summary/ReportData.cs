@@ -174,7 +174,7 @@ public sealed class ReportData
 
     /// <summary>
     /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".
-    /// Percentages differ by points.
+    /// The difference of two percentages is in percentage points.
     /// </summary>
     public string DifferenceText(int objective, Estimate difference)
     {
@@ -182,7 +182,8 @@ public sealed class ReportData
         var low = Math.Abs(difference.Low);
         var high = Math.Abs(difference.High);
         return FormatRange(
-            DisplayUnit.FormatDifference(Math.Min(low, high), unit), DisplayUnit.FormatDifference(Math.Max(low, high), unit));
+            DisplayUnit.FormatDifference(Math.Min(low, high), unit),
+            DisplayUnit.FormatDifference(Math.Max(low, high), unit));
     }
 
     /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
@@ -199,15 +200,15 @@ public sealed class ReportData
     /// <summary>Formats a range, as in "74.99 to 76.78 %". A unit that both ends share is written once.</summary>
     private static string FormatRange(string low, string high)
     {
-        var lowUnit = low.LastIndexOf(' ');
-        var highUnit = high.LastIndexOf(' ');
+        var lowUnitStart = low.LastIndexOf(' ');
+        var highUnitStart = high.LastIndexOf(' ');
         if (low == high)
         {
             return high;
         }
 
-        var isSameUnit = lowUnit > 0 && highUnit > 0 && low[lowUnit..] == high[highUnit..];
-        return $"{(isSameUnit ? low[..lowUnit] : low)} to {high}";
+        var isSameUnit = lowUnitStart > 0 && highUnitStart > 0 && low[lowUnitStart..] == high[highUnitStart..];
+        return $"{(isSameUnit ? low[..lowUnitStart] : low)} to {high}";
     }
 
     /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>

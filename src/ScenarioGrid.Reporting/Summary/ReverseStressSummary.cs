@@ -4,7 +4,10 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Summary;
 
-/// <summary>The summary of a reverse stress test: its verdict, its breaking points and any gaps.</summary>
+/// <summary>
+/// The summary of a reverse stress test: its verdict, the mildest stresses that violate a limit (the breaking points),
+/// and any stress cases that could not be computed.
+/// </summary>
 public static class ReverseStressSummary
 {
     /// <summary>Creates the formatter for the breaking points of a result.</summary>

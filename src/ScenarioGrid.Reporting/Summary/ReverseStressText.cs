@@ -6,6 +6,10 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Describes the result of a reverse stress test.</summary>
+/// <remarks>
+/// A direction is one way to stress the scenario, such as a deeper price fall. Its severity is 0 in the base case and 1
+/// at the stress that the campaign declares. A breaking point is the mildest stress that violates a limit.
+/// </remarks>
 /// <param name="campaign">The campaign, with all its uncertainties.</param>
 /// <param name="searchCampaign">
 /// The campaign that the search evaluated. It has the same limits and no objectives.
@@ -15,10 +19,14 @@ namespace ScenarioGrid.Reporting.Summary;
 public sealed class ReverseStressText(
     Campaign campaign, Campaign searchCampaign, IReadOnlyList<StressDirection> directions, StressEvaluation baseCase)
 {
-    /// <summary>Share of the total distance below which a direction is not named in a combined stress.</summary>
+    /// <summary>
+    /// A combined stress omits the directions whose severity is below this share of its overall size.
+    /// </summary>
     private const double MinNamedShare = 0.05;
 
-    /// <summary>Describes the mildest stress that violates a limit, and the reserve that it depletes.</summary>
+    /// <summary>
+    /// Describes the mildest stress that violates a limit, and any reserve of funds that it depletes.
+    /// </summary>
     /// <param name="subject">A plural subject for the sentences, such as "The current settings".</param>
     /// <param name="alone">The breaking point of each direction alone.</param>
     /// <param name="together">The breaking point of the combined stress.</param>
@@ -32,7 +40,7 @@ public sealed class ReverseStressText(
 
         var nearest = ReverseStressFindings.FindNearest(alone);
         var isCombined = ReverseStressFindings.IsCombinedNearer(together, nearest);
-        if ((isCombined ? together : nearest) is not { } first)
+        if ((isCombined ? together : nearest) is not { } mildest)
         {
             var tested = directions.Select(
                 (d, i) => DescribeDirection(i, Math.Min(d.MaxSeverity, ReverseStressSearch.MaxDistance)));
@@ -40,8 +48,8 @@ public sealed class ReverseStressText(
         }
 
         List<string> sentences =
-            [$"{subject} fail with {DescribeStress(first.Evaluation)}: {DescribeViolation(first.Evaluation)}."];
-        if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, first.Evaluation) is { } reserve)
+            [$"{subject} fail with {DescribeStress(mildest.Evaluation)}: {DescribeViolation(mildest.Evaluation)}."];
+        if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, mildest.Evaluation) is { } reserve)
         {
             sentences.Add(DescribeReserve(reserve));
         }
@@ -55,9 +63,13 @@ public sealed class ReverseStressText(
     }
 
     /// <summary>Describes a direction at a given severity, as in "the size of fall at -41 %".</summary>
-    public string DescribeDirection(int direction, double severity) => directions[direction] is { Axis: >= 0 and var axis }
-        ? $"{ExecutiveSummary.DescribeAxis(campaign.StressCases.Axes[axis])} at {FormatValue(direction, severity)}"
-        : $"{directions[direction].Name}, {FormatValue(direction, severity)}";
+    public string DescribeDirection(int direction, double severity)
+    {
+        var value = FormatValue(direction, severity);
+        return directions[direction] is { Axis: >= 0 and var axis }
+            ? $"{ExecutiveSummary.DescribeAxis(campaign.StressCases.Axes[axis])} at {value}"
+            : $"{directions[direction].Name}, {value}";
+    }
 
     /// <summary>
     /// Formats the value of a direction at a given severity. A direction that moves several parameters is given as a
@@ -72,10 +84,12 @@ public sealed class ReverseStressText(
         var value = baseValue + severity * steps[index];
         if (severity is not (0 or 1))
         {
-            // Round towards the more severe side, so that the printed value also fails when a user enters it.
+            // Round to an integer or to four significant digits. Round towards the more severe side, so that the
+            // printed value also fails when a user enters it.
             var isInteger = axis.Setting is { IsInteger: true };
-            var digit = value == 0 || isInteger ? 1 : Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(value))) - 3);
-            value = (steps[index] > 0 ? Math.Ceiling(value / digit - 1e-6) : Math.Floor(value / digit + 1e-6)) * digit;
+            var precision = value == 0 || isInteger ? 1 : Math.Pow(10, Math.Floor(Math.Log10(Math.Abs(value))) - 3);
+            var multiple = value / precision;
+            value = (steps[index] > 0 ? Math.Ceiling(multiple - 1e-6) : Math.Floor(multiple + 1e-6)) * precision;
         }
 
         if (directions[direction].Axis < 0)
@@ -89,7 +103,8 @@ public sealed class ReverseStressText(
     }
 
     /// <summary>Describes the largest violation of a limit.</summary>
-    public string DescribeViolation(StressEvaluation evaluation) => ExecutiveSummary.DescribeViolation(searchCampaign, evaluation.Limits);
+    public string DescribeViolation(StressEvaluation evaluation) =>
+        ExecutiveSummary.DescribeViolation(searchCampaign, evaluation.Limits);
 
     private string DescribeStress(StressEvaluation evaluation) => Prose.List(evaluation.Severities.Index()
         .Where(s => s.Item > MinNamedShare * evaluation.Distance)

@@ -102,12 +102,17 @@ public sealed record RunListItem(
         return (isLocked ? "running" : unlockedState, folder.Count);
     }
 
-    private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc) =>
-        manifest.Attempts[^1] is var last && done > last.CellsKnown && GetAgeSeconds(last.StartedUtc, nowUtc) is { } seconds
-            ? (manifest.Cells - done) * seconds / (done - last.CellsKnown) : null;
+    private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc)
+    {
+        var attempt = manifest.Attempts[^1];
+        return done > attempt.CellsKnown && GetAgeSeconds(attempt.StartedUtc, nowUtc) is { } seconds
+            ? (manifest.Cells - done) * seconds / (done - attempt.CellsKnown)
+            : null;
+    }
 
-    /// <summary>Returns "; recommended: " and the settings in the report, or an empty string if there are
-    /// none.</summary>
+    /// <summary>
+    /// Returns "; recommended: " and the settings in the report, or an empty string if there are none.
+    /// </summary>
     private static string DescribeRecommendation(string path, RunManifest manifest)
     {
         if (manifest.Cells > RunFolder.MaxCellsInMemory)

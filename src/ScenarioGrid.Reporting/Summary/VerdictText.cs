@@ -14,7 +14,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="Passing">The number of cells that pass the limit.</param>
 public sealed record LimitRow(string Text, string Value, string Interval, Verdict Verdict, int Passing);
 
-/// <summary>Formats a <see cref="RunAssessment"/> for people. It decides nothing.</summary>
+/// <summary>Formats a <see cref="RunAssessment"/> as text for reports and the terminal.</summary>
 public static class VerdictText
 {
     /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>

@@ -28,8 +28,12 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
     public static bool Exists(Campaign campaign, string text)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return text is Worst or Median ? CanRank(campaign)
-            : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var path)
+        if (text is Worst or Median)
+        {
+            return CanRank(campaign);
+        }
+
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var path)
             && path < campaign.Paths;
     }
 

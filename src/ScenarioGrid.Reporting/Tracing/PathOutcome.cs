@@ -13,9 +13,13 @@ internal static class PathOutcome
     /// <param name="measures">The value of every measure on the path.</param>
     public static IEnumerable<string> GetLines(Campaign campaign, IReadOnlyList<double> measures)
     {
-        var lines = PathRecording.GetAssessedMeasures(campaign).ToLookup(
-            m => campaign.Limits.Any(t => t.Measure == m && AppliesToValues(t)), m => Text(campaign, m, measures[m]));
-        return lines[false].Any() ? lines[true].Append(string.Join("; ", lines[false])) : lines[true];
+        bool HasLimit(int measure) => campaign.Limits.Any(limit => limit.Measure == measure && AppliesToValues(limit));
+        string Describe(int measure) => Text(campaign, measure, measures[measure]);
+
+        var assessed = PathRecording.GetAssessedMeasures(campaign).ToList();
+        var withLimit = assessed.Where(HasLimit).Select(Describe).ToList();
+        var withoutLimit = assessed.Where(measure => !HasLimit(measure)).Select(Describe).ToList();
+        return withoutLimit.Count > 0 ? withLimit.Append(string.Join("; ", withoutLimit)) : withLimit;
     }
 
     /// <summary>
@@ -25,9 +29,12 @@ internal static class PathOutcome
     public static bool AppliesToValues(LimitSpec limit) => limit.Statistic is not ("prob" or "sd");
 
     /// <summary>Returns true if a value meets a limit.</summary>
-    public static bool Meets(LimitSpec limit, double value) => LimitVerdict.Evaluate(
-        limit.Text, Estimate.Exact(value, 1), StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit)
-        .Verdict == Verdict.Pass;
+    public static bool Meets(LimitSpec limit, double value)
+    {
+        var comparison = StressCaseVerdict.ParseComparison(limit.Sign);
+        var result = LimitVerdict.Evaluate(limit.Text, Estimate.Exact(value, 1), comparison, limit.Limit);
+        return result.Verdict == Verdict.Pass;
+    }
 
     private static string Text(Campaign campaign, int measure, double value)
     {

@@ -16,7 +16,7 @@ public sealed class PathSeries
     /// <summary>Maximum number of evenly spaced sample times.</summary>
     private const int MaxSamples = 384;
 
-    /// <summary>Maximum number of path-ticks that are simulated for a page. They take a few seconds.</summary>
+    /// <summary>Maximum product of paths and ticks that is simulated for a page. That takes a few seconds.</summary>
     private const double MaxPathTicks = 1e7;
 
     private PathSeries(ScenarioPlan plan, long cell, PathChoice choice, PathTimeline timeline)
@@ -30,8 +30,8 @@ public sealed class PathSeries
         Horizon = plan.Campaign.Ticks * plan.Campaign.TickSeconds;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
-        int[] ticks = recordedTicks == 0
-            ? [] : SelectSampleTicks(recordedTicks, timeline.Entries.Select(t => t.Seconds / plan.Campaign.TickSeconds));
+        var eventTicks = timeline.Entries.Select(entry => entry.Seconds / plan.Campaign.TickSeconds);
+        int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(recordedTicks, eventTicks);
         Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
         Clocks = [.. Seconds.Select(timeline.FormatTime)];
         SampledTrack Sample(PortTrack t) =>
@@ -88,7 +88,7 @@ public sealed class PathSeries
     {
         ArgumentNullException.ThrowIfNull(folder);
         var campaign = folder.Campaign;
-        var known = PathTable.ReadFirstObjective(folder, cell);
+        var storedValues = PathTable.ReadFirstObjective(folder, cell);
         var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
         {
@@ -97,7 +97,7 @@ public sealed class PathSeries
         }
 
         var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths);
-        var choice = PathChoice.Select(plan, cell, path, known, paths)
+        var choice = PathChoice.Select(plan, cell, path, storedValues, paths)
             ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
         return new PathSeries(plan, cell, choice, PathTimeline.Replay(plan, cell, choice.Path))
         {
@@ -108,8 +108,8 @@ public sealed class PathSeries
     private static double[]? GetMeanLosses(RunFolder folder, long cell)
     {
         var campaign = folder.Campaign;
-        var mean = campaign.Statistics.ToList().IndexOf("mean");
-        if (mean < 0 || folder.IsLarge
+        var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
+        if (meanIndex < 0 || folder.IsLarge
             || folder.Results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
         {
             return null;
@@ -119,7 +119,7 @@ public sealed class PathSeries
         foreach (var (m, measure) in campaign.Measures.Index().Where(m =>
             m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } }))
         {
-            losses[measure.Instance] += Math.Max(0, result.At(m, mean, campaign.Statistics.Count).Value);
+            losses[measure.Instance] += Math.Max(0, result.At(m, meanIndex, campaign.Statistics.Count).Value);
         }
 
         return losses;
@@ -161,6 +161,7 @@ public sealed record SampledTrack(int Instance, PortInfo Port, IReadOnlyList<dou
 }
 
 /// <summary>The intervals, in seconds, during which an instance was in an abnormal state.</summary>
+/// <remarks><c>IsClosed</c> is true for an outage, and false if the instance is only under stress.</remarks>
 public sealed record SampledState(
     int Instance, string Label, bool IsClosed, IReadOnlyList<(double From, double Until)> Spans);
 

@@ -20,33 +20,37 @@ internal static class PathStress
         var times = plan.GetSchedule(settings);
         ScheduledStress DescribeShock(ShockSpec shock)
         {
-            var moment = times.Of(shock.Name);
+            var stress = times.Of(shock.Name);
             var target = plan.WiringVariants.ResolveInstance(shock.Target, settings);
-            var size = Size(shock.Kind, plan.GetParameterValues(shock, settings));
-            return new ScheduledStress(moment, shock.Kind.Name.Replace('-', ' '), target, size);
+            var size = DescribeSize(shock.Kind, plan.GetParameterValues(shock, settings));
+            return new ScheduledStress(stress, shock.Kind.Name.Replace('-', ' '), target, size);
         }
 
         var crises = campaign.Crises.Select(c => new ScheduledStress(times.Of(c.Name), $"crisis {c.Crisis}", "", ""));
         var shocks = campaign.Shocks.Where(s => !BelongsToCrisis(campaign, s.Time)).Select(DescribeShock);
-        return crises.Concat(shocks).Where(e => e.Moment.Severity > 0)
-            .GroupBy(e => plan.GetOnset(e.Moment, path))
+        return crises.Concat(shocks).Where(e => e.Stress.Severity > 0)
+            .GroupBy(e => plan.GetOnset(e.Stress, path))
             .Select(simultaneous => (simultaneous.Key, Join(simultaneous)));
     }
 
     private static string Join(IEnumerable<ScheduledStress> events) => string.Join("; ", events
-        .GroupBy(e => (e.Name, e.Size, e.Moment.Severity), e => e.Target)
-        .Select(same => Text(same.Key.Name, [.. same], same.Key.Size, same.Key.Severity)));
+        .GroupBy(e => (e.Name, e.Size, e.Stress.Severity), e => e.Target)
+        .Select(identical => Text(identical.Key.Name, [.. identical], identical.Key.Size, identical.Key.Severity)));
 
     private static bool BelongsToCrisis(Campaign campaign, StressTime time) =>
-        time is { IsNested: true, After: { } leader }
-        && (campaign.Crises.Any(c => c.Name == leader)
-            || (campaign.Shocks.FirstOrDefault(s => s.Name == leader) is { } other
+        time is { IsNested: true, After: { } parent }
+        && (campaign.Crises.Any(c => c.Name == parent)
+            || (campaign.Shocks.FirstOrDefault(s => s.Name == parent) is { } other
                 && BelongsToCrisis(campaign, other.Time)));
 
     /// <summary>Lists the parameters of a shock other than durations and choices, as in "multiple 2.45".</summary>
-    private static string Size(ComponentKind kind, double[] values) => string.Join(", ", kind.Parameters.Zip(values)
-        .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
-        .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Format(p.Second, p.First.Unit)}"));
+    private static string DescribeSize(ComponentKind kind, double[] values)
+    {
+        var sizes = kind.Parameters.Zip(values)
+            .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
+            .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Format(p.Second, p.First.Unit)}");
+        return string.Join(", ", sizes);
+    }
 
     private static string Text(string name, string[] targets, string size, double severity)
     {
@@ -56,5 +60,5 @@ internal static class PathStress
             + (summary.Length > 0 ? $" ({summary})" : "");
     }
 
-    private sealed record ScheduledStress(EffectiveStress Moment, string Name, string Target, string Size);
+    private sealed record ScheduledStress(EffectiveStress Stress, string Name, string Target, string Size);
 }

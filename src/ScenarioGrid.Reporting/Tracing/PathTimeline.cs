@@ -81,7 +81,7 @@ public sealed class PathTimeline
             || (PathRecording.IsState(source.Port) && source.Track.IsBinary)
         let spans = source.Track.FindIntervals(v => v != GetNormalValue(source))
         where spans.Count > 0
-        select new StateIntervals(source.Instance, State(source), IsClosed(source.Port), spans);
+        select new StateIntervals(source.Instance, State(source), IsOutage(source.Port), spans);
 
     /// <summary>The violated invariant that ended the path, or null.</summary>
     public ScenarioFaultException? Fault => _recording.Fault;
@@ -100,11 +100,11 @@ public sealed class PathTimeline
     private List<TimelineEntry> BuildEntries()
     {
         var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
-            .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, 1));
+            .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, Weight: 1));
         var merged = MergeStates(stress.Concat(_recording.Ports.SelectMany(FindEvents)));
-        var selected = merged.OrderBy(h => h.Rank).ThenByDescending(h => h.Weight).Take(MaxEvents);
-        var entries = selected.OrderBy(h => h.Seconds).ThenByDescending(h => h.Rank == Rank.Stress)
-            .Select(h => new TimelineEntry(h.Seconds, FormatTime(h.Seconds), h.Describe()))
+        var selected = merged.OrderBy(e => e.Rank).ThenByDescending(e => e.Weight).Take(MaxEvents);
+        var entries = selected.OrderBy(e => e.Seconds).ThenByDescending(e => e.Rank == Rank.Stress)
+            .Select(e => new TimelineEntry(e.Seconds, FormatTime(e.Seconds), e.Describe()))
             .ToList();
         if (entries.Count == 0)
         {
@@ -127,16 +127,17 @@ public sealed class PathTimeline
         var merged = new List<PathEvent>();
         foreach (var next in all)
         {
-            var same = merged.FindIndex(h => next.Rank == Rank.State && h.State == next.State
-                && Math.Abs(h.Seconds - next.Seconds) <= _campaign.TickSeconds
-                && Math.Abs(h.Weight - next.Weight) <= _campaign.TickSeconds);
-            if (same < 0)
+            var sameIndex = merged.FindIndex(e => next.Rank == Rank.State && e.State == next.State
+                && Math.Abs(e.Seconds - next.Seconds) <= _campaign.TickSeconds
+                && Math.Abs(e.Weight - next.Weight) <= _campaign.TickSeconds);
+            if (sameIndex < 0)
             {
                 merged.Add(next);
             }
             else
             {
-                merged[same] = merged[same] with { Instances = [.. merged[same].Instances, .. next.Instances] };
+                var same = merged[sameIndex];
+                merged[sameIndex] = same with { Instances = [.. same.Instances, .. next.Instances] };
             }
         }
 
@@ -152,10 +153,10 @@ public sealed class PathTimeline
         var port when _recording.IsPrice(source.Instance, port) => FindPriceMove(source),
         _ when _campaign.Instances[source.Instance].Kind.IsAttack => FindAttack(source),
         { IsEvent: true } => FindOccurrence(source),
-        { IsLossOrForcedTransfer: true } or { Aggregation: Aggregation.Total or Aggregation.Final } => FindGrowth(
-            source),
-        var port when PathRecording.IsState(port) && source.Track.IsBinary => FindIntervals(
-            source, v => v != GetNormalValue(source), State(source)),
+        { IsLossOrForcedTransfer: true } or { Aggregation: Aggregation.Total or Aggregation.Final } =>
+            FindGrowth(source),
+        var port when PathRecording.IsState(port) && source.Track.IsBinary =>
+            FindIntervals(source, v => v != GetNormalValue(source), State(source)),
         _ => FindViolations(source),
     };
 
@@ -175,8 +176,8 @@ public sealed class PathTimeline
     /// <summary>Finds the start of an attack and its final profit or loss.</summary>
     private IEnumerable<PathEvent> FindAttack(RecordedPort source)
     {
-        if (source.Port.Name != WellKnownNames.Ports.Attempted || source.Track.FindIntervals(
-            v => v > 0) is not [var (from, _), ..])
+        if (source.Port.Name != WellKnownNames.Ports.Attempted
+            || source.Track.FindIntervals(v => v > 0) is not [var (from, _), ..])
         {
             yield break;
         }
@@ -204,12 +205,14 @@ public sealed class PathTimeline
     private IEnumerable<PathEvent> FindGrowth(RecordedPort source)
     {
         var (amount, from, until) = source.Track.FindGrowth();
-        if (source.Port.IsLossOrForcedTransfer
-            ? amount >= MinLoss : amount != 0 && from > 0 && until - from < _campaign.Ticks / 4)
+        var isListed = source.Port.IsLossOrForcedTransfer
+            ? amount >= MinLoss
+            : amount != 0 && from > 0 && until - from < _campaign.Ticks / 4;
+        if (isListed)
         {
-            yield return new PathEvent(
-                Seconds(from), [Name(source)], $"{source.Port.DisplayName} {Text(amount, source)}"
-                + (until - from > 1 ? $", most of it by {FormatTime(Seconds(until))}" : ""), Rank.Loss, Math.Abs(amount));
+            var text = $"{source.Port.DisplayName} {Text(amount, source)}"
+                + (until - from > 1 ? $", most of it by {FormatTime(Seconds(until))}" : "");
+            yield return new PathEvent(Seconds(from), [Name(source)], text, Rank.Loss, Math.Abs(amount));
         }
     }
 
@@ -227,17 +230,17 @@ public sealed class PathTimeline
     private IEnumerable<PathEvent> FindIntervals(RecordedPort source, Func<double, bool> predicate, string state)
     {
         var spans = source.Track.FindIntervals(predicate);
-        PathEvent At(int from, int ticks, string how) => new(Seconds(from), [Name(source)], $"{state} {how}",
-            Rank.State, Seconds(ticks), state);
-        string Time(int ticks) => QuantityFormatter.Format(Seconds(ticks), Second.Info);
+        PathEvent CreateEvent(int from, int ticks, string detail) =>
+            new(Seconds(from), [Name(source)], $"{state} {detail}", Rank.State, Seconds(ticks), state);
+        string Duration(int ticks) => QuantityFormatter.Format(Seconds(ticks), Second.Info);
         if (spans.Count <= MaxIntervalsListed)
         {
-            return spans.Select(s => At(s.From, s.Until - s.From, $"for {Time(s.Until - s.From)}"));
+            return spans.Select(s => CreateEvent(s.From, s.Until - s.From, $"for {Duration(s.Until - s.From)}"));
         }
 
-        var (all, from, until) = source.Track.Where(predicate).FindGrowth();
-        return [At(from, (int)all, string.Create(CultureInfo.InvariantCulture,
-            $"{spans.Count} times, {Time((int)all)} in all, most of it by {FormatTime(Seconds(until))}"))];
+        var (totalTicks, from, until) = source.Track.Where(predicate).FindGrowth();
+        return [CreateEvent(from, (int)totalTicks, string.Create(CultureInfo.InvariantCulture,
+            $"{spans.Count} times, {Duration((int)totalTicks)} in all, most of it by {FormatTime(Seconds(until))}"))];
     }
 
     private bool AppliesTo(LimitSpec limit, RecordedPort source) =>
@@ -249,7 +252,7 @@ public sealed class PathTimeline
     /// <summary>
     /// Returns true if a port describes an outage, which is the case for availability flags and shares.
     /// </summary>
-    private static bool IsClosed(PortInfo port) => port.Unit.IsCompatibleWith(Fraction.Info);
+    private static bool IsOutage(PortInfo port) => port.Unit.IsCompatibleWith(Fraction.Info);
 
     private static double GetNormalValue(RecordedPort source) => source.Port.Name == IsUp ? 1 : source.Initial;
 
@@ -263,14 +266,14 @@ public sealed class PathTimeline
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
         }
 
-        var words = source.Port.DisplayName.Replace(ShareOfTime, "", StringComparison.Ordinal);
-        words = words.StartsWith("is ", StringComparison.Ordinal) ? words[3..] : words;
+        var label = source.Port.DisplayName.Replace(ShareOfTime, "", StringComparison.Ordinal);
+        label = label.StartsWith("is ", StringComparison.Ordinal) ? label["is ".Length..] : label;
         if (source.Port.Name == IsUp)
         {
             return "down";
         }
 
-        return GetNormalValue(source) > 0 ? $"not {words}" : words;
+        return GetNormalValue(source) > 0 ? $"not {label}" : label;
     }
 
     private string Name(RecordedPort source) => _campaign.Instances[source.Instance].Name;
@@ -289,7 +292,10 @@ public sealed class PathTimeline
             CultureInfo.InvariantCulture);
     }
 
-    /// <summary>An event. For a change of state, the weight is the duration in seconds.</summary>
+    /// <summary>
+    /// An event. Among events of the same rank, those with a higher weight have priority. The weight of a change of
+    /// state is its duration in seconds.
+    /// </summary>
     private sealed record PathEvent(
         double Seconds, string[] Instances, string Description, Rank Rank, double Weight, string State = "")
     {

@@ -26,7 +26,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
     /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
     private readonly List<(RunSnapshot Snapshot, RunFolder Run)> _cache = [];
 
-    private EditedTables? _edited;
+    /// <summary>The price tables that the editor requested last.</summary>
+    private EditorTables? _editorTables;
 
     /// <summary>The memory limit for the results and tables of all cached runs, in bytes.</summary>
     /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
@@ -72,15 +73,16 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         }
 
         // The editor repeats the request after every change of the text.
-        if (_edited is { } edited && edited.Owner == caller.Name && hashes.All(h => edited.Tables.Find(h) is not null))
+        if (_editorTables is { } cached && cached.Owner == caller.Name
+            && hashes.All(hash => cached.Tables.Find(hash) is not null))
         {
-            return edited.Tables;
+            return cached.Tables;
         }
 
         try
         {
             var tables = await TableTransfer.DownloadAsync(service, hashes, campaign: null, caller);
-            _edited = new EditedTables(caller.Name, tables);
+            _editorTables = new EditorTables(caller.Name, tables);
             return tables;
         }
         catch (GridException e) when (e.Code == GridErrorCode.TableMissing)
@@ -91,7 +93,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     public Task CancelAsync(string id, Caller caller) => service.CancelAsync(id, "cancelled on the web page", caller);
 
-    public async Task<ClusterStatus?> GetClusterStatusAsync(Caller caller) => await service.GetClusterStatusAsync(caller);
+    public async Task<ClusterStatus?> GetClusterStatusAsync(Caller caller) =>
+        await service.GetClusterStatusAsync(caller);
 
     private static long EstimateBytes(RunFolder run) =>
         run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
@@ -112,18 +115,19 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
     private RunSnapshot CreateSnapshot(CampaignStatus status)
     {
         var started = DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs).UtcDateTime;
-        var state = status.State is CampaignState.Running or CampaignState.Auditing ? "running"
+        var state = status.State is CampaignState.Running or CampaignState.Auditing
+            ? "running"
             : status.State.ToString().ToLowerInvariant();
         var remaining = state == "running" && status.Done > 0
             ? (status.Cells - status.Done) * (time.GetUtcNow().UtcDateTime - started).TotalSeconds / status.Done
             : (double?)null;
-        var line = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, null,
+        var summary = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, Paths: null,
             started.ToString("O", CultureInfo.InvariantCulture), DescribeVerdict(status) + DescribeErrors(status))
         {
             Owner = status.Owner, Status = status.Status, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
         };
-        return new RunSnapshot(line, FormattableString.Invariant(
+        return new RunSnapshot(summary, FormattableString.Invariant(
             $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}"));
     }
 
@@ -134,5 +138,5 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         ? reason
         : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.DisputedCells);
 
-    private sealed record EditedTables(string Owner, TableSet Tables);
+    private sealed record EditorTables(string Owner, TableSet Tables);
 }

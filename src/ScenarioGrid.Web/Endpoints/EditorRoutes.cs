@@ -21,7 +21,7 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>Routes of the campaign editor, which validates, completes and starts campaigns.</summary>
+/// <summary>Routes of the campaign editor, which validates campaigns, offers code completion and starts runs.</summary>
 internal static class EditorRoutes
 {
     private const string FileName = "campaign";
@@ -42,7 +42,7 @@ internal static class EditorRoutes
                 ? await cache.GetOrComputeAsync(
                     snapshot, "text", http.Caller(), folder => folder.Campaign.Text, http.RequestAborted)
                 : Encoding.UTF8.GetString(ExampleCampaigns.Read(ResolveExample(example)));
-            return Page(http, text, run is null ? ResolveExample(example) : "", "");
+            return Page(http, text, example: run is null ? ResolveExample(example) : "", error: "");
         });
         app.MapGet("/try/completions.json", (HttpContext http) =>
         {
@@ -75,7 +75,7 @@ internal static class EditorRoutes
             }
             catch (GridException e)
             {
-                return Page(http, text, "", e.Message);
+                return Page(http, text, example: "", error: e.Message);
             }
         }).RequireRateLimiting(RequestLimits.Submit);
     }
@@ -120,8 +120,10 @@ internal static class EditorRoutes
         return $"It takes about {QuantityFormatter.Format(Math.Max(1, seconds), Second.Info)} on this machine.";
     }
 
-    private static string DescribeSize(ScenarioPlan plan) => string.Create(CultureInfo.InvariantCulture,
-        $"{plan.Cells.Count:N0} configurations \u00d7 {plan.Campaign.PathsText} paths of {plan.Campaign.Ticks:N0} ticks.");
+    private static string DescribeSize(ScenarioPlan plan) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{plan.Cells.Count:N0} configurations \u00d7 {plan.Campaign.PathsText} paths "
+        + $"of {plan.Campaign.Ticks:N0} ticks.");
 
     /// <summary>
     /// Returns the data for completion as JSON: the schema, the measures of each kind and the statistics.

@@ -18,15 +18,16 @@ public interface IRunSource
     /// <summary>Returns the runs that a caller may see.</summary>
     /// <param name="known">The previous result, from which unchanged runs may be reused.</param>
     /// <param name="caller">The authenticated user.</param>
-    /// <param name="stop">Cancels the request.</param>
-    Task<IReadOnlyList<RunSnapshot>> ListAsync(IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop);
+    /// <param name="cancellationToken">Cancels the request.</param>
+    Task<IReadOnlyList<RunSnapshot>> ListAsync(
+        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken);
 
     /// <summary>Opens a run with the results that it has so far. The caller must dispose it.</summary>
     /// <exception cref="RunFolderException">The run cannot be read.</exception>
-    Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop);
+    Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);
 
-    /// <summary>Returns the tables with these hashes that earlier runs of the caller contain.</summary>
-    /// <remarks>Tables that are not available are omitted, so binding the campaign reports them.</remarks>
+    /// <summary>Returns the price tables with these hashes that earlier runs of the caller contain.</summary>
+    /// <remarks>Tables that are not available are omitted. Loading the campaign then reports them as missing.</remarks>
     Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller);
 
     /// <summary>Starts a campaign.</summary>

@@ -8,7 +8,8 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The login for browsers, which exchanges a token for a session cookie (<see cref="LoginSessions"/>).
+/// <summary>
+/// The login for browsers, which exchanges a token for a session cookie (<see cref="LoginSessions"/>).
 /// </summary>
 /// <remarks>Scripts cannot read the cookie. A request from another site carries it only when the user follows a link,
 /// which changes nothing.</remarks>

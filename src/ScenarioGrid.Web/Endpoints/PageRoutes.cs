@@ -13,7 +13,9 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The pages for people: campaigns, and each with its report as it grows.</summary>
+/// <summary>
+/// The routes of the web pages: the list of runs, the page and report of each run, and change events.
+/// </summary>
 internal static class PageRoutes
 {
     /// <summary>Allows the report inside a frame of the run page. The report contains the rest of its policy.</summary>
@@ -39,8 +41,8 @@ internal static class PageRoutes
             var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
             var view = new RunListView(
                 [.. runs.All.Select(run => run.Summary)], text ?? "", state ?? "", runs.Revision, cache.NowUtc);
-            return http.Html(
-                cache.GetOrRenderPage(GetPageKey(http), runs.Revision, () => http.RenderPage<RunListPage, RunListView>(view)));
+            string Render() => http.RenderPage<RunListPage, RunListView>(view);
+            return http.Html(cache.GetOrRenderPage(GetPageKey(http), runs.Revision, Render));
         });
         app.MapEditor(cache);
         app.MapReference(cache.Source.Catalog);
@@ -123,7 +125,8 @@ internal static class PageRoutes
         $"{http.Caller()} {http.Request.Path}{http.Request.QueryString}";
 
     /// <summary>An endpoint filter that turns expected exceptions into error pages.</summary>
-    internal static async ValueTask<object?> HandleErrorsAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    internal static async ValueTask<object?> HandleErrorsAsync(
+        EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         try
         {
@@ -157,15 +160,16 @@ internal static class PageRoutes
     {
         var headers = http.Request.Headers;
         http.Response.StatusCode = status;
-        return headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
-            && headers["Sec-Fetch-Dest"] != "iframe"
-    ? http.Error(new ErrorView(new PageFrame("This page cannot be shown", "", "error"), problem))
-                : Results.Text(problem, "text/plain; charset=utf-8");
+        var isNavigation = headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
+            && headers["Sec-Fetch-Dest"] != "iframe";
+        return isNavigation
+            ? http.Error(new ErrorView(new PageFrame("This page cannot be shown", "", "error"), problem))
+            : Results.Text(problem, "text/plain; charset=utf-8");
     }
 
     /// <summary>Yields an event whenever the caller's runs have changed.</summary>
     private static async IAsyncEnumerable<SseItem<string>> WatchChangesAsync(
-        RunCache cache, HttpContext http, long after, CancellationToken stopping,
+        RunCache cache, HttpContext http, long knownRevision, CancellationToken stopping,
         [EnumeratorCancellation] CancellationToken aborted)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, aborted);
@@ -174,9 +178,10 @@ internal static class PageRoutes
         var access = http.RequestServices.GetService<AcceptedTokens>();
         while (!ended.IsCancellationRequested && access?.StillAccepts(caller, token) != false)
         {
-            if ((await cache.GetRunsAsync(caller, ended.Token)).Revision is var now && now != after)
+            var revision = (await cache.GetRunsAsync(caller, ended.Token)).Revision;
+            if (revision != knownRevision)
             {
-                after = now;
+                knownRevision = revision;
                 yield return new SseItem<string>("", "changed");
             }
 

@@ -19,7 +19,8 @@ internal static class PathRoutes
     private static async Task<IResult> GetPageAsync(HttpContext http, RunCache cache, RunSnapshot run, string page)
     {
         var caller = http.Caller();
-        var configurations = await cache.GetOrComputeAsync(run, "grid", caller, TraceableCells.Read, http.RequestAborted);
+        var configurations = await cache.GetOrComputeAsync(
+            run, "grid", caller, TraceableCells.Read, http.RequestAborted);
         var cell = ParseCell(http.Request.Query["cell"]) ?? configurations.DefaultCell;
         var path = (string?)http.Request.Query["path"] is { Length: > 0 } requested
             ? requested

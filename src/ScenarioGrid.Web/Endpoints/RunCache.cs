@@ -30,11 +30,12 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>The maximum number of cached values, and of cached pages.</summary>
     private const int MaxEntries = 64;
 
-    /// <summary>Runs with more cells are processed one at a time, because each may need a large part of the memory.
+    /// <summary>
+    /// Runs with more cells than this are processed one at a time, because each may need a large part of the memory.
     /// </summary>
     private const int MaxConcurrentCells = 1_000;
 
-    /// <summary>The lock key that those runs share. It is not the key of any run.</summary>
+    /// <summary>The lock key that all such large runs share. It is not the key of any run.</summary>
     private const string LargeRunsKey = "";
 
     /// <summary>The memory limit for cached values: an eighth of the memory that the process may use.</summary>
@@ -67,9 +68,13 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// Returns a run that the caller may see, or null. The list is refreshed on a miss, so that a run is found
     /// immediately after it has started.
     /// </summary>
-    public async Task<RunSnapshot?> FindAsync(string id, Caller caller, CancellationToken cancellationToken) =>
-        (await GetRunsAsync(caller, cancellationToken)).All.FirstOrDefault(r => r.Summary.Id == id)
-            ?? (await GetRunsAsync(caller, TimeSpan.Zero, cancellationToken)).All.FirstOrDefault(r => r.Summary.Id == id);
+    public async Task<RunSnapshot?> FindAsync(string id, Caller caller, CancellationToken cancellationToken)
+    {
+        async Task<RunSnapshot?> FindInListAsync(TimeSpan maxAge) =>
+            (await GetRunsAsync(caller, maxAge, cancellationToken)).All.FirstOrDefault(run => run.Summary.Id == id);
+
+        return await FindInListAsync(PollInterval) ?? await FindInListAsync(TimeSpan.Zero);
+    }
 
     /// <summary>Returns all runs that a caller may see.</summary>
     public Task<RunList> GetRunsAsync(Caller caller, CancellationToken cancellationToken) =>
@@ -86,7 +91,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             {
                 var all = await source.ListAsync(list.Runs.All, caller, cancellationToken);
                 var runs = all.SequenceEqual(list.Runs.All) ? list.Runs : new RunList(list.Runs.Revision + 1, all);
-                list = _lists[caller] = new CachedList(runs, time.GetUtcNow());
+                list = new CachedList(runs, time.GetUtcNow());
+                _lists[caller] = list;
             }
 
             return list.Runs;
@@ -104,9 +110,13 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     public string? GetDisplayedVersion(RunSnapshot run, string name = "report")
     {
         ArgumentNullException.ThrowIfNull(run);
-        return !run.Summary.HasReport ? null
-            : run.Summary.State == "running" && _values.TryGetValue((run.Key, name), out var old)
-            && time.GetUtcNow() < old.Until ? old.Version : run.Version;
+        if (!run.Summary.HasReport)
+        {
+            return null;
+        }
+
+        var cached = run.Summary.State == "running" ? _values.GetValueOrDefault((run.Key, name)) : null;
+        return cached is not null && time.GetUtcNow() < cached.Until ? cached.Version : run.Version;
     }
 
     /// <summary>Returns the HTML report of the results that a run has so far.</summary>
@@ -136,10 +146,10 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     public string GetOrRenderPage(string key, long revision, Func<string> render)
     {
         ArgumentNullException.ThrowIfNull(render);
-        if (_pages.TryGetValue(key, out var old) && old.Revision == revision
-            && time.GetElapsedTime(old.At) < PageLifetime)
+        if (_pages.TryGetValue(key, out var cached) && cached.Revision == revision
+            && time.GetElapsedTime(cached.At) < PageLifetime)
         {
-            return old.Text;
+            return cached.Text;
         }
 
         if (_pages.Count >= MaxEntries)
@@ -147,7 +157,9 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             _pages.Clear();
         }
 
-        return (_pages[key] = new CachedPage(revision, time.GetTimestamp(), render())).Text;
+        var page = new CachedPage(revision, time.GetTimestamp(), render());
+        _pages[key] = page;
+        return page.Text;
     }
 
     /// <summary>Returns a value derived from the results of a run, computing it once for all callers.</summary>

@@ -26,8 +26,8 @@ public sealed class ClusterView(
     public IEnumerable<(string Value, string Label)> Tiles =>
     [
         ($"{cluster.Silos.Count(silo => silo.State == "working")} of {cluster.Silos.Length}", "silos working"),
-        ($"{BusyWorkers.Count} of {Responsive.Sum(silo => silo.Slots.Length)}", "workers busy"),
-        (FormatRate(Responsive.Sum(silo => silo.PathTicksPerSecond)), "path-ticks per second"),
+        ($"{BusyWorkers.Count} of {ResponsiveSilos.Sum(silo => silo.Slots.Length)}", "workers busy"),
+        (FormatRate(ResponsiveSilos.Sum(silo => silo.PathTicksPerSecond)), "path-ticks per second"),
         (FormattableString.Invariant($"{cluster.CellsWaiting:N0}"), "cells pending"),
     ];
 
@@ -35,11 +35,12 @@ public sealed class ClusterView(
 
     public IReadOnlyList<CampaignRow> Campaigns => field ??= [.. running.Select(CreateCampaignRow)];
 
-    private IEnumerable<SiloSummary> Responsive => cluster.Silos.Where(silo => silo.State != SiloSummary.Unresponsive);
+    private IEnumerable<SiloSummary> ResponsiveSilos =>
+        cluster.Silos.Where(silo => silo.State != SiloSummary.Unresponsive);
 
     /// <summary>The status of each busy worker, which starts with the id of its campaign.</summary>
     private List<string> BusyWorkers =>
-        field ??= [.. Responsive.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
+        field ??= [.. ResponsiveSilos.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
 
     private static string FormatRate(double perSecond) => DisplayUnit.Format(Math.Round(perSecond), Count.Info);
 

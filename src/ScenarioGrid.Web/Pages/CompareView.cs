@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
@@ -59,7 +58,8 @@ public sealed class CompareView : IPageView
         var position = cell.Grid.Axes.ToList().FindIndex(swept => swept.Name == axis.Name);
         if (position >= 0)
         {
-            return ExecutiveSummary.FormatValue(cell.Grid.Axes[position], cell.Grid.Settings(cell.Result.Cell)[position]);
+            var settings = cell.Grid.Settings(cell.Result.Cell);
+            return ExecutiveSummary.FormatValue(cell.Grid.Axes[position], settings[position]);
         }
 
         var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
@@ -71,10 +71,13 @@ public sealed class CompareView : IPageView
 
     private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
     {
+        bool Applies(LimitSpec limit) =>
+            limit.Statistic == measure.Statistic && run.Campaign.Measures[limit.Measure].Name == measure.Measure;
+
         var limits =
             from entry in run.Campaign.Limits.Index()
             let limit = entry.Item
-            where limit.Statistic == measure.Statistic && run.Campaign.Measures[limit.Measure].Name == measure.Measure
+            where Applies(limit)
             let text = $"{limit.Sign} {DisplayUnit.Format(limit.Limit, measure.Unit)}"
             select (text, BadgeView.FromVerdict(run.Evaluation!.Limits[entry.Index].Verdict));
         var value = DisplayUnit.Format(estimate.Value, measure.Unit);

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
@@ -25,7 +24,7 @@ public sealed class ConfigurationView
 
     public bool HasUserDefinedCases => _data.Campaign.StressCases.IsUserDefined;
 
-    /// <summary>The badge of a recommended or named configuration, otherwise null.</summary>
+    /// <summary>The badge of the recommendation, the current configuration or a preset, otherwise null.</summary>
     public BadgeView? Status
     {
         get
@@ -81,7 +80,9 @@ public sealed class ConfigurationView
         }
     }
 
-    /// <summary>The effect of moving to this configuration from each named or recommended one.</summary>
+    /// <summary>
+    /// The effect of moving to this configuration from the current one, each preset and the recommendation.
+    /// </summary>
     public IReadOnlyList<ComparisonRow> Baselines => field ??=
     [
         .. _data.NamedCells.Append(_data.Recommendation?.Cell).OfType<EvaluatedCell>().DistinctBy(other => other.Index)
@@ -113,7 +114,8 @@ public sealed class ConfigurationView
         var estimate = _model.GetCriteria(Cell)[index];
         var unit = _data.Campaign.GetUnit(measure, statistic);
         var label = Prose.Capitalise(MeasureLabels.Get(_data.Campaign, measure, statistic));
-        var value = new EstimateView(DisplayUnit.Format(estimate.Value, unit), ReportData.FormatInterval(estimate, unit));
+        var value = new EstimateView(
+            DisplayUnit.Format(estimate.Value, unit), ReportData.FormatInterval(estimate, unit));
         return new ResultRow(label, value, criterion);
     }
 
@@ -127,8 +129,8 @@ public sealed class ConfigurationView
     {
         var changes = _data.Compare(from, to).Changes
             .Select((change, i) => ChangeView.Create(_data, i, to.Means[i], change));
-        return new ComparisonRow(
-            linkedCell, label, ExecutiveSummary.DescribeDifferences(_data, to, from), _data.ObjectiveLabels.Zip(changes));
+        var changedSettings = ExecutiveSummary.DescribeDifferences(_data, to, from);
+        return new ComparisonRow(linkedCell, label, changedSettings, _data.ObjectiveLabels.Zip(changes));
     }
 
     public sealed record SettingRow(string Label, string Value, string? Current);

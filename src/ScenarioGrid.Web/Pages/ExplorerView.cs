@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>View model of the explorer, which plots all configurations and lets the user weight the objectives.
+/// <summary>
+/// View model of the explorer, which plots all configurations and lets the user weight the objectives.
 /// </summary>
 /// <param name="Run">The run.</param>
 /// <param name="Version">The version of the results, or null if there are none.</param>

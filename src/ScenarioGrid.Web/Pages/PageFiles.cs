@@ -35,7 +35,8 @@ internal static class PageFiles
 /// <summary>A script or style sheet.</summary>
 internal sealed record PageFile(string Name, string MediaType, string Text)
 {
-    /// <summary>The URL of the file. It contains a hash of the content, so browsers may cache it indefinitely.
+    /// <summary>
+    /// The URL of the file. It contains a hash of the content, so browsers may cache it indefinitely.
     /// </summary>
     public string Url { get; } =
         $"/{Name}?{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)).AsSpan(0, 6))}";

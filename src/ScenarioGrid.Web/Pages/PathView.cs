@@ -19,16 +19,18 @@ public sealed class PathView(PathSelection selection, PathSeries series) : IPage
     /// <summary>The error that ended the path early, or null.</summary>
     public string? Error => series.Fault;
 
-    /// <summary>Remarks on the timeline. They are the untimed lines before the first one with a label.</summary>
+    /// <summary>
+    /// Remarks on the timeline. They are the entries without a time that precede the one labelled "end".
+    /// </summary>
     public IReadOnlyList<string> Remarks => field ??=
     [
         .. series.Timeline.Where(line => line.Seconds is null).TakeWhile(line => line.Time.Length == 0)
             .Select(line => line.Text),
     ];
 
-    /// <summary>The final results of the path. They are the untimed lines after the remarks.</summary>
-    public IReadOnlyList<string> Outcomes =>
-        field ??= [.. series.Timeline.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
+    /// <summary>The final results of the path. They are the entries without a time that follow the remarks.</summary>
+    public IReadOnlyList<string> Outcomes => field ??=
+        [.. series.Timeline.Where(line => line.Seconds is null).Skip(Remarks.Count).Select(line => line.Text)];
 
     public ChartSet Charts { get; } = PathChart.Create(series);
 

@@ -5,9 +5,11 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>View model of the page of one reference entry. It shows the output of the explain command, with links.
+/// <summary>
+/// View model of the page of one reference entry. It shows the output of the explain command, with links.
 /// </summary>
-/// <remarks>Text is represented as a sequence of <see cref="LinkView"/> pieces, in which kind names are links.
+/// <remarks>
+/// Text is represented as a sequence of <see cref="LinkView"/> pieces, in which kind names are links.
 /// </remarks>
 public sealed partial class ReferenceEntryView : IPageView
 {

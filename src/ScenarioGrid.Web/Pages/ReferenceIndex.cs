@@ -76,20 +76,23 @@ internal sealed class ReferenceIndex
     {
         public IReadOnlyList<Member> Members { get; init; } = [];
 
-        /// <summary>Returns null unless every word occurs in the entry. Otherwise returns the members that contain
-        /// the words missing from the name and description.</summary>
+        /// <summary>
+        /// Matches the words of a query. Returns null unless every word occurs in the name, the description or a
+        /// member. Otherwise returns the members that contain the words that the name and description lack.
+        /// </summary>
         public IReadOnlyList<Member>? Match(IReadOnlyList<string> words)
         {
             var heading = $"{Name} {Description}";
             var missing = words.Where(word => !heading.Contains(word, StringComparison.OrdinalIgnoreCase)).ToList();
-            var partial = Members.Where(member => missing.Exists(member.Contains)).DistinctBy(m => m.Label).ToList();
-            if (!missing.TrueForAll(word => partial.Exists(member => member.Contains(word))))
+            var withSomeWords = Members.Where(member => missing.Exists(member.Contains))
+                .DistinctBy(member => member.Label).ToList();
+            if (!missing.TrueForAll(word => withSomeWords.Exists(member => member.Contains(word))))
             {
                 return null;
             }
 
-            var complete = partial.FindAll(member => missing.TrueForAll(member.Contains));
-            return complete.Count > 0 ? complete : partial;
+            var withAllWords = withSomeWords.FindAll(member => missing.TrueForAll(member.Contains));
+            return withAllWords.Count > 0 ? withAllWords : withSomeWords;
         }
     }
 }

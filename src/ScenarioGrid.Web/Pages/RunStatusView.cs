@@ -31,7 +31,8 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     public string TimeRemaining => run.SecondsLeft is { } seconds ? FormatDuration(seconds) : "";
 
     /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>
-    public string? Started => RunListItem.GetAgeSeconds(run.StartedUtc, nowUtc) is { } age ? $"{FormatDuration(age)} ago" : null;
+    public string? Started =>
+        RunListItem.GetAgeSeconds(run.StartedUtc, nowUtc) is { } age ? $"{FormatDuration(age)} ago" : null;
 
     public BadgeView State => new(run.State, run.State switch
     {

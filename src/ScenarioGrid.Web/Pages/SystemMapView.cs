@@ -9,7 +9,8 @@ namespace ScenarioGrid.Web.Pages;
 /// <summary>View model of the system map, which shows the instances, their dependencies and their losses.</summary>
 public sealed class SystemMapView : IPageView
 {
-    /// <summary>Smallest increase of a loss between two samples that is highlighted, as a share of all losses.
+    /// <summary>
+    /// Smallest increase of a loss between two samples that is highlighted, as a share of all losses.
     /// </summary>
     private const double MinHighlightedShare = 0.002;
 

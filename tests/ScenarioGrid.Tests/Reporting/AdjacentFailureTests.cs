@@ -11,50 +11,51 @@ public class AdjacentFailureTests
     [Fact]
     public void A_neighbour_that_violates_a_limit_is_reported()
     {
-        var sentence = Assert.Single(GetSentences(Chosen(true, Verdict.Fail)));
+        var sentence = Assert.Single(GetSentences(CreateReport(choicePasses: true, neighbourVerdict: Verdict.Fail)));
         Assert.EndsWith("above the limit of 2.5M USD.", sentence, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void A_passing_neighbour_is_not_reported() => Assert.Empty(GetSentences(Chosen(true, Verdict.Pass)));
+    public void A_passing_neighbour_is_not_reported() =>
+        Assert.Empty(GetSentences(CreateReport(choicePasses: true, neighbourVerdict: Verdict.Pass)));
 
     [Fact]
     public void Neighbours_are_not_reported_if_no_cell_passes() =>
-        Assert.Empty(GetSentences(Chosen(false, Verdict.Fail)));
+        Assert.Empty(GetSentences(CreateReport(choicePasses: false, neighbourVerdict: Verdict.Fail)));
 
     /// <summary>
     /// Creates a report that recommends cell 0, whose neighbour has a given verdict on the first limit.
     /// </summary>
-    private static ReportData Chosen(bool passes, Verdict verdict)
+    private static ReportData CreateReport(bool choicePasses, Verdict neighbourVerdict)
     {
         var outcome = SampleOutcome.TwoAxes();
-        EvaluatedCell WithVerdict(int index, Verdict first)
+        EvaluatedCell WithVerdict(int index, Verdict firstVerdict)
         {
             var cell = outcome.Frontier.Cells[index];
             return cell with
             {
-                Limits = [.. cell.Limits.Select((t, i) => t with
+                Limits = [.. cell.Limits.Select((limit, i) => limit with
                 {
-                    Verdict = i == 0 ? first : Verdict.Pass, Margin = i == 0 && first == Verdict.Fail ? -0.5 : 0.5,
+                    Verdict = i == 0 ? firstVerdict : Verdict.Pass,
+                    Margin = i == 0 && firstVerdict == Verdict.Fail ? -0.5 : 0.5,
                 })],
             };
         }
 
-        var choice = WithVerdict(0, passes ? Verdict.Pass : Verdict.Fail);
-        var near = WithVerdict(1, verdict);
+        var choice = WithVerdict(0, choicePasses ? Verdict.Pass : Verdict.Fail);
+        var neighbour = WithVerdict(1, neighbourVerdict);
         return new ReportData(outcome with
         {
             Frontier = outcome.Frontier with
             {
                 Recommendation = outcome.Frontier.Recommendation! with
                 {
-                    Rule = passes ? ChoiceRule.Knee : ChoiceRule.LeastViolation, Cell = choice,
-                    Steps = [new ParameterStep(outcome.Grid.Axes[1].Name, near, [])],
+                    Rule = choicePasses ? ChoiceRule.Knee : ChoiceRule.LeastViolation, Cell = choice,
+                    Steps = [new ParameterStep(outcome.Grid.Axes[1].Name, neighbour, [])],
                 },
             },
         });
     }
 
-    private static List<string> GetSentences(ReportData data) => data.GetSentences(
-        FindingCode.AdjacentFailure);
+    private static List<string> GetSentences(ReportData data) => data.GetSentences(FindingCode.AdjacentFailure);
 }

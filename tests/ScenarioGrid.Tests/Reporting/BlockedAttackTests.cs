@@ -4,6 +4,10 @@ using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Reporting;
 
+/// <summary>
+/// Tests the explanations of attacks that never start or cannot succeed. In the campaigns, "pump" is an attack that
+/// raises a pool's price to manipulate an oracle.
+/// </summary>
 public class BlockedAttackTests
 {
     [Fact]
@@ -23,15 +27,22 @@ public class BlockedAttackTests
         Assert.False(data.Reported!.Passes);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
-        Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), 5000.0);
+        Assert.Equal(Mean(data, cell: 0, "pump.cost"), Mean(data, cell: 0, "pump.expectedCost"), tolerance: 5000.0);
     }
 
-    /// <summary>Holding the price for half the time needs more than twice the price move.</summary>
+    /// <summary>
+    /// The oracle averages over 10 minutes, and a hold time of 0 stands for that whole window. Holding the price for
+    /// half the time needs more than twice the price move.
+    /// </summary>
     [Fact]
     public void Holding_the_price_for_the_whole_window_is_cheapest()
     {
-        double Cost(string hold) => Mean(new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue",
-            $"pump.holdTime={hold}"))), cell: 1, "pump.expectedCost");
+        static double Cost(string holdTime)
+        {
+            var campaign = CampaignRuns.Read("disarmed-venue", $"pump.holdTime={holdTime}");
+            return Mean(new ReportData(CampaignRuns.RunAllCells(campaign)), cell: 1, "pump.expectedCost");
+        }
+
         Assert.Equal(Cost("10m"), Cost("0s"));
         Assert.True(Cost("0s") < Cost("5m"));
     }
@@ -109,8 +120,8 @@ public class BlockedAttackTests
         Assert.NotEqual(0, data.Reported!.Index);
         var finding = Assert.Single(data.Assessment.Findings, found => found.Code == FindingCode.AttackOverBudget);
         Assert.Equal("mango-twap-manipulation", finding.Subject);
-        Assert.Equal(23e6, finding.Figures["cost"], 0.5e6);
-        Assert.Equal(91e6, finding.Figures["potentialGain"], 0.5e6);
+        Assert.Equal(23e6, finding.Figures["cost"], tolerance: 0.5e6);
+        Assert.Equal(91e6, finding.Figures["potentialGain"], tolerance: 0.5e6);
         Assert.Contains("mango-twap-manipulation.budget", Assert.Single(GetSentences(data)), StringComparison.Ordinal);
     }
 

@@ -15,9 +15,9 @@ public class EngineVersionTests
     [Theory]
     [InlineData(typeof(RunFolder))]
     [InlineData(typeof(Component))]
-    public void Assemblies_do_not_depend_on_the_build_folder(Type part)
+    public void Assemblies_do_not_depend_on_the_build_folder(Type typeInAssembly)
     {
-        using var file = File.OpenRead(part.Assembly.Location);
+        using var file = File.OpenRead(typeInAssembly.Assembly.Location);
         using var image = new PEReader(file);
         var debug = image.ReadDebugDirectory();
         Assert.Contains(debug, d => d.Type == DebugDirectoryEntryType.Reproducible);

@@ -9,33 +9,41 @@ namespace ScenarioGrid.Tests.Reporting;
 /// <summary>Tests how reports present the presets and the current configuration.</summary>
 public class PresetReportTests
 {
+    // The cells of SampleOutcome.WithPresets. The preset "known" is on the grid, and the preset "between" is not.
+    private const int KnownPreset = 9;
+    private const int BetweenPreset = 54;
+    private const int CurrentCell = 55;
+
     private static readonly RunOutcome Outcome = SampleOutcome.WithPresets();
 
     [Fact]
     public void Presets_do_not_affect_sensitivities_or_heat_maps()
     {
-        var alone = new ReportData(SampleOutcome.TwoAxes());
-        var beside = new ReportData(Outcome);
-        Assert.All(beside.Frontier.Effects, e => Assert.True(e!.IsExact));
-        Assert.Equal(ChartJson.Serialise(alone.Frontier.Effects), ChartJson.Serialise(beside.Frontier.Effects));
+        var withoutPresets = new ReportData(SampleOutcome.TwoAxes());
+        var withPresets = new ReportData(Outcome);
+        Assert.All(withPresets.Frontier.Effects, e => Assert.True(e!.IsExact));
+        Assert.Equal(
+            ChartJson.Serialise(withoutPresets.Frontier.Effects), ChartJson.Serialise(withPresets.Frontier.Effects));
+
+        // The text before the second series holds the squares. The later series hold markers and labels.
         static string Squares(ReportData data) =>
             ChartJson.Serialise(HeatMapChart.Create(data)!.Patches["0|0"]).Split("{\"data\":[[")[0];
-        Assert.Equal(Squares(alone), Squares(beside));
+        Assert.Equal(Squares(withoutPresets), Squares(withPresets));
     }
 
     [Fact]
     public void A_recommended_preset_is_named_first()
     {
-        var sentence = ExecutiveSummary.GetSentences(new ReportData(Chosen(54)))[0];
-        Assert.Matches("^Use preset between: .* 20 minutes .* 78 %", sentence);
-        Assert.StartsWith("Use preset known: set ", ExecutiveSummary.GetSentences(new ReportData(Chosen(9)))[0],
-            StringComparison.Ordinal);
+        static string GetFirstSentence(long cell) => ExecutiveSummary.GetSentences(new ReportData(Recommend(cell)))[0];
+
+        Assert.Matches("^Use preset between: .* 20 minutes .* 78 %", GetFirstSentence(BetweenPreset));
+        Assert.StartsWith("Use preset known: set ", GetFirstSentence(KnownPreset), StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_heat_map_for_a_preset_is_centred_on_the_nearest_grid_cell()
     {
-        var chart = HeatMapChart.Create(new ReportData(Chosen(54)))!;
+        var chart = HeatMapChart.Create(new ReportData(Recommend(BetweenPreset)))!;
         Assert.Contains("nearest", chart.About, StringComparison.Ordinal);
         Assert.Contains("preset known", ChartJson.Serialise(chart.Patches), StringComparison.Ordinal);
     }
@@ -44,10 +52,9 @@ public class PresetReportTests
     public void The_alternatives_start_with_the_current_configuration_and_the_presets()
     {
         var data = new ReportData(Outcome);
-        Assert.Equal([55, 9, 54], data.NamedCells.Select(c => c.Index));
+        Assert.Equal([CurrentCell, KnownPreset, BetweenPreset], data.NamedCells.Select(c => c.Index));
         Assert.Matches("In the current configuration, .*With preset known", ExecutiveSummary.GetSentences(data)[1]);
-        Assert.Contains(data.NamedAlternatives, o =>
-            o.Cell.Title == "cell 54, preset between");
+        Assert.Contains(data.NamedAlternatives, other => other.Cell.Title == "cell 54, preset between");
     }
 
     [Fact]
@@ -67,14 +74,14 @@ public class PresetReportTests
     }
 
     [Fact]
-    public void Each_named_cell_has_its_own_bar_after_the_levels()
+    public void The_current_configuration_and_each_preset_have_their_own_bar()
     {
         var data = new ReportData(Outcome);
         var chart = ChartJson.Serialise(VerdictChart.Create(data, ChartData.Create(data))!.Patches["0"]);
         Assert.Contains("\"12h\",\"current\",\"preset known\",\"preset between\"]", chart, StringComparison.Ordinal);
     }
 
-    private static RunOutcome Chosen(long cell) => Outcome with
+    private static RunOutcome Recommend(long cell) => Outcome with
     {
         Frontier = Outcome.Frontier with
         {

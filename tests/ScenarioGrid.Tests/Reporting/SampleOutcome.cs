@@ -16,23 +16,26 @@ internal static class SampleOutcome
     private static readonly ComponentCatalog Catalog = new(typeof(SampleOutcome).Assembly);
     private static readonly string[] Statistics = ["mean", "p50", "p95", "p99", "es99"];
 
-    /// <summary>Two axes, 9 x 6 = 54 cells, two cells over time.</summary>
-    public static RunOutcome TwoAxes() => Of([Window(9), Threshold(6)]);
+    /// <summary>
+    /// A grid of 9 oracle windows by 6 liquidation thresholds (54 cells). Two cells have time series.
+    /// </summary>
+    public static RunOutcome TwoAxes() => Create([Window(9), LiquidationThreshold(6)]);
 
     /// <summary>
     /// The same grid with a preset on it (cell 9), a preset off it (54) and a current configuration (55).
     /// </summary>
-    public static RunOutcome WithPresets() => Of([Window(9), Threshold(6)], withPresets: true);
+    public static RunOutcome WithPresets() => Create([Window(9), LiquidationThreshold(6)], withPresets: true);
 
-    public static RunOutcome OneAxis() => Of([Window(8)]);
+    public static RunOutcome OneAxis() => Create([Window(8)]);
 
-    public static RunOutcome NothingSwept() => Of([]);
+    public static RunOutcome NothingSwept() => Create([]);
 
     /// <summary>Four axes, among them a choice and a switch: 5 x 4 x 2 x 2 = 80 cells.</summary>
-    public static RunOutcome FourAxes() => Of([Window(5), Threshold(4), Sale(), Breaker()]);
+    public static RunOutcome FourAxes() => Create([Window(5), LiquidationThreshold(4), Sale(), Breaker()]);
 
     /// <summary>128 Sobol points over three axes.</summary>
-    public static RunOutcome Sampled() => Of([Window(9), Threshold(6), Capital()], design: Design.Sobol, points: 128);
+    public static RunOutcome Sampled() =>
+        Create([Window(9), LiquidationThreshold(6), Capital()], design: Design.Sobol, points: 128);
 
     /// <summary>Adds stress cases to the recommended cell, each with a given margin to the first limit.</summary>
     public static RunOutcome AddStressCases(RunOutcome outcome, params (string Name, double Margin)[] cases)
@@ -40,14 +43,14 @@ internal static class SampleOutcome
         var choice = outcome.Frontier.Recommendation!;
         var cell = choice.Cell with
         {
-            StressCases = [.. cases.Select(w => new StressCaseResult(w.Name, choice.Cell.Objectives,
+            StressCases = [.. cases.Select(c => new StressCaseResult(c.Name, choice.Cell.Objectives,
             [
                 choice.Cell.Limits[0] with
                 {
-                    Margin = w.Margin, Verdict = w.Margin < 0 ? Verdict.Fail : Verdict.Pass,
+                    Margin = c.Margin, Verdict = c.Margin < 0 ? Verdict.Fail : Verdict.Pass,
                 },
                 choice.Cell.Limits[1],
-            ], w.Margin >= 0))],
+            ], c.Margin >= 0))],
         };
         return outcome with
         {
@@ -59,35 +62,35 @@ internal static class SampleOutcome
             Campaign = outcome.Campaign with
             {
                 StressCases = new StressCaseSet(
-                    [], [], [.. cases.Select(w => new StressCase(w.Name, []))], IsUserDefined: false),
+                    [], [], [.. cases.Select(c => new StressCase(c.Name, []))], IsUserDefined: false),
             },
         };
     }
 
     /// <summary>80 x 80 = 6,400 cells.</summary>
-    public static RunOutcome Large() => Of([Window(9, 80), Threshold(80)]);
+    public static RunOutcome Large() => Create([Window(levels: 9, logLevels: 80), LiquidationThreshold(80)]);
 
-    /// <summary>No cell passes, and some cells fail.</summary>
-    public static RunOutcome Failing() => Of([Window(9), Threshold(6)], limit: 1, failEvery: 7);
+    /// <summary>No cell meets the limit of 1 USD, and every seventh cell ends with an error.</summary>
+    public static RunOutcome Failing() => Create([Window(9), LiquidationThreshold(6)], limit: 1, failEvery: 7);
 
-    public static RunOutcome FailingWithoutErrors() => Of([Window(9), Threshold(6)], limit: 1);
+    public static RunOutcome FailingWithoutErrors() => Create([Window(9), LiquidationThreshold(6)], limit: 1);
 
-    public static RunOutcome WithoutObjectives() => Of([Window(4)], withObjectives: false);
+    public static RunOutcome WithoutObjectives() => Create([Window(4)], withObjectives: false);
 
     public static RunOutcome SampledWithoutObjectives() =>
-        Of([Window(9), Threshold(6)], design: Design.Sobol, points: 16, withObjectives: false);
+        Create([Window(9), LiquidationThreshold(6)], design: Design.Sobol, points: 16, withObjectives: false);
 
-    public static RunOutcome LongNames() => Of(
-        [Window(6), Threshold(5)],
+    public static RunOutcome LongNames() => Create(
+        [Window(6), LiquidationThreshold(5)],
         owner: "the-collateralised-debt-vaults-of-the-second-layer-with-a-very-long-name",
         description: string.Join(
             ' ', Enumerable.Repeat("A campaign whose description goes on for rather a long time.", 6)));
 
     /// <summary>An outcome in which every text that a user controls is an injection attempt.</summary>
     public static RunOutcome Hostile(string attack) =>
-        Of([Window(3), Threshold(3)], owner: attack, description: attack, name: attack);
+        Create([Window(3), LiquidationThreshold(3)], owner: attack, description: attack, name: attack);
 
-    private static RunOutcome Of(
+    private static RunOutcome Create(
         Axis[] axes, Design design = Design.Grid, long points = 0, double limit = 2.5e6, int failEvery = 0,
         bool withObjectives = true, bool withPresets = false, string owner = "vaults",
         string description = "How long may the oracle average, and how much may vaults borrow?",
@@ -106,8 +109,8 @@ internal static class SampleOutcome
             Current = 55,
             Sweep = campaign.Sweep with
             {
-                ExtraCells = [[1200, 0.78], [1800, 0.95]], Presets = [new Preset("known", 9),
-                    new Preset("between", 54)],
+                ExtraCells = [[1200, 0.78], [1800, 0.95]],
+                Presets = [new Preset("known", 9), new Preset("between", 54)],
             },
         };
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
@@ -142,7 +145,7 @@ internal static class SampleOutcome
             .. instances.SelectMany((s, i) => s.Kind.Ports.Where(p => p.Aggregation != Aggregation.None)
                 .Select(p => new MeasureSpec($"{s.Name}.{p.Name}", i, p))),
         ];
-        int At(string port) => Array.FindIndex(measures, m => m.Name == $"{owner}.{port}");
+        int IndexOfPort(string port) => Array.FindIndex(measures, m => m.Name == $"{owner}.{port}");
         return new Campaign
         {
             Catalog = BuiltInComponents.Catalog,
@@ -162,18 +165,18 @@ internal static class SampleOutcome
             Objectives = withObjectives
                 ?
                 [
-                    new ObjectiveSpec("robustness", At("badDebt"), "es99", false),
-                    new ObjectiveSpec("scalability", At("lag"), "p95", false),
-                    new ObjectiveSpec("efficiency", At("capitalEfficiency"), "mean", true),
+                    new ObjectiveSpec("robustness", IndexOfPort("badDebt"), "es99", Maximise: false),
+                    new ObjectiveSpec("scalability", IndexOfPort("lag"), "p95", Maximise: false),
+                    new ObjectiveSpec("efficiency", IndexOfPort("capitalEfficiency"), "mean", Maximise: true),
                 ]
                 : [],
             Limits =
             [
                 new LimitSpec(
-                    At("badDebt"), "p99", "<", limit,
+                    IndexOfPort("badDebt"), "p99", "<", limit,
                     $"{owner}.badDebt.p99 < {QuantityFormat.Text(limit, Usd.Info)}"),
                 new LimitSpec(
-                    At("capitalEfficiency"), "mean", ">", 0.6, $"{owner}.capitalEfficiency.mean > 60 %"),
+                    IndexOfPort("capitalEfficiency"), "mean", ">", 0.6, $"{owner}.capitalEfficiency.mean > 60 %"),
             ],
             Measures = measures,
             Statistics = Statistics,
@@ -193,20 +196,21 @@ internal static class SampleOutcome
             new Dictionary<string, IReadOnlyList<string>>(), null);
     }
 
-    private static Axis Window(int levels, int range = 0)
+    /// <summary>Creates an axis of listed windows or, with <paramref name="logLevels"/>, a logarithmic range.</summary>
+    private static Axis Window(int levels, int logLevels = 0)
     {
-        string[] written = ["1m", "5m", "15m", "30m", "1h", "2h", "4h", "8h", "12h"];
+        string[] labels = ["1m", "5m", "15m", "30m", "1h", "2h", "4h", "8h", "12h"];
         double[] seconds = [60, 300, 900, 1800, 3600, 7200, 14_400, 28_800, 43_200];
         var axis = Swept("window", Second.Info, levels);
-        return range > 0
+        return logLevels > 0
             ? axis with
             {
-                From = 60, To = 43_200, Levels = range, Scale = AxisScale.Log, Suffix = new UnitSuffix("m", 60),
+                From = 60, To = 43_200, Levels = logLevels, Scale = AxisScale.Log, Suffix = new UnitSuffix("m", 60),
             }
-            : axis with { ListedLevels = seconds[..levels], LevelLabels = written[..levels] };
+            : axis with { ListedLevels = seconds[..levels], LevelLabels = labels[..levels] };
     }
 
-    private static Axis Threshold(int levels) => Swept("liquidationThreshold", Fraction.Info, levels) with
+    private static Axis LiquidationThreshold(int levels) => Swept("liquidationThreshold", Fraction.Info, levels) with
     {
         From = 0.7, To = 0.9, Suffix = new UnitSuffix("%", 0.01),
     };
@@ -233,32 +237,40 @@ internal static class SampleOutcome
         Unit = unit,
     };
 
+    /// <summary>
+    /// Computes the estimates of a cell. The coefficients are arbitrary. They make a longer window trade bad debt
+    /// against lag, and a higher threshold trade bad debt against capital efficiency.
+    /// </summary>
     private static Estimate[] Estimates(Campaign campaign, CellGrid grid, long cell)
     {
         var settings = grid.Settings(cell);
-        double Of(string parameter, double otherwise) =>
-            grid.Axes.Select((a, i) => (a, i)).Where(x => x.a.Name.EndsWith("." + parameter, StringComparison.Ordinal))
-                .Select(x => settings[x.i]).DefaultIfEmpty(otherwise).First();
-        var window = Of("window", 1800);
-        var threshold = Of("liquidationThreshold", 0.83);
-        var capital = Of("keeperCapital", 25e6);
-        var relief = (1 + 0.3 * Of("sale", 1)) * (1 + 0.15 * Of("breaker", 1)) * Math.Sqrt(Math.Sqrt(capital / 25e6));
-        var wobble = 1 + 0.04 * ((cell * 7919 % 97) / 97.0 - 0.5);
+        double GetSetting(string parameter, double fallback) => grid.Axes.Index()
+            .Where(axis => axis.Item.Name.EndsWith("." + parameter, StringComparison.Ordinal))
+            .Select(axis => settings[axis.Index]).DefaultIfEmpty(fallback).First();
+        var window = GetSetting("window", 1800);
+        var threshold = GetSetting("liquidationThreshold", 0.83);
+        var capital = GetSetting("keeperCapital", 25e6);
+        var breaker = GetSetting("breaker", 1);
+        var protection =
+            (1 + 0.3 * GetSetting("sale", 1)) * (1 + 0.15 * breaker) * Math.Sqrt(Math.Sqrt(capital / 25e6));
+
+        // A deterministic factor between 0.98 and 1.02 imitates sampling error.
+        var noise = 1 + 0.04 * ((cell * 7919 % 97) / 97.0 - 0.5);
         return
         [
-            .. campaign.Measures.SelectMany(m => Statistics.Select((_, s) => Estimated(
+            .. campaign.Measures.SelectMany(m => Statistics.Select((_, statistic) => Estimated(
                 m.Port.Name switch
                 {
                     "badDebt" => (4e5 + 9e6 / Math.Sqrt(window / 60) + 60 * window) * (threshold - 0.55) / 0.3
-                        * wobble / relief * (1 + 0.45 * s),
-                    "lag" => window / 2 * (1 + 0.22 * s) + 20 * wobble,
-                    "capitalEfficiency" => threshold * (0.98 - window / 9e5) * (1 - 0.04 * Of("breaker", 1)),
-                    "saleGain" => threshold * (1 + 0.4 * s),
+                        * noise / protection * (1 + 0.45 * statistic),
+                    "lag" => window / 2 * (1 + 0.22 * statistic) + 20 * noise,
+                    "capitalEfficiency" => threshold * (0.98 - window / 9e5) * (1 - 0.04 * breaker),
+                    "saleGain" => threshold * (1 + 0.4 * statistic),
                     "loanGain" => 0.2,
-                    "equity" => 4e6 - 9e6 * s * (threshold - 0.6),
-                    _ => 120.0 - 3 * s,
+                    "equity" => 4e6 - 9e6 * statistic * (threshold - 0.6),
+                    _ => 120.0 - 3 * statistic,
                 },
-                s))),
+                statistic))),
         ];
     }
 
@@ -277,6 +289,8 @@ internal static class SampleOutcome
             return series;
         }
 
+        // The formulas give the value at time t (in seconds) and standard normal quantile z. The crash is after one
+        // day.
         foreach (var cell in new[] { choice.Cell.Index, 0 }.Distinct())
         {
             var loss = cell == 0 ? 5e6 : 2e6;
@@ -292,9 +306,9 @@ internal static class SampleOutcome
 
     private static CellSeries Fan(long cell, string measure, Campaign campaign, Func<double, double, double> value)
     {
-        double[] normals = [-2.33, -1.64, -0.67, 0, 0.67, 1.64, 2.33];
+        double[] normalQuantiles = [-2.33, -1.64, -0.67, 0, 0.67, 1.64, 2.33];
         double[] seconds = [.. Enumerable.Range(0, 145).Select(i => i * campaign.Ticks * campaign.TickSeconds / 144)];
         return new CellSeries(
-            cell, measure, seconds, [.. normals.Select(z => seconds.Select(t => value(t, z)).ToArray())]);
+            cell, measure, seconds, [.. normalQuantiles.Select(z => seconds.Select(t => value(t, z)).ToArray())]);
     }
 }

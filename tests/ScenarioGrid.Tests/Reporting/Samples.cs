@@ -9,7 +9,7 @@ internal static class Samples
     public static IReadOnlyDictionary<string, Func<RunOutcome>> All { get; } = new Dictionary<string, Func<RunOutcome>>
     {
         ["two-axes"] = SampleOutcome.TwoAxes,
-        ["packages"] = SampleOutcome.WithPresets,
+        ["presets"] = SampleOutcome.WithPresets,
         ["one-axis"] = SampleOutcome.OneAxis,
         ["nothing-swept"] = SampleOutcome.NothingSwept,
         ["four-axes"] = SampleOutcome.FourAxes,

@@ -13,7 +13,8 @@ public class WordingSnapshotTests
     [Fact]
     public Task The_markdown_report_matches_the_snapshot()
     {
-        var outcome = SampleOutcome.AddStressCases(SampleOutcome.WithPresets(), ("thinner pools", 0.2), ("a larger budget", -0.4));
+        var outcome = SampleOutcome.AddStressCases(
+            SampleOutcome.WithPresets(), ("thinner pools", Margin: 0.2), ("a larger budget", Margin: -0.4));
         return VerifyText(Write("md", AddFeedback(outcome)), "markdown-report");
     }
 
@@ -36,8 +37,8 @@ public class WordingSnapshotTests
     private static RunOutcome AddFeedback(RunOutcome outcome)
     {
         var cell = outcome.Frontier.Recommendation!.Cell.Index;
-        var liquidated = new LoopEffect(30e6, 6e6, 20e6);
-        var badDebt = new LoopEffect(5.4e6, 0, 5e6);
+        var liquidated = new LoopEffect(WithImpact: 30e6, WithoutImpact: 6e6, AddedLowerBound: 20e6);
+        var badDebt = new LoopEffect(WithImpact: 5.4e6, WithoutImpact: 0, AddedLowerBound: 5e6);
         return outcome with { Feedback = [new FeedbackAttribution(cell, "vaults", liquidated, badDebt)] };
     }
 

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Tests.Storage;
 
 public sealed class FeedbackTableTests : IDisposable
 {
-    private static readonly FeedbackAttribution[] s_loops =
+    /// <summary>Arbitrary values for the cells 7 and 3, including some that only an exact format preserves.</summary>
+    private static readonly FeedbackAttribution[] Attributions =
     [
         new(7, "vaults", new LoopEffect(29e6, 5.9e6, 1.0 / 3), new LoopEffect(5.4e6, 0, double.NegativeInfinity)),
         new(7, "perps", new LoopEffect(1, 2, 3), new LoopEffect(4, 5, 6)),
@@ -19,19 +20,19 @@ public sealed class FeedbackTableTests : IDisposable
     [Fact]
     public void The_requested_cells_are_read_back_bit_for_bit()
     {
-        using var folder = Folder();
+        using var folder = CreateFolder();
         Assert.Null(FeedbackTable.Read(folder, [7]));
-        FeedbackTable.Write(folder, s_loops);
-        Assert.Equal(s_loops, FeedbackTable.Read(folder, [3, 7]));
-        Assert.Equal(s_loops[..2], FeedbackTable.Read(folder, [7]));
+        FeedbackTable.Write(folder, Attributions);
+        Assert.Equal(Attributions, FeedbackTable.Read(folder, [3, 7]));
+        Assert.Equal(Attributions[..2], FeedbackTable.Read(folder, [7]));
         Assert.Null(FeedbackTable.Read(folder, [7, 8]));
     }
 
     [Fact]
     public void A_file_with_one_bit_flipped_counts_as_missing()
     {
-        using var folder = Folder();
-        FeedbackTable.Write(folder, s_loops);
+        using var folder = CreateFolder();
+        FeedbackTable.Write(folder, Attributions);
         var file = Assert.Single(folder.Files(FeedbackTable.Name));
         var bytes = File.ReadAllBytes(file);
         bytes[40] ^= 1;
@@ -39,7 +40,7 @@ public sealed class FeedbackTableTests : IDisposable
         Assert.Null(FeedbackTable.Read(folder, [7]));
     }
 
-    private RunFolder Folder()
+    private RunFolder CreateFolder()
     {
         const string Text = """
             version: 1
@@ -48,6 +49,6 @@ public sealed class FeedbackTableTests : IDisposable
             paths: 8
             scenario: {horizon: 10m, tick: 1m, instances: {eth: {kind: gbm-market}}}
             """;
-        return RunFolder.Create(_root, "run", TestCampaigns.Parse(Text), 64, DateTime.UnixEpoch);
+        return RunFolder.Create(_root, "run", TestCampaigns.Parse(Text), blockPaths: 64, DateTime.UnixEpoch);
     }
 }

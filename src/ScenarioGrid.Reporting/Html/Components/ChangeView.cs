@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;

@@ -41,7 +41,8 @@ public sealed record ConfigurationRow(
     {
         var spec = data.Campaign.Objectives[objective];
         var unit = data.Campaign.GetUnit(spec.Measure, spec.Statistic);
-        return new EstimateView(data.ObjectiveText(objective, estimate.Value), ReportData.FormatInterval(estimate, unit));
+        var value = data.ObjectiveText(objective, estimate.Value);
+        return new EstimateView(value, ReportData.FormatInterval(estimate, unit));
     }
 
     private static BadgeView CreateVerdict(EvaluatedCell cell)

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -13,11 +12,14 @@ namespace ScenarioGrid.Reporting.Html.Sections;
 /// <summary>The costs and benefits of moving from the current to the recommended configuration.</summary>
 public sealed class CostsView(ReportData data) : SectionView<CostsSection, CostsView>("costs", "Costs")
 {
-    /// <summary>Number of years of benefit in the present value. Assumed, like the discount rate.</summary>
+    /// <summary>Number of years of benefit in the present value. This and the discount rate are assumptions.</summary>
     private const int BenefitYears = 5;
     private const double DiscountRate = 0.1;
 
-    /// <summary>Shortest horizon that is annualised. A crisis of a few days does not recur every week.</summary>
+    /// <summary>
+    /// Shortest horizon for which a yearly benefit is computed. Scaling up a shorter one would assume that its crisis
+    /// recurs several times a year.
+    /// </summary>
     private const double MinHorizonYears = 0.9;
 
     public override string Title => "Costs and benefits";
@@ -85,7 +87,8 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         }
 
         var value = PresentValue.Compute(DiscountRate, Enumerable.Repeat(Total.NetBenefit.Value / years, BenefitYears));
-        return $" It justifies a one-off cost of up to {QuantityFormatter.Format(value, Usd.Info)}, the present value of "
+        var amount = QuantityFormatter.Format(value, Usd.Info);
+        return $" It justifies a one-off cost of up to {amount}, the present value of "
             + $"{BenefitYears} years of net benefit at {QuantityFormatter.Format(DiscountRate, Fraction.Info)}.";
     }
 

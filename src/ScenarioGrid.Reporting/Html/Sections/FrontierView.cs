@@ -21,8 +21,9 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
 
     public FigureView? Chart => FigureView.Find(charts, "pareto");
 
-    public string TableTitle =>
-        data.NamedCells.Count == 0 ? "Frontier and recommendation" : "Frontier, recommendation and named configurations";
+    public string TableTitle => data.NamedCells.Count == 0
+        ? "Frontier and recommendation"
+        : "Frontier, recommendation and named configurations";
 
     public IEnumerable<ConfigurationRow> Rows =>
         Listed.Take(MaxRows).Select(cell => ConfigurationRow.Create(data, cell));

@@ -19,12 +19,14 @@ public sealed class LimitsView(ReportData data) : SectionView<LimitsSection, Lim
 
     private Table CreateTable(EvaluatedCell cell)
     {
-        var rows = VerdictText.GetLimitRows(data, cell).Zip(data.Campaign.Limits, (line, limit) => new Row(
+        var limitRows = VerdictText.GetLimitRows(data, cell);
+        var total = data.Cells.Count;
+        var rows = limitRows.Zip(data.Campaign.Limits, (line, limit) => new Row(
             DefinitionsView.LinkTo(data.Campaign, limit.Measure, limit.Statistic),
             line.Text,
             new EstimateView(line.Value, line.Interval),
             BadgeView.FromVerdict(line.Verdict),
-            $"{line.Passing} of {data.Cells.Count}"));
+            $"{line.Passing} of {total}"));
         return new Table($"In {cell.Title}: {data.FormatSettings(cell.Settings)}.", [.. rows]);
     }
 

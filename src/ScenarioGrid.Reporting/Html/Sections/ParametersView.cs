@@ -6,7 +6,9 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
-/// <summary>The swept parameters, the named configurations and the parameters of every instance.</summary>
+/// <summary>
+/// The swept parameters, the current configuration, the presets and the parameters of every instance.
+/// </summary>
 public sealed class ParametersView(ReportData data)
     : SectionView<ParametersSection, ParametersView>("parameters", "Parameters")
 {

@@ -14,7 +14,8 @@ public abstract class SectionView(string id, string? menuLabel)
 
     public abstract string Title { get; }
 
-    /// <summary>Whether the run has anything to show here. If not, the section and its menu entry are omitted.
+    /// <summary>
+    /// Whether the run has anything to show here. If not, the section and its menu entry are omitted.
     /// </summary>
     public virtual bool HasContent => true;
 

@@ -27,8 +27,10 @@ public sealed class StressCasesView(ReportData data)
 
     public IEnumerable<string> CaseTitles => ShownCases.Select(name => ExecutiveSummary.DescribeStressCase(data, name));
 
-    /// <summary>The recommendation, its runners-up and the named configurations, followed by those that pass the
-    /// most stress cases.</summary>
+    /// <summary>
+    /// The recommendation, its runners-up, the current configuration and the presets, followed by the configurations
+    /// that pass the most stress cases.
+    /// </summary>
     public IEnumerable<Row> Rows
     {
         get

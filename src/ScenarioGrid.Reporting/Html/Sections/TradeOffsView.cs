@@ -7,7 +7,8 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
-/// <summary>The effect of one step in each setting, and the conditions under which the recommendation changes.
+/// <summary>
+/// The effect of one step in each setting, and the conditions under which the recommendation changes.
 /// </summary>
 public sealed class TradeOffsView(ReportData data)
     : SectionView<TradeOffsSection, TradeOffsView>("trade-offs", "Trade-offs")
@@ -71,7 +72,8 @@ public sealed class TradeOffsView(ReportData data)
         return $"{data.ObjectiveLabels[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
     }
 
-    /// <summary>Describes the configurations that would be recommended under other limits, weights or stresses.
+    /// <summary>
+    /// Describes the configurations that would be recommended under other limits, weights or stresses.
     /// </summary>
     private IEnumerable<string> DescribeAlternatives()
     {
@@ -101,6 +103,7 @@ public sealed class TradeOffsView(ReportData data)
             yield return (other.Cell, $"With twice the weight on {objective}, {Consequence}");
         }
 
+        // The regret in a case is the amount by which the recommendation trails the best configuration for that case.
         if (tradeOffs.Regret is { } regret)
         {
             var where = regret.StressCase is { } name

@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.SerialiseHeatMap.Json;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Summary;
@@ -10,19 +10,20 @@ public class DegenerateChartTests
     [Fact]
     public void A_heat_map_of_constant_values_is_omitted()
     {
-        Assert.NotNull(HeatMapChart.Create(With(e => e)));
-        Assert.Null(HeatMapChart.Create(With(e => Estimate.Exact(0, e.Paths))));
+        Assert.NotNull(HeatMapChart.Create(ChangeEstimates(e => e)));
+        Assert.Null(HeatMapChart.Create(ChangeEstimates(e => Estimate.Exact(0, e.Paths))));
     }
 
     [Fact]
     public void An_outlier_switches_the_heat_map_to_a_logarithmic_scale()
     {
-        var usual = Text(With(e => e));
-        var extreme = Text(With(e => e with { Value = e.Value * 1e4 }, only: 7));
+        var usual = SerialiseHeatMap(ChangeEstimates(e => e));
+        var extreme = SerialiseHeatMap(ChangeEstimates(e => e with { Value = e.Value * 1e4 }, onlyCell: 7));
         Assert.DoesNotContain("log colours", usual, StringComparison.Ordinal);
         Assert.Contains("log colours", extreme, StringComparison.Ordinal);
 
-        static string Text(ReportData data) => JsonSerializer.Serialize(HeatMapChart.Create(data)!.Patches["0|0"]);
+        static string SerialiseHeatMap(ReportData data) =>
+            JsonSerializer.Serialize(HeatMapChart.Create(data)!.Patches["0|0"]);
     }
 
     [Fact]
@@ -36,12 +37,12 @@ public class DegenerateChartTests
         Assert.All(charts, c => Assert.Contains("unchanged: bad debt 0 USD", c.Notes));
     }
 
-    private static ReportData With(Func<Estimate, Estimate> change, long? only = null)
+    private static ReportData ChangeEstimates(Func<Estimate, Estimate> change, long? onlyCell = null)
     {
         var outcome = SampleOutcome.TwoAxes();
         return new ReportData(outcome with
         {
-            Results = [.. outcome.Results.Select(r => only is { } cell && cell != r.Cell ? r
+            Results = [.. outcome.Results.Select(r => onlyCell is { } cell && cell != r.Cell ? r
                 : r with { Estimates = [.. r.Estimates.Select(change)] })],
         });
     }

@@ -12,17 +12,18 @@ public class CsvReportTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var rows = Rows(outcome);
-        Assert.Equal(55, rows.Count);
+        Assert.Equal(1 + outcome.Results.Count, rows.Count);
         Assert.All(rows, r => Assert.Equal(rows[0].Length, r.Length));
-        var at = Array.IndexOf(rows[0], "vaults.badDebt.es99 [USD]");
+        var column = Array.IndexOf(rows[0], "vaults.badDebt.es99 [USD]");
         var measure = outcome.Campaign.IndexOfMeasure("vaults.badDebt");
+        var statistics = outcome.Campaign.Statistics.ToList();
         foreach (var row in rows.Skip(1))
         {
             var cell = int.Parse(row[0], CultureInfo.InvariantCulture);
-            var estimate = outcome.Results[cell].At(measure, 4, 5);
-            Assert.Equal(estimate.Value, double.Parse(row[at], CultureInfo.InvariantCulture));
-            Assert.Equal(estimate.Low, double.Parse(row[at + 1], CultureInfo.InvariantCulture));
-            Assert.Equal(estimate.High, double.Parse(row[at + 2], CultureInfo.InvariantCulture));
+            var estimate = outcome.Results[cell].At(measure, statistics.IndexOf("es99"), statistics.Count);
+            Assert.Equal(estimate.Value, double.Parse(row[column], CultureInfo.InvariantCulture));
+            Assert.Equal(estimate.Low, double.Parse(row[column + 1], CultureInfo.InvariantCulture));
+            Assert.Equal(estimate.High, double.Parse(row[column + 2], CultureInfo.InvariantCulture));
         }
     }
 
@@ -34,18 +35,18 @@ public class CsvReportTests
     [InlineData("va\"ul,ts", "va\"ul,ts")]
     public void Texts_that_a_spreadsheet_would_run_are_quoted(string owner, string start)
     {
-        var head = Rows(SampleOutcome.Hostile(owner))[0];
-        Assert.Contains(head, h => h.StartsWith($"{start}.window", StringComparison.Ordinal));
-        Assert.DoesNotContain(head, h => h.Length > 0 && "=+-@".Contains(h[0], StringComparison.Ordinal));
+        var headings = Rows(SampleOutcome.Hostile(owner))[0];
+        Assert.Contains(headings, h => h.StartsWith($"{start}.window", StringComparison.Ordinal));
+        Assert.DoesNotContain(headings, h => h.Length > 0 && "=+-@".Contains(h[0], StringComparison.Ordinal));
     }
 
     [Fact]
     public void Negative_numbers_stay_numbers()
     {
         var rows = Rows(SampleOutcome.TwoAxes());
-        var at = Array.IndexOf(rows[0], "vaults.equity.es99 [USD]");
+        var column = Array.IndexOf(rows[0], "vaults.equity.es99 [USD]");
         Assert.Contains(rows.Skip(1),
-            r => r[at].StartsWith('-') && double.Parse(r[at], CultureInfo.InvariantCulture) < 0);
+            r => r[column].StartsWith('-') && double.Parse(r[column], CultureInfo.InvariantCulture) < 0);
     }
 
     /// <summary>Parses the report according to RFC 4180.</summary>
@@ -67,7 +68,7 @@ public class CsvReportTests
             {
                 isQuoted = !isQuoted;
             }
-            else if (!isQuoted && c is ',' or '\n' && !isQuoted)
+            else if (!isQuoted && c is ',' or '\n')
             {
                 fields.Add(field.ToString());
                 field.Clear();

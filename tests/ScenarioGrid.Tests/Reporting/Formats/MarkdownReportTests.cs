@@ -43,8 +43,9 @@ public class MarkdownReportTests
     public void A_run_with_too_few_paths_is_undecided_rather_than_failed()
     {
         var outcome = SampleOutcome.TwoAxes();
-        var open = LimitVerdict.Evaluate("x < 2", new Estimate(2, 1, 3, 0.5, 16), Comparison.Less, 2);
-        EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [open, open] })];
+        var estimate = new Estimate(Value: 2, Low: 1, High: 3, StandardError: 0.5, Paths: 16);
+        var undecided = LimitVerdict.Evaluate("x < 2", estimate, Comparison.Less, 2);
+        EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [undecided, undecided] })];
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Rule = ChoiceRule.LeastViolation };
         var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
         Assert.Contains("**? Undecided: 54 of 54 ", text, StringComparison.Ordinal);

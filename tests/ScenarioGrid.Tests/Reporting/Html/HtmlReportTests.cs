@@ -42,8 +42,8 @@ public partial class HtmlReportTests
     public void The_page_has_no_external_resources_or_inline_handlers()
     {
         var markup = ScriptBody().Replace(Page(SampleOutcome.TwoAxes()), "");
-        Assert.DoesNotMatch(Loading(), markup);
-        Assert.DoesNotMatch(Handler(), markup);
+        Assert.DoesNotMatch(ExternalResource(), markup);
+        Assert.DoesNotMatch(InlineEventHandler(), markup);
     }
 
     [Theory]
@@ -51,15 +51,17 @@ public partial class HtmlReportTests
     [InlineData("</script><script>alert(1)</script>")]
     [InlineData("\" onmouseover=\"alert(1)")]
     [InlineData("]]><!-- &lt; {{x}} \u202e\u0001")]
-    public void Names_are_html_encoded(string attack)
+    public void Names_are_html_encoded(string name)
     {
-        var page = Page(SampleOutcome.Hostile(attack));
+        var page = Page(SampleOutcome.Hostile(name));
+
+        // The page has exactly three script elements: the data, the chart library and report.js.
         Assert.Equal(3, ScriptBody().Count(page));
         Assert.DoesNotContain("<img", ScriptBody().Replace(page, ""), StringComparison.Ordinal);
-        Assert.DoesNotMatch(Handler(), ScriptBody().Replace(page, ""));
+        Assert.DoesNotMatch(InlineEventHandler(), ScriptBody().Replace(page, ""));
         Assert.DoesNotContain('\u202e', page);
         var body = Parsed(page);
-        var shown = new string([.. attack.Select(c => c is '\u202e' or '\u0001' ? '\ufffd' : c)]);
+        var shown = new string([.. name.Select(c => c is '\u202e' or '\u0001' ? '\ufffd' : c)]);
         Assert.Equal(shown, body.Descendants("h1").Single().Value);
     }
 
@@ -99,8 +101,7 @@ public partial class HtmlReportTests
         var page = Page(SampleOutcome.Large());
         Assert.Matches("Drawn: [0-9]+ of [0-9]+ frontier cells and [0-9]+ of [0-9]+ dominated cells", page);
         Assert.Contains("4,400 configurations are not shown.", page, StringComparison.Ordinal);
-        Assert.Contains("Above 5,000 configurations, the probability", page,
-            StringComparison.Ordinal);
+        Assert.Contains("Above 5,000 configurations, the probability", page, StringComparison.Ordinal);
         Assert.InRange(page.Length, 1_200_000, 6_000_000);
     }
 
@@ -139,8 +140,8 @@ public partial class HtmlReportTests
     private static partial Regex PolicyText();
 
     [GeneratedRegex("(src|href)=\"(?!#)|url\\(|@import", RegexOptions.IgnoreCase)]
-    private static partial Regex Loading();
+    private static partial Regex ExternalResource();
 
     [GeneratedRegex("<[^>\"]*(\"[^\"]*\"[^>\"]*)*\\son[a-z]+=", RegexOptions.IgnoreCase)]
-    private static partial Regex Handler();
+    private static partial Regex InlineEventHandler();
 }

@@ -9,7 +9,8 @@ public class StressCasesSectionTests
     [Fact]
     public void A_row_shows_the_verdict_of_each_stress_case_and_the_first_failure()
     {
-        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", -0.4));
+        var outcome = SampleOutcome.AddStressCases(
+            SampleOutcome.TwoAxes(), ("thinner pools", Margin: 0.2), ("richer attackers", Margin: -0.4));
         var table = Table(outcome)!;
         Assert.Equal(["window, liquidation threshold", "thinner pools", "richer attackers"],
             table.Descendants("th").Select(h => h.Value));
@@ -22,7 +23,7 @@ public class StressCasesSectionTests
     [Fact]
     public void The_current_configuration_is_labelled_once()
     {
-        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
+        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", Margin: 0.2));
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         var withCurrent = outcome with { Campaign = outcome.Campaign with { Current = choice } };
         Assert.StartsWith("\u25c6 current: ", Table(withCurrent)!.Element("tbody")!.Value, StringComparison.Ordinal);

@@ -5,7 +5,8 @@ namespace ScenarioGrid.Tests.Reporting.Reference;
 
 public class MarkdownPagesTests
 {
-    private static readonly IReadOnlyDictionary<string, string> Pages = MarkdownPages.RenderAll(BuiltInComponents.Catalog);
+    private static readonly IReadOnlyDictionary<string, string> Pages =
+        MarkdownPages.RenderAll(BuiltInComponents.Catalog);
 
     [Fact]
     public void A_page_has_equations_parameters_measures_and_reference_cases()
@@ -15,6 +16,8 @@ public class MarkdownPagesTests
         Assert.Contains("price = spot exp(x + logShift + s)", page, StringComparison.Ordinal);
         Assert.Contains("| jumpIntensity |", page, StringComparison.Ordinal);
         Assert.Contains("| drawdown |", page, StringComparison.Ordinal);
+
+        // E10 is the id of one of this model's reference cases in src/ScenarioGrid.Models/References.
         Assert.Contains("| E10 |", page, StringComparison.Ordinal);
     }
 

@@ -34,20 +34,25 @@ public class XmlDocsTests
     }
 
     [Fact]
-    public void No_two_measures_of_a_kind_have_the_same_summary() => Assert.Empty(
-        from kind in BuiltInComponents.Catalog.Components.Values
-        from alike in kind.Ports.Where(p => p.Aggregation != Aggregation.None).GroupBy(XmlDocs.Summary)
-        where alike.Count() > 1
-        select $"{kind.Name}: {string.Join(", ", alike.Select(p => p.Name))}: {alike.Key}");
+    public void No_two_measures_of_a_kind_have_the_same_summary()
+    {
+        static bool IsMeasure(PortInfo port) => port.Aggregation != Aggregation.None;
+
+        Assert.Empty(
+            from kind in BuiltInComponents.Catalog.Components.Values
+            from ports in kind.Ports.Where(IsMeasure).GroupBy(XmlDocs.Summary)
+            where ports.Count() > 1
+            select $"{kind.Name}: {string.Join(", ", ports.Select(p => p.Name))}: {ports.Key}");
+    }
 
     [Fact]
     public void Every_component_and_parameter_of_the_models_has_a_summary()
     {
         var kinds = BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values)
             .ToList();
-        var undocumented = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name)
-            .Concat(kinds.SelectMany(k => k.Parameters.Where(p => XmlDocs.Summary(p.Property).Length == 0)
-                .Select(p => $"{k.Name}.{p.Name}")));
-        Assert.Empty(undocumented);
+        var undocumentedKinds = kinds.Where(k => XmlDocs.Summary(k.Type).Length == 0).Select(k => k.Name);
+        var undocumentedParameters = kinds.SelectMany(k =>
+            k.Parameters.Where(p => XmlDocs.Summary(p.Property).Length == 0).Select(p => $"{k.Name}.{p.Name}"));
+        Assert.Empty(undocumentedKinds.Concat(undocumentedParameters));
     }
 }

@@ -22,7 +22,7 @@ public class ExecutiveSummaryTests
     public void A_failed_stress_case_is_named_with_its_value_and_limit()
     {
         var sentences = Summarise(SampleOutcome.AddStressCases(
-            SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", -0.4)));
+            SampleOutcome.TwoAxes(), ("thinner pools", Margin: 0.2), ("richer attackers", Margin: -0.4)));
         Assert.Matches("1 of 2 .*richer attackers.* 3.5M USD.* 2.5M USD", sentences[2]);
     }
 
@@ -30,14 +30,14 @@ public class ExecutiveSummaryTests
     public void The_stress_cases_are_listed_if_all_pass()
     {
         var sentences = Summarise(SampleOutcome.AddStressCases(
-            SampleOutcome.TwoAxes(), ("thinner pools", 0.2), ("richer attackers", 0.1)));
+            SampleOutcome.TwoAxes(), ("thinner pools", Margin: 0.2), ("richer attackers", Margin: 0.1)));
         Assert.Matches("2 of 2 .*thinner pools and richer attackers", sentences[2]);
     }
 
     [Fact]
     public void A_stress_case_with_too_few_paths_gets_a_caveat()
     {
-        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", 0.2));
+        var outcome = SampleOutcome.AddStressCases(SampleOutcome.TwoAxes(), ("thinner pools", Margin: 0.2));
         var choice = outcome.Frontier.Recommendation!;
         var stressCase = choice.Cell.StressCases[0];
         stressCase =
@@ -61,21 +61,20 @@ public class ExecutiveSummaryTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!;
-        var open = choice.Cell with
+        var undecidedCell = choice.Cell with
         {
-            Limits = [choice.Cell.Limits[0] with { Verdict = Verdict.Undecided, Margin = 1 },
-                choice.Cell.Limits[1]],
+            Limits = [choice.Cell.Limits[0] with { Verdict = Verdict.Undecided, Margin = 1 }, choice.Cell.Limits[1]],
         };
-        var undecided = choice with { Cell = open, Rule = ChoiceRule.LeastViolation };
+        var undecided = choice with { Cell = undecidedCell, Rule = ChoiceRule.LeastViolation };
         var sentences = Summarise(outcome with { Frontier = outcome.Frontier with { Recommendation = undecided } });
         Assert.Contains("95 % confidence", sentences[0], StringComparison.Ordinal);
         Assert.Matches("^More paths .* 0 USD.* 2.5M USD", sentences[2]);
 
         // An alternative that violates a limit must be marked as such.
-        var broken = outcome.Frontier.Cells.First(c => c.Limits.Any(t => t.Verdict == Verdict.Fail)).Index;
+        var failingCell = outcome.Frontier.Cells.First(c => c.Limits.Any(t => t.Verdict == Verdict.Fail)).Index;
         Assert.Matches("current configuration, with .*(above|below) the limit", Summarise(outcome with
         {
-            Campaign = outcome.Campaign with { Current = broken },
+            Campaign = outcome.Campaign with { Current = failingCell },
             Frontier = outcome.Frontier with { Recommendation = undecided },
         })[1]);
     }
@@ -83,9 +82,10 @@ public class ExecutiveSummaryTests
     [Fact]
     public void A_run_in_progress_gives_only_a_provisional_result()
     {
-        var growing = SampleOutcome.TwoAxes() with { IsInProgress = true };
-        Assert.Contains("so far", Summarise(growing)[0], StringComparison.Ordinal);
-        Assert.StartsWith("? Incomplete: ", VerdictText.GetHeadline(new ReportData(growing)), StringComparison.Ordinal);
+        var inProgress = SampleOutcome.TwoAxes() with { IsInProgress = true };
+        Assert.Contains("so far", Summarise(inProgress)[0], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "? Incomplete: ", VerdictText.GetHeadline(new ReportData(inProgress)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -93,10 +93,11 @@ public class ExecutiveSummaryTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
-        RunOutcome With(long current) => outcome with { Campaign = outcome.Campaign with { Current = current } };
-        Assert.Matches(@"^[^;]*?\. In the current configuration, with ", Summarise(With(0))[1]);
-        Assert.StartsWith("Keep ", Summarise(With(choice))[0], StringComparison.Ordinal);
+        RunOutcome WithCurrent(long current) => outcome with { Campaign = outcome.Campaign with { Current = current } };
+        Assert.Matches(@"^[^;]*?\. In the current configuration, with ", Summarise(WithCurrent(0))[1]);
+        Assert.StartsWith("Keep ", Summarise(WithCurrent(choice))[0], StringComparison.Ordinal);
     }
 
-    private static IReadOnlyList<string> Summarise(RunOutcome outcome) => ExecutiveSummary.GetSentences(new ReportData(outcome));
+    private static IReadOnlyList<string> Summarise(RunOutcome outcome) =>
+        ExecutiveSummary.GetSentences(new ReportData(outcome));
 }

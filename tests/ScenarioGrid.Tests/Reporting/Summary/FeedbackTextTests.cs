@@ -13,8 +13,12 @@ public class FeedbackTextTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
-        outcome = outcome with { Feedback = [Loop(choice, 29e6, 5.9e6, 5.4e6), Loop(0, 6e6, 5.9e6, 0)] };
+        var material = Loop(choice, withImpact: 29e6, withoutImpact: 5.9e6, badDebt: 5.4e6);
+        var immaterial = Loop(cell: 0, withImpact: 6e6, withoutImpact: 5.9e6, badDebt: 0);
+        outcome = outcome with { Feedback = [material, immaterial] };
         var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
+
+        // The additional liquidations per dollar are (29 - 5.9) / 5.9 = 3.9.
         Assert.Matches("vaults .* 3.9 .* 5.4M USD .* 0 USD", sentence);
         Assert.Equal(2, FeedbackText.GetRows(new ReportData(outcome)).Count());
         Assert.Contains(sentence, HtmlReportTests.Page(outcome), StringComparison.Ordinal);
@@ -26,8 +30,9 @@ public class FeedbackTextTests
     public void The_configuration_is_named_if_it_is_not_the_recommended_one()
     {
         var outcome = SampleOutcome.TwoAxes();
-        outcome = outcome with { Feedback = [Loop(0, 29e6, 0, 5.4e6)] };
-        Assert.Matches("^With the window at 1 minute", Assert.Single(FeedbackText.GetSentences(new ReportData(outcome))));
+        outcome = outcome with { Feedback = [Loop(cell: 0, withImpact: 29e6, withoutImpact: 0, badDebt: 5.4e6)] };
+        var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
+        Assert.Matches("^With the window at 1 minute", sentence);
         var current = outcome with { Campaign = outcome.Campaign with { Current = 0 } };
         Assert.Matches("^In the current", Assert.Single(FeedbackText.GetSentences(new ReportData(current))));
     }
@@ -36,7 +41,8 @@ public class FeedbackTextTests
     public void Price_impact_that_adds_only_bad_debt_is_reported_without_further_liquidations()
     {
         var outcome = SampleOutcome.TwoAxes();
-        outcome = outcome with { Feedback = [Loop(outcome.Frontier.Recommendation!.Cell.Index, 6e6, 6e6, 2e6)] };
+        var choice = outcome.Frontier.Recommendation!.Cell.Index;
+        outcome = outcome with { Feedback = [Loop(choice, withImpact: 6e6, withoutImpact: 6e6, badDebt: 2e6)] };
         var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
         Assert.Matches("2M USD .* 0 USD", sentence);
         Assert.DoesNotContain("liquidations", sentence, StringComparison.Ordinal);
@@ -45,11 +51,16 @@ public class FeedbackTextTests
     [Fact]
     public void An_immaterial_loop_is_omitted()
     {
-        var outcome = SampleOutcome.TwoAxes() with { Feedback = [Loop(0, 6e6, 5.9e6, 0)] };
+        var loop = Loop(cell: 0, withImpact: 6e6, withoutImpact: 5.9e6, badDebt: 0);
+        var outcome = SampleOutcome.TwoAxes() with { Feedback = [loop] };
         Assert.Empty(FeedbackText.GetSentences(new ReportData(outcome)));
         Assert.Empty(FeedbackText.GetRows(new ReportData(outcome)));
     }
 
+    /// <summary>
+    /// Creates a loop from the amounts liquidated with and without price impact, and the bad debt that price impact
+    /// causes. The lower confidence bound of each increase is 90 % of the increase.
+    /// </summary>
     private static FeedbackAttribution Loop(long cell, double withImpact, double withoutImpact, double badDebt)
     {
         var liquidated = new LoopEffect(withImpact, withoutImpact, 0.9 * (withImpact - withoutImpact));

@@ -25,7 +25,9 @@ public class RecommendationTextTests
             Describe("nearest to the ideal", CreateSweep(limit: 37)),
             Describe("least violation", CreateSweep(limit: 20)),
             Describe("stress cases", [.. CreateSweep(limit: 120).Select(Stressed)]),
-            Describe("change from zero", [CreateCell(0, 0, 10, 120), CreateCell(1, 100, 9, 120)]),
+            Describe(
+                "change from zero",
+                [CreateCell(0, badDebt: 0, lag: 10, limit: 120), CreateCell(1, badDebt: 100, lag: 9, limit: 120)]),
         ];
         return Verify(string.Join("\n\n", sections)).UseDirectory("../../Snapshots/Reporting").UseFileName("reasons");
     }
@@ -33,15 +35,19 @@ public class RecommendationTextTests
     private static string Describe(string title, EvaluatedCell[] cells)
     {
         var choice = Recommendation.Create(cells, ["window"], Objectives);
-        return string.Join('\n', [$"# {title}", .. Text.GetReasons(choice), Text.Describe(choice.RunnersUp.Count > 0
+        var alternative = choice.RunnersUp.Count > 0
             ? choice.RunnersUp[0]
-            : RunnerUp.Compare(cells[0], choice.Cell, Objectives))]);
+            : RunnerUp.Compare(cells[0], choice.Cell, Objectives);
+        return string.Join('\n', [$"# {title}", .. Text.GetReasons(choice), Text.Describe(alternative)]);
     }
 
     private static EvaluatedCell[] CreateSweep(double limit) =>
     [
-        CreateCell(0, 200, 5, limit), CreateCell(1, 100, 10, limit), CreateCell(2, 40, 20, limit),
-        CreateCell(3, 34, 40, limit), CreateCell(4, 30, 80, limit),
+        CreateCell(0, badDebt: 200, lag: 5, limit),
+        CreateCell(1, badDebt: 100, lag: 10, limit),
+        CreateCell(2, badDebt: 40, lag: 20, limit),
+        CreateCell(3, badDebt: 34, lag: 40, limit),
+        CreateCell(4, badDebt: 30, lag: 80, limit),
     ];
 
     private static EvaluatedCell CreateCell(long index, double badDebt, double lag, double limit)

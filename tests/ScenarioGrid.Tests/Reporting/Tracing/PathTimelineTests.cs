@@ -23,7 +23,7 @@ public class PathTimelineTests
                 "0d 06:00  lender and other: paused for 2 hours",
                 "end       bad debt 3M USD, beyond the limit of 2M USD",
             ],
-            PathTimeline.Replay(plan, 0, 0).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
+            Replay(plan).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -32,15 +32,15 @@ public class PathTimelineTests
             "     No shock, attack, loss, outage or large price move occurred.",
             "end  bad debt 0 USD, within the limit of 2M USD",
         ],
-        PathTimeline.Replay(Plan("hourlyLoss: 0 USD", ""), 0, 0).Lines);
+        Replay(Plan("hourlyLoss: 0 USD", "")).Lines);
 
     [Fact]
     public void Simultaneous_shocks_and_crises_share_one_line()
     {
-        var timeline = PathTimeline.Replay(Plan("hourlyLoss: 0 USD",
+        var timeline = Replay(Plan("hourlyLoss: 0 USD",
             "{at: 6h, crisis: dai-spike-2020, dai: eth, severity: 0.5}, "
             + "{at: 6h, shock: volatility, market: eth, multiple: 2}, "
-            + "{at: 6h, shock: correlation, market: eth, severity: 0}"), 0, 0);
+            + "{at: 6h, shock: correlation, market: eth, severity: 0}"));
         Assert.Equal(
             "0d 06:00  stress begins: crisis dai-spike-2020 (severity 0.5); volatility on eth (multiple 2)",
             Assert.Single(timeline.Lines, l => l.Contains("stress", StringComparison.Ordinal)));
@@ -49,7 +49,7 @@ public class PathTimelineTests
     [Fact]
     public void The_timeline_of_a_faulty_path_ends_at_the_fault()
     {
-        var timeline = PathTimeline.Replay(Plan("breaksAt: 20", "{at: 40h, shock: volatility, market: eth}"), 0, 0);
+        var timeline = Replay(Plan("breaksAt: 20", "{at: 40h, shock: volatility, market: eth}"));
         Assert.Equal("lender", timeline.Fault?.Instance);
         Assert.Equal(
             [
@@ -64,7 +64,9 @@ public class PathTimelineTests
     public void Losses_take_priority_when_there_are_too_many_events()
     {
         var shocks = Enumerable.Range(8, 30).Select(hour => $"{{at: {hour}h, shock: volatility, market: eth}}");
-        var lines = PathTimeline.Replay(Plan("hourlyLoss: 1M USD", string.Join(", ", shocks)), 0, 0).Lines;
+        var lines = Replay(Plan("hourlyLoss: 1M USD", string.Join(", ", shocks))).Lines;
+
+        // The two extra lines are the note on omitted events and the final result.
         Assert.Equal(PathTimeline.MaxEvents + 2, lines.Count);
         Assert.Equal(2, lines.Count(l => l.Contains("bad debt 3M USD, most", StringComparison.Ordinal)));
         Assert.Matches("^ +[0-9]+ smaller events are omitted$", lines[^2]);
@@ -74,8 +76,8 @@ public class PathTimelineTests
     public void The_reported_start_of_a_shock_includes_the_jitter_of_the_path()
     {
         var plan = Plan("hourlyLoss: 0 USD", "{name: crash, at: 3h, shock: price-jump, market: eth, jitter: 1d}");
-        var moment = plan.GetSchedule([]).Of("crash");
-        var onsets = Enumerable.Range(0, 20).Select(path => plan.GetOnset(moment, path)).ToArray();
+        var crash = plan.GetSchedule([]).Of("crash");
+        var onsets = Enumerable.Range(0, 20).Select(path => plan.GetOnset(crash, path)).ToArray();
         Assert.All(onsets.Index(), onset =>
         {
             var startTick = -1;
@@ -90,6 +92,8 @@ public class PathTimelineTests
         });
         Assert.Equal(onsets.Length, onsets.Distinct().Count());
     }
+
+    private static PathTimeline Replay(ScenarioPlan plan) => PathTimeline.Replay(plan, cell: 0, path: 0);
 
     private static ScenarioPlan Plan(string lender, string stress)
     {
