@@ -29,7 +29,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     public bool IsCluster => false;
 
     public async Task<IReadOnlyList<RunSnapshot>> ListAsync(
-        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken stop)
+        IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken)
     {
         var old = known.ToDictionary(r => r.Summary.Id);
         var all = new List<RunSnapshot>();
@@ -44,7 +44,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         return all;
     }
 
-    public Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken stop) =>
+    public Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken) =>
         RunFolder.OpenAsync(Path.Combine(root, id), catalog);
 
     public Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)

@@ -1,4 +1,4 @@
-using System.SerialiseHeatMap.Json;
+using System.Text.Json;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Summary;
