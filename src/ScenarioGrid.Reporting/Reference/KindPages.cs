@@ -14,6 +14,8 @@ namespace ScenarioGrid.Reporting.Reference;
 /// </summary>
 internal static class KindPages
 {
+    private const string RelativeTiming = "after or with (time it relative to another entry)";
+
     private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "meaning"];
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
@@ -28,7 +30,7 @@ internal static class KindPages
         [
             Fact.FromText("source", crisis.Source),
             Fact.FromText("number", crisis.Id),
-            Fact.FromText("schedule", $"{string.Join(", ", StressTime.Fields)}; after, with"),
+            Fact.FromText("schedule", $"{string.Join(", ", StressTime.Fields)}, {RelativeTiming}"),
         ];
         var roles = FactTable.FromText(
             "roles", ["name", "meaning"], crisis.Roles.Select(r => new[] { r.Name, r.Description }));
@@ -83,8 +85,8 @@ internal static class KindPages
                 Fact.FromText("stress input", shock.StressInput),
                 Fact.FromText(
                     "schedule",
-                    "at (start time), severity (1 is full size, 0 is off), jitter (random delay, as a share of the "
-                    + "start time), scale (2 takes twice as long); after, with"),
+                    "at (start time), severity (1 is full size, 0 is off), jitter (longest random delay), "
+                    + $"scale (2 takes twice as long), {RelativeTiming}"),
             ];
         }
 
@@ -100,7 +102,7 @@ internal static class KindPages
             var resources = string.Join(", ", kind.Parameters.Where(p => p.IsAttackResource).Select(p => p.Name));
             facts.Add(Fact.FromText(
                 "schedule",
-                $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}); after, with"));
+                $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}), {RelativeTiming}"));
         }
 
         return facts;

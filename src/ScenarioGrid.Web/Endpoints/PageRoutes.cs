@@ -114,7 +114,7 @@ internal static class PageRoutes
     {
         if (http.Caller().Role < Role.Submitter)
         {
-            http.RequestServices.GetService<AuditLog>()?.LogDenial(http, "its role may not");
+            http.RequestServices.GetService<AuditLog>()?.LogDenial(http, "the role does not permit it");
             throw new GridException(
                 GridErrorCode.Forbidden, $"a {http.Caller().Role.ToString().ToLowerInvariant()} has read-only access");
         }

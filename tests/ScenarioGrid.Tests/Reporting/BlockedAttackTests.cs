@@ -13,7 +13,7 @@ public class BlockedAttackTests
     [Fact]
     public void An_attack_that_arbitrage_hides_is_reported_with_a_remedy()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
         Assert.Equal((0, true), (data.Reported!.Index, data.Reported.Passes));
         Assert.Matches("^pump never started: .*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
@@ -23,7 +23,7 @@ public class BlockedAttackTests
     [Fact]
     public void The_expected_cost_of_an_attack_allows_for_arbitrage()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-plan")));
         Assert.False(data.Reported!.Passes);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));
@@ -39,7 +39,7 @@ public class BlockedAttackTests
     {
         static double Cost(string holdTime)
         {
-            var campaign = CampaignRuns.Read("disarmed-venue", $"pump.holdTime={holdTime}");
+            var campaign = CampaignRuns.Read("infeasible-attack-venue", $"pump.holdTime={holdTime}");
             return Mean(new ReportData(CampaignRuns.RunAllCells(campaign)), cell: 1, "pump.expectedCost");
         }
 
@@ -50,7 +50,7 @@ public class BlockedAttackTests
     [Fact]
     public void An_attack_that_exceeds_the_horizon_is_reported()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-plan", "scenario.horizon=35m")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-plan", "scenario.horizon=35m")));
         Assert.Matches("^pump could not succeed: .*horizon", Assert.Single(GetSentences(data)));
     }
 

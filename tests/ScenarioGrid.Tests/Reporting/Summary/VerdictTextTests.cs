@@ -33,7 +33,7 @@ public class VerdictTextTests
     [Fact]
     public void A_run_with_an_infeasible_attack_is_reported_as_not_tested()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("disarmed-venue")));
+        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
         Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
         Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", VerdictText.GetHeadline(data));
     }
