@@ -7,34 +7,41 @@ namespace ScenarioGrid.Models.Balancers;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds, over the V venues that are up. T_v is the value of a venue's
-/// reserves. Its demand f_v is the orders and volume of a tick, smoothed with half-life demandHalfLife. The
-/// root-mean-square target smooths the squared demand instead:
+/// The equations apply per path and tick of h seconds, over the n venues that are up. T(v) is the value of the reserves
+/// of venue v. Its demand f(v) is its trading volume per tick, smoothed with the half-life demandHalfLife. The
+/// root-mean-square target smooths the squared volume and takes the root. The equal target gives every venue the weight
+/// 1/n.
 /// </para>
 /// <code>
-/// total     = sum T_v + in flight   target_v = total w_v,   w_v = 1/V, or k/V + (1 - k) f_v/sum f, f or rms(f)
-/// gap_v     = target_v - T_v
-/// moving    starts when any |gap_v| exceeds band * target_v, stops when all are below a tenth of that, and requires
-///           2 sum f_v^2 (1/T_v - 1/target_v) * horizon/h > cost * total to move    (always true if horizon is none)
-/// taken_v   = (1 - exp(-speed h)) * max(-gap_v, 0), at most outflowLimit * T_v
-/// in flight grows by taken * (1 - cost) and arrives after delay + bridge.delay, at most delayMax
-/// placed_v  = arrived * max(gap_v, 0)/sum max(gap, 0)      amounts that a venue rejects are retried
+/// weight(v)    = minShare / n + (1 - minShare) * f(v) / sum of f
+/// target(v)    = weight(v) * (sum of T + value in flight)
+/// gap(v)       = target(v) - T(v)
+/// withdrawn(v) = min((1 - exp(-speed * h)) * max(-gap(v), 0), outflowLimit * T(v))
+/// deposited(v) = value arrived * max(gap(v), 0) / sum of max(gap, 0)
+/// saving       = 2 * sum of f(v)^2 * (1 / T(v) - 1 / target(v))
 /// </code>
 /// <para>
+/// Rebalancing starts when any gap exceeds the share band of its target, and stops when all are below a tenth of that.
+/// The saving is the slippage avoided per tick. Over the horizon, it must exceed the cost of the transfers. Withdrawn
+/// value, less that cost, arrives after the delay plus the bridge's delay, but no later than maxDelay. Deposits that a
+/// venue rejects are retried.
+/// </para>
+/// <para>
 /// Liquidity in flight is unavailable for trading. It is held as a dollar value, so price moves do not affect it.
-/// Transfers that leave within 1/47 of delayMax (or one tick, if that is longer) are batched. The model assumes at most
+/// Transfers that leave within 1/47 of maxDelay (or one tick, if that is longer) are batched. The model assumes at most
 /// one rebalancer per venue.
 /// </para>
 /// <para>
 /// Orders are routed to liquidity and liquidity follows demand, so random fluctuations could empty one venue after
-/// another. To prevent this, every venue keeps the fraction k of an equal share.
+/// another. To prevent this, every venue keeps the fraction minShare of an equal share.
 /// </para>
 /// <para>
-/// Slippage in a constant-product pool costs f^2/y with y = T/2. By the Cauchy-Schwarz inequality, the allocation that
+/// Slippage in a constant-product pool costs 2 * f^2 / T. By the Cauchy-Schwarz inequality, the allocation that
 /// minimises total slippage is proportional to demand.
 /// </para>
 /// <para>
-/// Source: derived for ScenarioGrid. The (s, S) rule follows Scarf, "The optimality of (s, S) policies" (1960).
+/// Source: derived for ScenarioGrid. The separate levels for starting and stopping follow Scarf, "The optimality of (s,
+/// S) policies" (1960).
 /// </para>
 /// </remarks>
 [Component("liquidity-rebalancer", Family.Balancers)]
@@ -42,12 +49,12 @@ namespace ScenarioGrid.Models.Balancers;
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {
     private const int MaxVenues = 16;
-    private const int Slots = 48;
+    private const int BatchCount = 48;
     private const double StopBandShare = 0.1;
 
     private double _demandWeight;
     private double _closeShare;
-    private double _slotSeconds;
+    private double _batchSeconds;
 
     /// <summary>The target allocation of liquidity across venues.</summary>
     public enum Rule
@@ -68,7 +75,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         public Rule Target { get; init; } = Rule.Demand;
 
         /// <summary>
-        /// Fraction k of an equal share that a venue keeps regardless of its demand (assumed, not calibrated).
+        /// Fraction of an equal share that a venue keeps regardless of its demand (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> MinShare { get; init; } = new(0.2);
 
@@ -148,7 +155,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: MaxVenues);
 
     /// <summary>Value in transit, grouped by departure time.</summary>
-    public RingBuffer<Usd> InTransit { get; } = new(Slots);
+    public RingBuffer<Usd> InTransit { get; } = new(BatchCount);
 
     /// <summary>True while liquidity is being moved.</summary>
     public FlagLane IsMoving { get; } = FlagLane.State();
@@ -175,8 +182,8 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     {
         _demandWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandHalfLife);
         _closeShare = -LaneMath.Expm1(-p.Speed * tick.Years);
-        _slotSeconds = Math.Max(tick.Seconds, p.MaxDelay / (Slots - 1));
-        InTransit.Begin(tick, _slotSeconds);
+        _batchSeconds = Math.Max(tick.Seconds, p.MaxDelay / (BatchCount - 1));
+        InTransit.Begin(tick, _batchSeconds);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -219,13 +226,13 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         InTransit[0, i] += totalWithdrawn - MovingCost[i];
         var delay = p.Delay + Vec.Max(BridgeDelay[i], 0);
         var inTransit = Vec.Zero;
-        for (var row = 0; row < Slots; row++)
+        for (var row = 0; row < BatchCount; row++)
         {
-            ref var slot = ref InTransit.Slots[row, i];
-            var hasArrived = delay <= InTransit.GetAge(row) * _slotSeconds;
-            arrived += Vec.Where(hasArrived, slot);
-            slot = Vec.Where(!hasArrived, slot);
-            inTransit += slot;
+            ref var batch = ref InTransit.Slots[row, i];
+            var hasArrived = delay <= InTransit.GetAge(row) * _batchSeconds;
+            arrived += Vec.Where(hasArrived, batch);
+            batch = Vec.Where(!hasArrived, batch);
+            inTransit += batch;
         }
 
         InFlight[i] = inTransit + arrived;
@@ -238,9 +245,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         for (var v = 0; v < value.Length; v++)
         {
             value[v] = VenueBase[v][i] * VenueSpot[v][i] + VenueQuote[v][i];
-            var now = Vec.Max(VenueVolume[v][i], VenueProceeds[v][i] + VenueSpent[v][i]);
-            now = p.Target == Rule.RootMeanSquare ? now * now : now;
-            Demand[v, i] += _demandWeight * (now - Demand[v, i]);
+            var volume = Vec.Max(VenueVolume[v][i], VenueProceeds[v][i] + VenueSpent[v][i]);
+            volume = p.Target == Rule.RootMeanSquare ? volume * volume : volume;
+            Demand[v, i] += _demandWeight * (volume - Demand[v, i]);
             squaredDemand[v] = p.Target == Rule.RootMeanSquare ? Demand[v, i] : Demand[v, i] * Demand[v, i];
         }
     }
@@ -264,9 +271,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         for (var v = 0; v < value.Length; v++)
         {
             // If there is no demand at all, the venues get equal weights.
-            var equal = 1 / count;
-            var weight = Vec.Select(weights > 0, gap[v] / weights, equal);
-            weight += p.MinShare * (equal - weight);
+            var equalShare = 1 / count;
+            var weight = Vec.Select(weights > 0, gap[v] / weights, equalShare);
+            weight += p.MinShare * (equalShare - weight);
             var target = total * weight;
             gap[v] = Vec.Where(IsUp(v, i), target - value[v]);
             maxRelativeGap = Vec.Max(maxRelativeGap, Vec.Where(target > 0, Vec.Abs(gap[v]) / target));
@@ -285,15 +292,15 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         Vec deficit = 0;
         Vec surplus = 0;
         Vec saved = 0;
-        Vec up = 0;
+        Vec upCount = 0;
         for (var v = 0; v < gap.Length; v++)
         {
             deficit += Vec.Max(gap[v], 0);
             surplus += Vec.Max(-gap[v], 0);
             var target = value[v] + gap[v];
-            var counts = (value[v] > 0) & (target > 0);
-            saved += Vec.Where(counts, 2 * squaredDemand[v] * (1 / value[v] - 1 / target));
-            up += IsUp(v, i).ToIndicator();
+            var hasLiquidity = (value[v] > 0) & (target > 0);
+            saved += Vec.Where(hasLiquidity, 2 * squaredDemand[v] * (1 / value[v] - 1 / target));
+            upCount += IsUp(v, i).ToIndicator();
         }
 
         var paysBack = saved * (p.Horizon / seconds) > p.Cost * surplus;
@@ -301,8 +308,8 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         moves = p.Horizon.IsNone ? moves : moves & paysBack;
         for (var v = 0; v < gap.Length; v++)
         {
-            var evenly = Vec.Where(IsUp(v, i), 1 / up);
-            var share = Vec.Select(deficit > 0, Vec.Max(gap[v], 0) / deficit, evenly);
+            var equalShare = Vec.Where(IsUp(v, i), 1 / upCount);
+            var share = Vec.Select(deficit > 0, Vec.Max(gap[v], 0) / deficit, equalShare);
             var outflow = Vec.Min(_closeShare * Vec.Max(-gap[v], 0), p.OutflowLimit * value[v]);
             var inflow = Vec.Where(Offered[i] > 0, Offered[i] * share);
             Flow[v][i] = inflow - Vec.Where(moves & (inflow <= 0), outflow);

@@ -12,18 +12,22 @@ namespace ScenarioGrid.Models.Balancers;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick, over the venues that are up. A venue is treated as a constant-product pool
-/// with its reserves, unless it publishes <c>curve</c> 1. In that case its depth ladder is used:
+/// The router describes a constant-product pool by its reserves. Any other venue publishes a depth ladder, which lists
+/// the input that moves its price by each of a fixed set of distances. In each tick, the policy splits the order into
+/// legs, one for each venue that is up, using the quotes of the last refresh. The optimal policy equalises the marginal
+/// prices.
 /// </para>
 /// <code>
-/// order     = new + retry * backlog                          the backlog is retried with probability retryProbability
-/// split     = policy(order; quotes of the last refresh)      optimal: equal marginal prices (see OptimalSplit)
-/// leg       = min(leg, size at which its marginal price is (1 - slippageLimit) of the best pre-trade quote,
-///                 capacity * inclusion of the venue's chain)
-/// backlog'  = backlog + new - sum of legs; amounts that venues leave unfilled are added in the next tick
-/// regret    = 1 - out(split)/out(optimal split of the same amount), both on the latest quotes
-/// congestion-aware: optimal for prices times 1 - volatility sqrt(delay) sqrt(2/pi), less the gas of each venue's chain
+/// order        = new orders + retry * backlog
+/// next backlog = backlog + new orders - sum of the legs
+/// regret       = 1 - output of the legs / output of the optimal split of the same amount
 /// </code>
+/// <para>
+/// The backlog is retried with probability retryProbability. Amounts that venues leave unfilled return to it in the
+/// next tick. Regret is evaluated on the latest quotes. A leg stops where its marginal price is slippageLimit below the
+/// best pre-trade quote, or at the venue's capacity. The congestion-aware policy splits optimally after deducting each
+/// chain's gas cost and the cost of its delay.
+/// </para>
 /// <para>
 /// There are two order classes. Liquidations (<c>sell</c>, <c>buy</c>) have priority and their own slippage limit. User
 /// orders (<c>userSell</c>, <c>userBuy</c>) get the remaining capacity at the remaining prices, and have a separate
@@ -215,6 +219,7 @@ public sealed class OptimalRouter : Component
     [SkipLocalsInit]
     protected override void Step(in Tick tick, int i)
     {
+        // Ladders, capacities and delay costs need the general solver, which takes more scratch memory.
         var isGeneral = Venues.HasLadders || !_p.Capacity.IsNone || _p.Policy == SplitRule.CongestionAware;
         Span<Vec> scratch = stackalloc Vec[OptimalSplit.ScratchPerVenue * Venues.Count];
         Span<Vec> general = stackalloc Vec[isGeneral ? OptimalSplit.GeneralPerVenue * Venues.Count : 0];
@@ -230,7 +235,7 @@ public sealed class OptimalRouter : Component
     private void Settle(int i)
     {
         // The spot price and fee have not been updated since the legs were sent.
-        var before = MergedVenues.Spot[i];
+        var spotBefore = MergedVenues.Spot[i];
         var gamma = 1 - MergedVenues.Fee[i];
         Vec sold = 0;
         Vec paid = 0;
@@ -244,11 +249,13 @@ public sealed class OptimalRouter : Component
             paid += proceeds;
             spent += quote;
             bought += baseBought;
-            Cost[venue][i] = (baseSold - baseBought) * before + (quote - proceeds);
+            Cost[venue][i] = (baseSold - baseBought) * spotBefore + (quote - proceeds);
         }
 
-        var average = AverageSellPrice[i] = Vec.Select(sold > 0, paid / sold, before * gamma);
-        var averagePaid = AverageBuyPrice[i] = Vec.Select(bought > 0, spent / bought, before / gamma);
+        var averageSellPrice = Vec.Select(sold > 0, paid / sold, spotBefore * gamma);
+        var averageBuyPrice = Vec.Select(bought > 0, spent / bought, spotBefore / gamma);
+        AverageSellPrice[i] = averageSellPrice;
+        AverageBuyPrice[i] = averageBuyPrice;
 
         // Fills are allocated to liquidations first and then to user orders.
         var inFlightBase = RoutedOrders.InFlightBase[i];
@@ -257,16 +264,18 @@ public sealed class OptimalRouter : Component
         var liquidationSpent = Vec.Min(spent, inFlightQuote);
         SellFill[i] = OrderFill.Share(liquidated, inFlightBase + RoutedOrders.BacklogBase[i]);
         BuyFill[i] = OrderFill.Share(liquidationSpent, inFlightQuote + RoutedOrders.BacklogQuote[i]);
-        RoutedOrders.Settle(i, new Fill(liquidated, Vec.Where(sold > 0, paid * (liquidated / sold))),
-            new Fill(liquidationSpent, Vec.Where(spent > 0, bought * (liquidationSpent / spent))));
-        var lost = Vec.Max(Vec.Where(liquidated > 0, 1 - average / before),
-            Vec.Where(liquidationSpent > 0, 1 - before / averagePaid));
-        Slippage[i] = Vec.Clamp(lost, 0, 1);
+        var liquidationSales = new Fill(liquidated, Vec.Where(sold > 0, paid * (liquidated / sold)));
+        var liquidationBuys = new Fill(liquidationSpent, Vec.Where(spent > 0, bought * (liquidationSpent / spent)));
+        RoutedOrders.Settle(i, liquidationSales, liquidationBuys);
+        var sellSlippage = Vec.Where(liquidated > 0, 1 - averageSellPrice / spotBefore);
+        var buySlippage = Vec.Where(liquidationSpent > 0, 1 - spotBefore / averageBuyPrice);
+        Slippage[i] = Vec.Clamp(Vec.Max(sellSlippage, buySlippage), 0, 1);
         if (((User.InFlightBase[i] + User.InFlightQuote[i]) + (User.SoldBase[i] + User.SpentQuote[i]) > 0).Any)
         {
-            var rest = sold - liquidated;
-            var restSpent = spent - liquidationSpent;
-            User.Settle(i, new Fill(rest, rest * average), new Fill(restSpent, restSpent / averagePaid));
+            var userSold = sold - liquidated;
+            var userSpent = spent - liquidationSpent;
+            var userSales = new Fill(userSold, userSold * averageSellPrice);
+            User.Settle(i, userSales, new Fill(userSpent, userSpent / averageBuyPrice));
         }
     }
 
@@ -274,7 +283,8 @@ public sealed class OptimalRouter : Component
     {
         var isUp = ChainIsUp[i];
         Vec retry = _p.RetryProbability < 1
-            ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryProbability, _p.Retry) : _p.Retry;
+            ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryProbability, _p.Retry)
+            : _p.Retry;
         CancelUserOrders(tick, i);
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
         var (userSell, userBuy) = User.AmountsToSend(i, isUp, retry);
@@ -312,8 +322,8 @@ public sealed class OptimalRouter : Component
         var oldQuote = RoutedOrders.BacklogQuote[i];
         RoutedOrders.Send(i, sales.Sent, purchases.Sent);
         User.Send(i, sales.UserSent, purchases.UserSent);
-        var rest = RoutedOrders.BacklogBase[i];
-        if ((oldBase + oldQuote + rest + LateLiquidations[i] + BacklogWaitProduct[i] > 0).None)
+        var backlog = RoutedOrders.BacklogBase[i];
+        if ((oldBase + oldQuote + backlog + LateLiquidations[i] + BacklogWaitProduct[i] > 0).None)
         {
             return;
         }
@@ -322,21 +332,21 @@ public sealed class OptimalRouter : Component
         var lateBase = Vec.Min(oldBase, sales.Sent);
         LateLiquidations[i] = lateBase * MergedVenues.Spot[i] + Vec.Min(oldQuote, purchases.Sent);
         var carriedWait = Vec.Where(oldBase > 0, BacklogWaitProduct[i] * (1 - lateBase / oldBase));
-        BacklogWaitProduct[i] = Vec.Where(rest > 0, carriedWait + tick.Seconds * rest);
-        Lateness[i] = Vec.Where(rest > 0, BacklogWaitProduct[i] / rest);
+        BacklogWaitProduct[i] = Vec.Where(backlog > 0, carriedWait + tick.Seconds * backlog);
+        Lateness[i] = Vec.Where(backlog > 0, BacklogWaitProduct[i] / backlog);
     }
 
     /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
-    private SideResult Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec users)
+    private SideResult Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec userOrder)
     {
         Vec sent = 0;
         Vec userSent = 0;
         Vec residual = 0;
-        Vec largest = 0;
-        Vec squares = 0;
+        Vec largestShare = 0;
+        Vec squaredShares = 0;
         LaneList legs = isSell ? Sales.Order : Purchases.Order;
         split.Amounts.Clear();
-        if ((order + users > 0).None)
+        if ((order + userOrder > 0).None)
         {
             legs.Set(i, split.Amounts);
             return default;
@@ -350,48 +360,53 @@ public sealed class OptimalRouter : Component
             sent = split.TotalIn();
         }
 
-        if ((users > 0).Any)
+        if ((userOrder > 0).Any)
         {
-            var userResidual = SplitUsers(split, tick, i, isSell, sent, users);
-            residual = Vec.Select(users > 0, Vec.Max(residual, userResidual), residual);
+            var userResidual = SplitUsers(split, tick, i, isSell, sent, userOrder);
+            residual = Vec.Select(userOrder > 0, Vec.Max(residual, userResidual), residual);
             userSent = Vec.Max(split.TotalIn() - sent, 0);
         }
 
         legs.Set(i, split.Amounts);
-        var all = sent + userSent;
+        var totalSent = sent + userSent;
         foreach (var amount in split.Amounts)
         {
-            var share = Vec.Where(all > 0, amount / all);
-            largest = Vec.Max(largest, share);
-            squares += share * share;
+            var share = Vec.Where(totalSent > 0, amount / totalSent);
+            largestShare = Vec.Max(largestShare, share);
+            squaredShares += share * share;
         }
 
         // Reloading the venues leaves the amounts unchanged, so the same legs are evaluated against the latest quotes.
         Venues.LoadInto(split, i, isSell, isLatest: true);
         var actual = split.TotalOut();
-        split.Solve(all);
+        split.Solve(totalSent);
         var best = split.TotalOut();
         var loss = Vec.Max(best - actual, 0);
-        var any = (all > 0) & (best > 0);
-        Hhi[i] = Vec.Select(any, squares, Hhi[i]);
-        return new SideResult(sent, userSent, Vec.Where(any, loss / best), Vec.Where(any, loss),
-            Vec.Where(any, Vec.Min(largest, 1)), residual);
+        var hasOutput = (totalSent > 0) & (best > 0);
+        Hhi[i] = Vec.Select(hasOutput, squaredShares, Hhi[i]);
+        return new SideResult(
+            sent,
+            userSent,
+            Regret: Vec.Where(hasOutput, loss / best),
+            Loss: Vec.Where(hasOutput, loss),
+            Share: Vec.Where(hasOutput, Vec.Min(largestShare, 1)),
+            residual);
     }
 
     /// <summary>Adds the users' legs to those of liquidations in <see cref="OptimalSplit.Amounts"/>.</summary>
-    private Vec SplitUsers(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec sent, Vec users)
+    private Vec SplitUsers(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec sent, Vec userOrder)
     {
         Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
         split.Amounts.CopyTo(liquidationLegs);
 
         // The optimal split of both classes, less the liquidation legs, is the optimal split of the user orders.
-        var together = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
-        var order = together ? sent + users : users;
+        var isSplitJointly = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
+        var order = isSplitJointly ? sent + userOrder : userOrder;
         Venues.LoadInto(split, i, isSell, Venues.IsFresh);
         var residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
         for (var v = 0; v < split.Venues; v++)
         {
-            split.Amounts[v] += together ? 0 : liquidationLegs[v];
+            split.Amounts[v] += isSplitJointly ? 0 : liquidationLegs[v];
         }
 
         Limit(split, i, isSell, _p.UserSlippageLimit);
@@ -402,7 +417,7 @@ public sealed class OptimalRouter : Component
             added += split.Amounts[v];
         }
 
-        var scale = Vec.Where(users > 0, Vec.Select(added > users, users / added, 1));
+        var scale = Vec.Where(userOrder > 0, Vec.Select(added > userOrder, userOrder / added, 1));
         for (var v = 0; v < split.Venues; v++)
         {
             split.Amounts[v] = split.Amounts[v] * scale + liquidationLegs[v];

@@ -7,13 +7,14 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path. The volatility multiplier v, the systemic jumps and the price feedback are common
-/// to all markets.
+/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The Brownian motions W1 and W2
+/// have the correlation leverage. Jumps arrive at the rate jumpIntensity * v^2, and their log sizes are normal. k is
+/// the mean relative change of the price in one jump. Systemic jumps and price impact are added as in every market.
 /// </para>
 /// <code>
-/// dx = mu dt - v^2 (V/2 + lambda k) dt + v sqrt(V) dWx + J dN,   N ~ Poisson(lambda v^2 D) per tick, J ~ N(m, d^2)
-/// dV = k (theta - V) dt + xi sqrt(V) dWv,   d[Wx, Wv] = rho dt
-/// k  = exp(m + d^2/2) - 1 in the first line (mean relative jump); in the second, k is the speed of mean reversion
+/// dx = drift * dt - v^2 * (V / 2 + jumpIntensity * k) * dt + v * sqrt(V) * dW1 + jumps
+/// dV = meanReversion * (varianceMean - V) * dt + volatilityOfVariance * sqrt(V) * dW2
+/// k  = exp(jumpMean + jumpVolatility^2 / 2) - 1
 /// </code>
 /// <para>
 /// The diffusion is the same as in <see cref="HestonMarket"/>, and the jumps are the same as in

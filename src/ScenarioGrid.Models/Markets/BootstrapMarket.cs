@@ -9,14 +9,14 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// This is the stationary block bootstrap, applied per path and bar. The series has n bars, and the mean block length
-/// is l bars.
+/// This is the stationary block bootstrap. After each bar, a new block starts with probability (length of a bar) /
+/// block, at a random bar that all bootstrap markets share. Otherwise the next bar of the series follows, and the first
+/// bar follows the last. A bar with the log return r changes the log price x as follows, where v is the volatility
+/// multiplier of shocks and the means are over all bars:
 /// </para>
 /// <code>
-/// b' = b + 1, wrapping around after the last bar  with probability 1 - 1/l
-///    = uniform among all n bars                   otherwise; all bootstrap markets draw the same bar
-///    = 1 + uniform among the (match n) bars nearest to b in realised volatility         instead, if match is below 1
-/// x += scale v r(b') - v m - v^2 (ln mean exp(scale r) - m),   m = mean scale r
+/// m  = mean(scale * r)
+/// x += v * scale * r - v * m - v^2 * (ln(mean(exp(scale * r))) - m)
 /// </code>
 /// <para>
 /// The last two terms apply only when centre is on. They ensure that a randomly drawn bar leaves the expected price
@@ -95,7 +95,7 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
     protected override void BeginTick(in Tick tick)
     {
         MarketPrice.Begin(tick, RecordedBars.Risk);
-        RecordedBars.Begin(tick, 0);
+        RecordedBars.Begin(tick, delaySeconds: 0);
         if (p.Centre)
         {
             _growth ??= Series.LogGrowth(p.Scale);
@@ -111,8 +111,9 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
             RecordedBars.StartBar(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
         }
 
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        MarketPrice.Publish(tick, i, x - v * (_mean + v * _convexity) + RecordedBars.Move(i, v, z), z);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        var centring = multiple * (_mean + multiple * _convexity);
+        MarketPrice.Publish(tick, i, logPrice - centring + RecordedBars.Move(i, multiple, normal), normal);
         MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 
@@ -131,9 +132,13 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
         double count = Series.Count;
         var uniform = tick.SharedUniform(BarDraws + 2 * number + 1, i);
         var anyBar = Vec.Floor(uniform * count);
-        return p.Match >= 1
-            ? anyBar
-            : Vec.Select(bar < 0, anyBar,
-                Series.VolatilityRanking.DrawNextBar(Vec.Max(bar, 0), uniform, (int)(0.5 * p.Match * count)));
+        if (p.Match >= 1)
+        {
+            return anyBar;
+        }
+
+        var maxRankDistance = (int)(0.5 * p.Match * count);
+        var similarBar = Series.VolatilityRanking.DrawNextBar(Vec.Max(bar, 0), uniform, maxRankDistance);
+        return Vec.Select(bar < 0, anyBar, similarBar);
     }
 }

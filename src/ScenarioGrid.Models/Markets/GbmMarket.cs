@@ -8,11 +8,11 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equation applies to each path over a tick of D years. The volatility multiplier v, the normal shock Z, the
-/// systemic jumps and the price feedback are common to all markets.
+/// The log price x changes as follows in a tick of D years. v is the volatility multiplier of shocks, and Z is a
+/// standard normal draw. Systemic jumps and price impact are added as in every market.
 /// </para>
 /// <code>
-/// x += mu D - v^2 sigma^2 D / 2 + v sigma sqrt(D) Z,   price = spot exp(x + logShift)
+/// x += drift * D - (v * volatility)^2 * D / 2 + v * volatility * sqrt(D) * Z
 /// </code>
 /// <para>
 /// The step is exact for any tick length. Hourly ETH returns have a tail index of 2.8, so this model, which has no
@@ -50,7 +50,7 @@ public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        MarketPrice.Publish(tick, i, x + v * _deviation * z, z);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        MarketPrice.Publish(tick, i, logPrice + multiple * _deviation * normal, normal);
     }
 }

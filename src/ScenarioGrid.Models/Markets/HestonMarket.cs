@@ -9,17 +9,19 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path. The volatility multiplier v, the systemic jumps and the price feedback are common
-/// to all markets.
+/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The Brownian motions W1 and W2
+/// have the correlation leverage. Systemic jumps and price impact are added as in every market.
 /// </para>
 /// <code>
-/// dx = mu dt - v^2 V/2 dt + v sqrt(V) dWx
-/// dV = k (theta - V) dt + xi sqrt(V) dWv,   d[Wx, Wv] = rho dt
+/// dx = drift * dt - v^2 * V / 2 * dt + v * sqrt(V) * dW1
+/// dV = meanReversion * (varianceMean - V) * dt + volatilityOfVariance * sqrt(V) * dW2
 /// </code>
-/// <para>One tick is one step of Andersen's quadratic-exponential scheme with martingale correction
+/// <para>
+/// One tick is one step of Andersen's quadratic-exponential scheme with martingale correction
 /// (<see cref="QuadraticExponential"/>). The campaign's correlation between two markets also applies to their
-/// variances. The correlation of their returns is therefore the campaign's correlation times rho1 rho2 + sqrt((1 -
-/// rho1^2)(1 - rho2^2)). This factor is 1 if both markets have the same leverage rho.</para>
+/// variances. For markets with the leverages a and b, the correlation of the returns is therefore the campaign's
+/// correlation times a * b + sqrt((1 - a^2) * (1 - b^2)). This factor is 1 if the leverages are equal.
+/// </para>
 /// <para>Source: S. L. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
 /// Studies 6 (1993), equations 1 and 4. The defaults are for ETH and are assumed, not calibrated.</para>
 /// </remarks>

@@ -9,20 +9,21 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path over a tick of D years. The volatility multiplier v, the normal shock Z, the
-/// systemic jumps and the price feedback are common to all markets.
+/// The log price x changes as follows in a tick of D years. v is the volatility multiplier of shocks, and Z is a
+/// standard normal draw. Each of the N jumps is upward with probability upShare. Its log size is exponential with the
+/// rate upRate or downRate. k is the mean relative change of the price in one jump. Systemic jumps and price impact are
+/// added as in every market.
 /// </para>
 /// <code>
-/// N  ~ Poisson(lambda v^2 D)
-/// Y  = E / eta1 with probability p, else -E / eta2,   E = -ln U, with one uniform variate per jump
-/// x += mu D - v^2 (sigma^2/2 + lambda k) D + v sigma sqrt(D) Z + Y1 + ... + YN
-/// k  = p eta1/(eta1 - 1) + q eta2/(eta2 + 1) - 1,     q = 1 - p
+/// N  ~ Poisson(jumpIntensity * v^2 * D)
+/// k  = upShare * upRate / (upRate - 1) + (1 - upShare) * downRate / (downRate + 1) - 1
+/// x += drift * D - v^2 * (volatility^2 / 2 + jumpIntensity * k) * D
+/// x += v * volatility * sqrt(D) * Z + sum of the N jumps
 /// </code>
 /// <para>
-/// The step is exact for any tick length. Each jump is drawn separately, which is equivalent to splitting the count
-/// binomially and summing two gamma variables. The first jump of a tick is correlated with other markets through a
-/// second factor, and further jumps are independent. A jump of -0.69 halves the price. With the default eta2 of 15, one
-/// downward jump in 30,000 is that large. With an eta2 of 5, one in 32 is.
+/// The step is exact for any tick length. Each jump is drawn separately. The first jump of a tick is correlated with
+/// other markets through a second factor, and further jumps are independent. A jump of -0.69 halves the price. With the
+/// default downRate of 15, one downward jump in 30,000 is that large. With a downRate of 5, one in 32 is.
 /// </para>
 /// <para>Source: S. G. Kou, "A jump-diffusion model for option pricing", Management Science 48 (2002), equations 1 and
 /// 2. The defaults are assumed, not calibrated, but are close to a fit of normal jumps to daily ETH returns,
@@ -37,7 +38,7 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
     private readonly ProcessRisk _risk = ComputeRisk(p);
 
     private double _deviation;
-    private double _count;
+    private double _jumpsPerTick;
 
     public sealed record Parameters
     {
@@ -73,21 +74,23 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
     {
         MarketPrice.Begin(tick, _risk);
         _deviation = p.Volatility * Math.Sqrt(tick.Years);
-        _count = p.JumpIntensity * tick.Years;
+        _jumpsPerTick = p.JumpIntensity * tick.Years;
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        var n = _count > 0 ? NormalJumps.DrawSharedCount(tick, i, _count * v * v) : 0;
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        var jumpCount = _jumpsPerTick > 0
+            ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * multiple * multiple)
+            : 0;
         Vec jumps = 0;
-        for (var jump = 0; (n > jump).Any; jump++)
+        for (var jump = 0; (jumpCount > jump).Any; jump++)
         {
             var probability = jump == 0 ? Gaussian.Cdf(MarketPrice.Normal[1, i]) : tick.Uniform(JumpStreams + jump, i);
-            jumps += Vec.Where(n > jump, JumpQuantile(probability));
+            jumps += Vec.Where(jumpCount > jump, JumpQuantile(probability));
         }
 
-        MarketPrice.Publish(tick, i, x + v * _deviation * z + jumps, z);
+        MarketPrice.Publish(tick, i, logPrice + multiple * _deviation * normal + jumps, normal);
     }
 
     /// <summary>Returns the quantile of the log jump size for a probability.</summary>
@@ -102,11 +105,12 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
 
     private static ProcessRisk ComputeRisk(Parameters p)
     {
-        var q = 1 - p.UpShare;
-        var up = 1 / p.UpRate;
-        var down = 1 / p.DownRate;
+        var downShare = 1 - p.UpShare;
+        var meanUp = 1 / p.UpRate;
+        var meanDown = 1 / p.DownRate;
         var diffusion = p.Volatility * p.Volatility;
-        return new(diffusion + 2 * p.JumpIntensity * (p.UpShare * up * up + q * down * down),
-            diffusion / 2 + p.JumpIntensity * (p.UpShare / (p.UpRate - 1) - q / (p.DownRate + 1)));
+        var jumpVariance = 2 * p.JumpIntensity * (p.UpShare * meanUp * meanUp + downShare * meanDown * meanDown);
+        var jumpGrowth = p.JumpIntensity * (p.UpShare / (p.UpRate - 1) - downShare / (p.DownRate + 1));
+        return new(diffusion + jumpVariance, diffusion / 2 + jumpGrowth);
     }
 }

@@ -9,13 +9,17 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path over a tick of D years. The volatility multiplier v, the normal shock Z, the
-/// systemic jumps and the price feedback are common to all markets.
+/// The log price x changes as follows in a tick of D years. v is the volatility multiplier of shocks. Z and Z' are
+/// standard normal draws, both correlated across markets. The number N of jumps is drawn from a uniform variate that
+/// all markets share, and J is their sum. k is the mean relative change of the price in one jump. Systemic jumps and
+/// price impact are added as in every market.
 /// </para>
 /// <code>
-/// N  ~ Poisson(lambda v^2 D)                        drawn from one uniform variate that all markets share
-/// J  = N m + sqrt(N) d Z'                           Z' is correlated across markets like Z
-/// x += mu D - v^2 (sigma^2/2 + lambda k) D + v sigma sqrt(D) Z + J,   k = exp(m + d^2/2) - 1
+/// N  ~ Poisson(jumpIntensity * v^2 * D)
+/// J  = N * jumpMean + sqrt(N) * jumpVolatility * Z'
+/// k  = exp(jumpMean + jumpVolatility^2 / 2) - 1
+/// x += drift * D - v^2 * (volatility^2 / 2 + jumpIntensity * k) * D
+/// x += v * volatility * sqrt(D) * Z + J
 /// </code>
 /// <para>Source: R. C. Merton, "Option pricing when underlying stock returns are discontinuous", Journal of Financial
 /// Economics 3 (1976).
@@ -30,7 +34,7 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
     private readonly ProcessRisk _risk = ComputeRisk(p, new(p.JumpMean, p.JumpVolatility));
 
     private double _deviation;
-    private double _count;
+    private double _jumpsPerTick;
 
     public sealed record Parameters
     {
@@ -67,14 +71,16 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
     {
         MarketPrice.Begin(tick, _risk);
         _deviation = p.Volatility * Math.Sqrt(tick.Years);
-        _count = p.JumpIntensity * tick.Years;
+        _jumpsPerTick = p.JumpIntensity * tick.Years;
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        var n = _count > 0 ? NormalJumps.DrawSharedCount(tick, i, _count * v * v) : 0;
-        MarketPrice.Publish(tick, i, x + _jumps.LogReturn(v * _deviation, n, z), z);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        var jumpCount = _jumpsPerTick > 0
+            ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * multiple * multiple)
+            : 0;
+        MarketPrice.Publish(tick, i, logPrice + _jumps.LogReturn(multiple * _deviation, jumpCount, normal), normal);
     }
 
     private static ProcessRisk ComputeRisk(Parameters p, NormalJumps jumps) => new(

@@ -8,12 +8,14 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path and tick. N is the mean number of trades per side in a tick of a calm day.
+/// The equations apply to each path and tick. N is the mean number of trades per side, which rises with volatility, at
+/// busy times of day and after other trades.
 /// </para>
 /// <code>
-/// s      = clip(base sell imbalance + drawdown sensitivity x drawdown, -1, 1)
-/// buys   ~ Poisson(N (1 - s) activity),   sells ~ Poisson(N (1 + s) activity)
-/// cost   = value paid - value received, both at the market price
+/// imbalance = clamp(sellImbalance + drawdownSensitivity * drawdown, -1, 1)
+/// buys      ~ Poisson(N * (1 - imbalance))
+/// sells     ~ Poisson(N * (1 + imbalance))
+/// cost      = market value paid - market value received
 /// </code>
 /// <para>
 /// Activity and trade sizes are modelled as for a venue's own traders, with sizes capped by the depth of a pool of the
@@ -22,7 +24,7 @@ namespace ScenarioGrid.Models.Markets;
 /// demand for block space. The gas of a venue's own traders is part of the chain's background demand instead.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. The model assumes that a backlog at the router does not deter new orders.
+/// The model assumes that a backlog at the router does not deter new orders.
 /// </para>
 /// <para>Source: developed for this project. The self-exciting activity follows Hawkes (1971).</para>
 /// </remarks>
@@ -105,7 +107,11 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// </summary>
     public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => PreviousPrices[0, i] = PreviousPrices[1, i] = MarketPrice[i];
+    protected override void Start(in Tick tick, int i)
+    {
+        PreviousPrices[0, i] = MarketPrice[i];
+        PreviousPrices[1, i] = MarketPrice[i];
+    }
 
     protected override void BeginTick(in Tick tick) =>
         NoiseTraders.Begin(tick, 0.5 * p.Liquidity, 0.5 * p.Volume * tick.Seconds);
@@ -115,7 +121,7 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         Settle(i);
         var imbalance = Vec.Clamp(p.SellImbalance + p.DrawdownSensitivity * Drawdown[i], -1.0, 1);
         var trades = NoiseTraders.DrawOrders(
-            tick, i, !default(Mask), MarketVolatility[i], out var bought, out var sold, imbalance);
+            tick, i, open: true, MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];

@@ -19,38 +19,43 @@ public enum PegBackingType
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path over a tick of D years. H is the amount that holders keep, R the redemption queue
-/// and B the reserve, all in tokens at par, and y is ln(price / par). P is the price of the seigniorage (sister) token.
-/// The volatility multiplier v, the normal shock Z, the systemic jumps and the price feedback are common to all
-/// markets.
+/// The equations apply to each path over a tick of D years. H is the amount that holders keep and R is the redemption
+/// queue, both in tokens. y is ln(price / par), and the discount is 1 - price / par in the previous tick. v is the
+/// volatility multiplier of shocks, Z is a standard normal draw, and J is the sum of the tick's jumps. Systemic jumps
+/// and price impact are added as in every market.
 /// </para>
 /// <code>
-/// left   = H (1 - exp(-runSpeed max(0, 1 - ratio - threshold) D))          ratio = price/par in the previous tick
-/// sold   = sellShare left                                  sent to venue.sell; these tokens stay outstanding
-/// paid   = min(R + left - sold, capacity supply0 D, the amount that the backing can pay)
-/// H' = H - (left - sold),   R' = R + left - sold - paid,   run = R'/(H' + R')
-/// reserve: paid at most A = max(B - loss B0, 0),   B' = B - paid,   backing = min(1, A'/(H' + R')) bridge
-/// sister:  paid at most M/(e impact),   M = sister price x sister supply / par
-///          z = -q exp(-z),  q = impact paid/M,   P' = P exp(z) exp(s sqrt(D) Z' - s^2 D/2)
-///          minted = paid par/(P exp(z)),         backing = min(1, M'/(H' + R')) bridge
-/// bridge = 1 - bridgedShare (1 - publicly known backing of the bridge)
-/// k  = pegReversion (1 - run)
-/// y' = y + (ln backing - y)(1 - exp(-k D)) + v sigma sqrt((1 - exp(-2 k D))/(2 k)) Z + J - runImpact sold/(H + R)
-/// price = par exp(y') underlying/underlying0 exp(logShift)
+/// exiting  = H * (1 - exp(-runSpeed * max(discount - runThreshold, 0) * D))
+/// sold     = sellShare * exiting
+/// redeemed = min(R + exiting - sold, redemptionCapacity * initial supply * D, amount that the backing can pay)
+/// H       -= exiting - sold
+/// R       += exiting - sold - redeemed
+/// run      = R / (H + R)
+/// backing  = min(1, support / (H + R)) * (1 - bridgedShare * (1 - known backing of the bridge))
+/// k        = pegReversion * (1 - run)
+/// y       += (ln(backing) - y) * (1 - exp(-k * D)) + J - runImpact * sold / (H + R)
+/// y       += v * pegVolatility * sqrt((1 - exp(-2 * k * D)) / (2 * k)) * Z
+/// price    = par * exp(y + logShift)
 /// </code>
+/// <para>
+/// Sold tokens go to the venue and stay outstanding. The support is the accessible reserve or the market capitalisation
+/// of the seigniorage token, in tokens at par.
+/// </para>
 /// <para>
 /// Redemptions are paid at par, regardless of the backing, until the backing is exhausted. This gives holders the
 /// incentive to run. A run also weakens arbitrage, because traders who buy below par cannot redeem. The run becomes
-/// self-reinforcing when selling pressure exceeds arbitrage, that is, when runSpeed sellShare runImpact is above
-/// pegReversion (1 - run).
+/// self-reinforcing when selling pressure exceeds arbitrage, that is, when runSpeed * sellShare * runImpact exceeds k.
 /// </para>
 /// <para>
-/// With a seigniorage token, every redemption makes the next one more expensive. The market cannot absorb more than
-/// M/(e impact) at once at any price, and minting stops when the backing falls below one millionth.
+/// A seigniorage token follows geometric Brownian motion, and each redemption mints and sells some of it. The sale
+/// changes its log price by z, which solves z = -seigniorageTokenImpact * redeemed / support * exp(-z). So every
+/// redemption makes the next one more expensive. The market cannot absorb more than support / (e *
+/// seigniorageTokenImpact) at once at any price, where e is Euler's number. Minting stops when the backing falls below
+/// one millionth.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. The underlying is another market, whose price is read from the previous tick. To peg
-/// the token to one unit of the underlying, set par to the underlying's initial price.
+/// The underlying is another market, whose price is read from the previous tick. To peg the token to one unit of the
+/// underlying, set par to the underlying's initial price.
 /// </para>
 /// <para>Source: mean reversion: L. S. Ornstein and G. E. Uhlenbeck (1930); run: D. W. Diamond and P. H. Dybvig, "Bank
 /// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form. The feedback loop of
@@ -247,14 +252,16 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var reversion = p.PegReversion * _years * (1 - Run[i]);
         var reverted = -LaneMath.Expm1(-reversion);
 
-        // For tiny a, the quotient (1 - exp(-2a))/(2a) loses precision, so use its approximation 1 - a.
+        // For a tiny reversion a, the quotient (1 - exp(-2a)) / (2a) loses precision, so use the approximation 1 - a.
         var varianceShare = Vec.Select(reversion < 1e-8, 1 - reversion, reverted * (2 - reverted) / (2 * reversion));
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        x += pressure;
-        var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (x + _logStart - LogPar[i]);
-        x += gap * reverted + v * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * z;
-        x += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * v * v) : 0;
-        MarketPrice.Publish(tick, i, x, z);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        logPrice += pressure;
+        var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (logPrice + _logStart - LogPar[i]);
+        logPrice += gap * reverted + multiple * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * normal;
+        logPrice += p.JumpIntensity > 0
+            ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * multiple * multiple)
+            : 0;
+        MarketPrice.Publish(tick, i, logPrice, normal);
         PegRatio[i] = MarketPrice.Price[i] / par;
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
     }
@@ -265,13 +272,15 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// </summary>
     private Vec ProcessExits(in Tick tick, int i, Vec par)
     {
-        var gap = Vec.Max(1 - PegRatio[i] - p.RunThreshold, 0);
-        var exiting = (gap > 0).Any
-            ? -LaneMath.Expm1(-(p.RunSpeed * _years) * gap) * Holders[i]
+        var excessDiscount = Vec.Max(1 - PegRatio[i] - p.RunThreshold, 0);
+        var exiting = (excessDiscount > 0).Any
+            ? -LaneMath.Expm1(-(p.RunSpeed * _years) * excessDiscount) * Holders[i]
             : 0;
-        var sold = Sell[i] = p.SellShare * exiting;
+        var sold = p.SellShare * exiting;
+        Sell[i] = sold;
         var requested = Queue[i] + (exiting - sold);
-        var paid = Redeemed[i] = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
+        var paid = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
+        Redeemed[i] = paid;
         var logPar = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
         Holders[i] -= exiting - sold;
@@ -319,7 +328,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     private Vec ComputeBacking(int i, Vec par)
     {
         var support = p.BackingType == PegBackingType.Reserve
-            ? AvailableReserve(i) : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
+            ? AvailableReserve(i)
+            : SeigniorageTokenPrice[i] * SeigniorageTokenSupply[i] / par;
         return Vec.Min(support / Vec.Max(Supply[i], 1e-9), 1)
             * (1 - p.BridgedShare * (1 - Vec.Clamp(BridgeBacking[i], 0, 1)));
     }

@@ -9,26 +9,31 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply to each path over a tick of D years, in the regime s drawn at the start of the tick. The
-/// volatility multiplier v, the systemic jumps and the price feedback are common to all markets.
+/// The log price x changes as follows in a tick of D years. The regime s is drawn at the start of the tick, from the
+/// transition matrix exp(Q * D), where Q holds the six transition rates. v is the volatility multiplier of shocks. Z
+/// and Z' are standard normal draws, and the weight w shifts their correlation with other markets towards 1. J is the
+/// sum of the N jumps, and k is the mean relative change of the price in one jump. Systemic jumps and price impact are
+/// added as in every market.
 /// </para>
 /// <code>
-/// s  ~ row s of exp(Q D)                            Q: the six transition rates between the three regimes
-/// Z  = sqrt(1-w) Zown + sqrt(w) Zshared,            w = 1 - (1 - correlationStress)(1 - stress(s))
-/// N  ~ Poisson(lambda(s) v^2 D),   J = N m + sqrt(N) d Z'
-/// x += mu D - v^2 (sigma(s)^2/2 + lambda(s) k) D + v sigma(s) sqrt(D) Z + J,   k = exp(m + d^2/2) - 1
-/// liquidityScale = liquidity(s),   demandScale = demand(s)
+/// w  = 1 - (1 - correlationStress) * (1 - stress(s))
+/// N  ~ Poisson(jumpIntensity(s) * v^2 * D)
+/// J  = N * jumpMean + sqrt(N) * jumpVolatility * Z'
+/// k  = exp(jumpMean + jumpVolatility^2 / 2) - 1
+/// x += drift * D - v^2 * (volatility(s)^2 / 2 + jumpIntensity(s) * k) * D
+/// x += v * volatility(s) * sqrt(D) * Z + J
 /// </code>
 /// <para>
 /// The initial regime is drawn from the stationary distribution. The regime changes only between ticks, so ticks should
-/// be much shorter than the hours that a regime lasts. Venues in this market multiply their depth by liquidityScale,
-/// and chains multiply their demand for block space by demandScale.
+/// be much shorter than the hours that a regime lasts. Venues in this market multiply their depth by the regime's
+/// liquidity multiplier, and chains multiply their demand for block space by its demand multiplier.
 /// </para>
 /// <para>
-/// Each regime has its own correlation. Two markets with the same stress weight w have the correlation (1-w) rho + w.
-/// With different weights w and u, for example in different regimes, it is sqrt((1-w)(1-u)) rho + sqrt(w u). This is
-/// below rho if only one of the two markets is stressed, as happens when the other market has no regimes. Let markets
-/// that should move together share their regime, and apply a correlation shock to the others.
+/// Each regime has its own correlation. If the campaign gives two markets the correlation rho and both have the weight
+/// w, their correlation is (1 - w) * rho + w. With different weights w and u, for example in different regimes, it is
+/// sqrt((1 - w) * (1 - u)) * rho + sqrt(w * u). This is below rho if only one of the two markets is stressed, as
+/// happens when the other market has no regimes. Let markets that should move together share their regime, and apply a
+/// correlation shock to the others.
 /// </para>
 /// <para>Source: J. D. Hamilton, "A new approach to the economic analysis of nonstationary time series", Econometrica
 /// 57 (1989). The defaults come from a three-state hidden Markov model of hourly ETH/USD returns, 2020-01 to 2023-06.
@@ -48,9 +53,13 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     private const int SharedState = 8004;
     private const int SharedStart = 8005;
 
+    // Transition rates, with one row for each current regime and one column for each next regime.
     private readonly double[] _rates =
-        [0, p.CalmToElevated, p.CalmToTurbulent, p.ElevatedToCalm, 0, p.ElevatedToTurbulent, p.TurbulentToCalm,
-            p.TurbulentToElevated, 0];
+    [
+        0, p.CalmToElevated, p.CalmToTurbulent,
+        p.ElevatedToCalm, 0, p.ElevatedToTurbulent,
+        p.TurbulentToCalm, p.TurbulentToElevated, 0,
+    ];
 
     private readonly double[] _stationary = new double[States];
     private readonly double[] _transition = new double[States * States];
@@ -163,8 +172,8 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     {
         Prepare(tick);
         MarketPrice.Start(i, _risk);
-        var u = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
-        SetRegime(i, u, _stationary[0], _stationary[0] + _stationary[1]);
+        var uniform = p.IsShared ? tick.SharedUniform(SharedStart, i) : tick.Uniform(StartDraw, i);
+        SetRegime(i, uniform, _stationary[0], _stationary[0] + _stationary[1]);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -175,27 +184,32 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
 
     protected override void Step(in Tick tick, int i)
     {
-        var t = _transition;
-        var u = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
-        SetRegime(i, u, ByRegime(i, t[0], t[3], t[6]), ByRegime(i, t[0] + t[1], t[3] + t[4], t[6] + t[7]));
-        var stress = ByRegime(i, p.CalmStress, p.ElevatedStress, p.TurbulentStress);
-        var (x, v, z) = MarketPrice.BeginStep(
-            tick, i, 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - stress));
-        var deviation = v * (ByRegime(i, p.CalmVolatility, p.ElevatedVolatility, p.TurbulentVolatility) * _sqrtYears);
-        var count =
-            v * v * (ByRegime(i, p.CalmJumpIntensity, p.ElevatedJumpIntensity, p.TurbulentJumpIntensity) * _years);
-        var n = (count > 0).Any ? NormalJumps.DrawSharedCount(tick, i, count) : 0;
-        MarketPrice.Publish(
-            tick, i, x + _jumps.LogReturn(deviation, n, z) - 0.5 * deviation * deviation - count * _growth, z);
+        // Row s of the 3 x 3 transition matrix starts at index 3 * s.
+        var matrix = _transition;
+        var toCalm = ByRegime(i, matrix[0], matrix[3], matrix[6]);
+        var toCalmOrElevated = ByRegime(i, matrix[0] + matrix[1], matrix[3] + matrix[4], matrix[6] + matrix[7]);
+        var uniform = p.IsShared ? tick.SharedUniform(SharedState, i) : tick.Uniform(StateDraw, i);
+        SetRegime(i, uniform, toCalm, toCalmOrElevated);
+
+        var regimeStress = ByRegime(i, p.CalmStress, p.ElevatedStress, p.TurbulentStress);
+        var stress = 1 - (1 - Vec.Clamp(MarketPrice.CorrelationStress[i], 0, 1)) * (1 - regimeStress);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i, stress);
+        var volatility = ByRegime(i, p.CalmVolatility, p.ElevatedVolatility, p.TurbulentVolatility);
+        var intensity = ByRegime(i, p.CalmJumpIntensity, p.ElevatedJumpIntensity, p.TurbulentJumpIntensity);
+        var deviation = multiple * (volatility * _sqrtYears);
+        var meanJumps = multiple * multiple * (intensity * _years);
+        var jumpCount = (meanJumps > 0).Any ? NormalJumps.DrawSharedCount(tick, i, meanJumps) : 0;
+        logPrice += _jumps.LogReturn(deviation, jumpCount, normal);
+        MarketPrice.Publish(tick, i, logPrice - 0.5 * deviation * deviation - meanJumps * _growth, normal);
     }
 
     /// <summary>
     /// Sets the regime from a uniform variate: calm up to the first cumulative probability, elevated up to the second,
     /// and turbulent above it.
     /// </summary>
-    private void SetRegime(int i, Vec u, Vec first, Vec second)
+    private void SetRegime(int i, Vec uniform, Vec first, Vec second)
     {
-        State[i] = (u > first).ToIndicator() + (u > second).ToIndicator();
+        State[i] = (uniform > first).ToIndicator() + (uniform > second).ToIndicator();
         IsTurbulent[i] = State[i] >= 1.5;
         MarketPrice.LiquidityScale[i] = ByRegime(i, p.CalmLiquidity, p.ElevatedLiquidity, p.TurbulentLiquidity);
         MarketPrice.DemandScale[i] = ByRegime(i, p.CalmDemand, p.ElevatedDemand, p.TurbulentDemand);
@@ -206,7 +220,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     }
 
     private Vec ByRegime(int i, Vec calm, Vec elevated, Vec turbulent) =>
-        Vec.Select(State[i] < 0.5, calm, Vec.Select(State[i] < 1.5, elevated, turbulent));
+        Vec.Select(Vec.Equal(State[i], 0), calm, Vec.Select(Vec.Equal(State[i], 1), elevated, turbulent));
 
     /// <summary>
     /// Computes the stationary distribution and the transition probabilities, once for each tick length.

@@ -7,17 +7,19 @@ namespace ScenarioGrid.Models.Markets;
 /// Reference price of one asset that replays historical bars in order, with random movement within each bar.
 /// </summary>
 /// <remarks>
-/// <para>Each path replays the bars b = start, start + 1, ... of the series, where r is the log return of a bar.</para>
+/// <para>
+/// Each path replays the bars (open, high, low and close) of the series in order. The price is constant before the time
+/// begin and after the last bar. In between, the log price x changes as follows in each tick, where v is the volatility
+/// multiplier of shocks:
+/// </para>
 /// <code>
-/// x += scale v (part of r that falls into the tick)     v: volatility multiplier; see below for ticks within a bar
-/// start = 0, or uniform among the bars that leave enough data for the scenario (startAt: random)
-/// the price is constant before begin and after the last bar
+/// x += scale * v * historical log return during the tick
 /// </code>
 /// <para>
-/// Ticks within a bar follow a Brownian bridge that ends at the bar's close. It touches the high and the low at random
-/// ticks, starting with whichever is nearer to the open. Its standard deviation is estimated from the range as (high -
-/// low)/sqrt(4 ln 2). The market's normal factor drives the bridge, so replayed markets have the campaign's correlation
-/// within bars.
+/// Ticks within a bar follow a Brownian bridge that ends at the bar's close. The bridge touches the high and the low at
+/// random ticks, starting with whichever is nearer to the open. Its standard deviation is estimated from the range as
+/// (high - low) / sqrt(4 * ln(2)). The market's normal draws drive the bridge, so replayed markets have the campaign's
+/// correlation within bars.
 /// </para>
 /// <para>
 /// The price files of all replay markets are joined on their dates, so the markets move together as they did
@@ -97,8 +99,8 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
             RecordedBars.StartBar(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
         }
 
-        var (x, v, z) = MarketPrice.BeginStep(tick, i);
-        MarketPrice.Publish(tick, i, x + RecordedBars.Move(i, v, z), z);
+        var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
+        MarketPrice.Publish(tick, i, logPrice + RecordedBars.Move(i, multiple, normal), normal);
         MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 

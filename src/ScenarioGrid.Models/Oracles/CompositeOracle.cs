@@ -8,23 +8,35 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// A source is frozen if its price is older than freezeAge, broken if it reverts and is not frozen, and live otherwise.
-/// p is the price of the first source and q that of the second. A missing second source counts as broken.
+/// A missing second source counts as broken. The median rule needs at least minSources live sources, and averages the
+/// middle two of an even number. The fallback rule uses the first source while it is live, and otherwise the second if
+/// that is live and within agreement of the first.
+/// </para>
+/// <para>
+/// Liquity's rule is a state machine on the first source (A) and the second (B). A has jumped if its last two prices
+/// differ by more than breakLimit of the higher one. A and B agree if both are live and differ by at most agreement of
+/// the lower price.
 /// </para>
 /// <code>
-/// median     of the live sources' prices (mean of the middle two); requires at least minSources live sources
-/// fallback   p while live; else q while live and |q/p - 1| at most agreement; else frozen
-/// liquity    0 p works          broken  -> 1 (2 if q is broken)          frozen -> 3 (4 if q is broken)
-///                               jumped  -> 0 if q agrees, 1 if not or q frozen, 2 if q is broken;  q broken -> 4
-///            1 q, p untrusted   both live and agree -> 0;  q broken -> 2
-///            2 both untrusted   both live and agree -> 0
-///            3 q, p is frozen   p broken -> 1 (2);  p live: q broken -> 4, agree -> 0, not -> 1
-///            4 p, q untrusted   p broken or jumped -> 2;  both live and agree -> 0
-/// jumped     (max - min)/max &gt; breakLimit of the last two prices of p;   agree: (max - min)/min at most agreement
-/// price      = price of the source in use, or else the last good price, which counts as frozen
-/// reverts    if no source is usable, except under Liquity's rule, which returns the last good price; and with a
-///            gracePeriod, during an outage of the chain or a halt and for that long afterwards
-/// fresh      = a source is in use, and there has been no chain outage or halt for at least gracePeriod
+/// state                  condition                 next state
+/// 0 uses A               A broken                  1, or 2 if B is broken
+///                        A frozen                  3, or 4 if B is broken
+///                        A jumped                  0 if they agree, 2 if B is broken, else 1
+///                        only B broken             4
+/// 1 uses B, A untrusted  they agree                0
+///                        B broken                  2
+/// 2 both untrusted       they agree                0
+/// 3 uses B, A frozen     A broken                  1, or 2 if B is broken
+///                        B broken, A not broken    4
+///                        both live                 0 if they agree, else 1
+/// 4 uses A, B untrusted  they agree                0
+///                        else A broken or jumped   2
 /// </code>
+/// <para>
+/// If no source is usable, the oracle reverts. Under Liquity's rule, it returns the last good price instead, which
+/// counts as frozen. With a gracePeriod, the oracle also reverts during a chain outage or a halt, and for that long
+/// afterwards. The price is fresh while a source is in use and the grace period is over.
+/// </para>
 /// <para>
 /// Sources are read as of the end of the previous tick. Without a market, errors are measured against the market price
 /// that the first source implies, which is its price times exp(-error).
@@ -39,6 +51,13 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 {
     /// <summary>Sentinel that sorts the prices of sources that are not live to the end.</summary>
     private const double SortLast = 1e300;
+
+    // States of Liquity's price feed, as published in Status.
+    private const double WorkingState = 0;
+    private const double FirstUntrustedState = 1;
+    private const double BothUntrustedState = 2;
+    private const double FirstFrozenState = 3;
+    private const double SecondUntrustedState = 4;
 
     /// <summary>The rule for combining the sources into one price.</summary>
     public enum Rule
@@ -128,8 +147,9 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         TimeSinceOutage[i] = p.GracePeriod;
-        LatestPrimaryPrice[i] = PreviousPrimaryPrice[i] = SourcePrice[0][i];
-        OracleAnswer.Price[i] = p.Rule == Rule.Median ? Median(i, all: true).Price : SourcePrice[0][i];
+        LatestPrimaryPrice[i] = SourcePrice[0][i];
+        PreviousPrimaryPrice[i] = LatestPrimaryPrice[i];
+        OracleAnswer.Price[i] = p.Rule == Rule.Median ? Median(i, includeAll: true).Price : SourcePrice[0][i];
     }
 
     protected override void Step(in Tick tick, int i)
@@ -138,7 +158,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         TimeSinceOutage[i] = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
         var selection = p.Rule switch
         {
-            Rule.Median => Median(i, all: false),
+            Rule.Median => Median(i, includeAll: false),
             Rule.Fallback => FallBack(i),
             _ => FetchLiquityPrice(i, up),
         };
@@ -177,16 +197,18 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     private Mask IsLive(int source, int i) => SourceIsValid[source][i] & !IsFrozen(source, i);
 
     /// <summary>Returns the median price of the live sources and the age of the oldest of them.</summary>
-    private Selection Median(int i, bool all)
+    private Selection Median(int i, bool includeAll)
     {
         Span<Vec> prices = stackalloc Vec[SourcePrice.Count];
-        Vec live = 0;
+        Vec liveCount = 0;
         Vec oldest = 0;
         for (var source = 0; source < prices.Length; source++)
         {
-            var isIncluded = all ? AllPaths : IsLive(source, i);
-            live += isIncluded.ToIndicator();
+            var isIncluded = includeAll ? AllPaths : IsLive(source, i);
+            liveCount += isIncluded.ToIndicator();
             oldest = Vec.Max(oldest, Vec.Where(isIncluded, SourceAge[source][i]));
+
+            // Insertion sort: carry the price up to its position.
             var carried = Vec.Select(isIncluded, SourcePrice[source][i], SortLast);
             for (var k = 0; k < source; k++)
             {
@@ -200,8 +222,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
         var lower = prices[0];
         var upper = prices[0];
-        var lowerAt = Vec.Floor(0.5 * (live - 1));
-        var upperAt = Vec.Floor(0.5 * live);
+        var lowerAt = Vec.Floor(0.5 * (liveCount - 1));
+        var upperAt = Vec.Floor(0.5 * liveCount);
         for (var k = 1; k < prices.Length; k++)
         {
             lower = Vec.Select(lowerAt >= k, prices[k], lower);
@@ -209,7 +231,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         }
 
         var needed = Math.Min(p.MinSources, prices.Length);
-        return new Selection(0.5 * (lower + upper), oldest, live >= needed, default);
+        return new Selection(0.5 * (lower + upper), oldest, IsUsable: liveCount >= needed, IsSecond: default);
     }
 
     private Selection FallBack(int i)
@@ -222,7 +244,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         return new Selection(
             Vec.Select(usesSecond, second, first),
             Vec.Select(usesSecond, SourceAge[Second][i], SourceAge[0][i]),
-            firstIsLive | usesSecond, usesSecond);
+            IsUsable: firstIsLive | usesSecond,
+            IsSecond: usesSecond);
     }
 
     /// <summary>Runs one call to fetchPrice of Liquity's price feed.</summary>
@@ -241,16 +264,17 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         };
         var state = Status[i];
         var fetch = new Fetch(state);
-        fetch.Working(Vec.Equal(state, 0) & up, sources);
-        fetch.FirstUntrusted(Vec.Equal(state, 1) & up, sources);
-        fetch.BothUntrusted(Vec.Equal(state, 2) & up, sources);
-        fetch.FirstFrozen(Vec.Equal(state, 3) & up, sources);
-        fetch.SecondUntrusted(Vec.Equal(state, 4) & up, sources);
+        fetch.FromWorking(Vec.Equal(state, WorkingState) & up, sources);
+        fetch.FromFirstUntrusted(Vec.Equal(state, FirstUntrustedState) & up, sources);
+        fetch.FromBothUntrusted(Vec.Equal(state, BothUntrustedState) & up, sources);
+        fetch.FromFirstFrozen(Vec.Equal(state, FirstFrozenState) & up, sources);
+        fetch.FromSecondUntrusted(Vec.Equal(state, SecondUntrustedState) & up, sources);
         Status[i] = fetch.State;
         return new Selection(
             Vec.Select(fetch.TakesSecond, second, first),
             Vec.Select(fetch.TakesSecond, SourceAge[Second][i], SourceAge[0][i]),
-            fetch.TakesFirst | fetch.TakesSecond, fetch.TakesSecond);
+            IsUsable: fetch.TakesFirst | fetch.TakesSecond,
+            IsSecond: fetch.TakesSecond);
     }
 
     /// <summary>
@@ -295,47 +319,47 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         public Mask TakesFirst;
         public Mask TakesSecond;
 
-        public void Working(Mask paths, in SourceConditions sources)
+        public void FromWorking(Mask paths, in SourceConditions sources)
         {
             FirstFails(paths, sources);
             var jumped = paths & sources.IsLive & sources.Jumped;
-            MoveTo(jumped & sources.SecondBroken, 2);
-            MoveTo(jumped & !sources.SecondBroken & !(sources.SecondIsLive & sources.Agree), 1);
+            MoveTo(jumped & sources.SecondBroken, BothUntrustedState);
+            MoveTo(jumped & !sources.SecondBroken & !(sources.SecondIsLive & sources.Agree), FirstUntrustedState);
             TakesFirst |= jumped & sources.SecondIsLive & sources.Agree;
             TakesSecond |= jumped & sources.SecondIsLive & !sources.Agree;
             var works = paths & sources.IsLive & !sources.Jumped;
-            MoveTo(works & sources.SecondBroken, 4);
+            MoveTo(works & sources.SecondBroken, SecondUntrustedState);
             TakesFirst |= works;
         }
 
-        public void FirstUntrusted(Mask paths, in SourceConditions sources)
+        public void FromFirstUntrusted(Mask paths, in SourceConditions sources)
         {
             Recover(paths, sources);
             var rest = paths & !sources.BothLiveAndAgree;
-            MoveTo(rest & sources.SecondBroken, 2);
+            MoveTo(rest & sources.SecondBroken, BothUntrustedState);
             TakesSecond |= rest & sources.SecondIsLive;
         }
 
-        public void BothUntrusted(Mask paths, in SourceConditions sources) => Recover(paths, sources);
+        public void FromBothUntrusted(Mask paths, in SourceConditions sources) => Recover(paths, sources);
 
-        public void FirstFrozen(Mask paths, in SourceConditions sources)
+        public void FromFirstFrozen(Mask paths, in SourceConditions sources)
         {
             FirstFails(paths, sources);
             var live = paths & sources.IsLive;
-            MoveTo(live & sources.SecondBroken, 4);
+            MoveTo(live & sources.SecondBroken, SecondUntrustedState);
             TakesFirst |= live & sources.SecondBroken;
             Recover(live, sources);
-            MoveTo(live & sources.SecondIsLive & !sources.Agree, 1);
+            MoveTo(live & sources.SecondIsLive & !sources.Agree, FirstUntrustedState);
             TakesSecond |= live & sources.SecondIsLive & !sources.Agree;
         }
 
-        public void SecondUntrusted(Mask paths, in SourceConditions sources)
+        public void FromSecondUntrusted(Mask paths, in SourceConditions sources)
         {
-            MoveTo(paths & sources.Broken, 2);
+            MoveTo(paths & sources.Broken, BothUntrustedState);
             var live = paths & sources.IsLive;
             Recover(live, sources);
             var rest = live & !sources.BothLiveAndAgree;
-            MoveTo(rest & sources.Jumped, 2);
+            MoveTo(rest & sources.Jumped, BothUntrustedState);
             TakesFirst |= rest & !sources.Jumped;
         }
 
@@ -343,20 +367,20 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         private void FirstFails(Mask paths, in SourceConditions sources)
         {
             var broken = paths & sources.Broken;
-            MoveTo(broken & sources.SecondBroken, 2);
-            MoveTo(broken & !sources.SecondBroken, 1);
+            MoveTo(broken & sources.SecondBroken, BothUntrustedState);
+            MoveTo(broken & !sources.SecondBroken, FirstUntrustedState);
             var frozen = paths & sources.Frozen;
-            MoveTo(frozen & sources.SecondBroken, 4);
-            MoveTo(frozen & !sources.SecondBroken, 3);
+            MoveTo(frozen & sources.SecondBroken, SecondUntrustedState);
+            MoveTo(frozen & !sources.SecondBroken, FirstFrozenState);
             TakesSecond |= (broken | frozen) & sources.SecondIsLive;
         }
 
         private void Recover(Mask paths, in SourceConditions sources)
         {
-            MoveTo(paths & sources.BothLiveAndAgree, 0);
+            MoveTo(paths & sources.BothLiveAndAgree, WorkingState);
             TakesFirst |= paths & sources.BothLiveAndAgree;
         }
 
-        private void MoveTo(Mask which, double next) => State = Vec.Select(which, next, State);
+        private void MoveTo(Mask paths, double next) => State = Vec.Select(paths, next, State);
     }
 }

@@ -7,17 +7,21 @@ namespace ScenarioGrid.Models.Oracles;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Let T be the years to maturity, P the price of a feed (such as a <c>twap-oracle</c> on the token's pool) and W the
-/// feed's averaging window in years:
+/// T is the time to maturity in years. P is the price of a feed, such as a <c>twap-oracle</c> on the token's pool, and
+/// W is the feed's averaging window in years. The face value is the token's current redemption value, or its initial
+/// one if isPegged is true. The yield is set once every updateInterval.
 /// </para>
 /// <code>
-/// implied = -ln(P / face) / (T + W/2)               mean implied yield of the pool over the window
-/// yield   = min(implied, maxYield)                set once every updateInterval
-/// linear    price = face (1 - yield T)              compound  price = face exp(-yield T)
-/// face    = current redemption value of the token, or its initial redemption value if isPegged
-/// valid, fresh = as for the feed; a linear discount does not need the feed between updates
-/// age     = age of the feed's price at the last update, plus the time since
+/// implied yield  = -ln(P / face value) / (T + W / 2)
+/// yield          = min(implied yield, maxYield)
+/// linear price   = face value * (1 - yield * T)
+/// compound price = face value * exp(-yield * T)
 /// </code>
+/// <para>
+/// With a compound discount, the price is valid and fresh whenever the feed's price is. A linear discount does not need
+/// the feed between updates. The age of the price is the age of the feed's price at the last update, plus the time
+/// since.
+/// </para>
 /// <para>
 /// If the yield is updated rarely or has a low cap, the oracle misses a jump in yields and triggers no liquidations. If
 /// the peg is assumed, the oracle also misses a loss in the token's backing.

@@ -5,17 +5,23 @@ namespace ScenarioGrid.Models.Oracles;
 /// <summary>An exponential moving average of a venue's price, as used by the oracle of a Curve pool.</summary>
 /// <remarks>
 /// <para>
-/// Let s be the venue's spot price at the end of the previous tick, P0 the initial spot price, and a the weight of a
-/// tick of h seconds. A pool is touched when a transaction updates its oracle:
+/// A pool is touched when a transaction updates its oracle. The pool then records z, the log of its spot price relative
+/// to the initial spot price P0. It uses the spot price at the end of the previous tick. With truncation, z moves by at
+/// most that many price ticks of 1.0001 per 12 s block. In a tick of h seconds, the moving average e is updated as
+/// follows, for the arithmetic or the geometric mean:
 /// </para>
 /// <code>
-/// z(t)  = z(t-1) + clip(ln(s/P0) - z(t-1), +-truncation * ln 1.0001 per 12 s block)   if touched, else z(t-1)
-/// a     = 1 - 2^(-h/halfLife)                               time constant halfLife / ln 2
-/// e(t)  = e(t-1) + a (f - e(t-1))                           f = z (geometric) or exp(z) - 1 (arithmetic)
-/// price = P0 exp(e) or P0 (1 + e)                           while the chain is up and valid, else unchanged
-/// valid = |ln price/s| at most deviationLimit (an optional guard that Curve does not have)
-/// fresh = valid, chain up, and touched within staleAge
+/// weight           = 1 - 2^(-h / halfLife)
+/// arithmetic e    += weight * (exp(z) - 1 - e)
+/// arithmetic price = P0 * (1 + e)
+/// geometric e     += weight * (z - e)
+/// geometric price  = P0 * exp(e)
 /// </code>
+/// <para>
+/// The price is valid while |ln(price / spot price)| is at most deviationLimit, an optional guard that Curve does not
+/// have. It is updated while it is valid and the chain is up. It is fresh if, in addition, the pool was touched within
+/// staleAge.
+/// </para>
 /// <para>
 /// Unlike a windowed average, this average retains some weight on every past price and needs no observation buffer. If
 /// the pool is not touched, the average converges to the last recorded price. The pool is touched in a tick with
@@ -29,7 +35,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 {
     private const double Ln2 = 0.6931471805599453;
 
-    private double _limit;
+    private double _moveLimit;
     private double _weight;
 
     /// <summary>The quantity that is averaged.</summary>
@@ -76,7 +82,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     protected override void BeginTick(in Tick tick)
     {
         PoolObservations.Begin(tick);
-        _limit = MoveLimit(tick);
+        _moveLimit = MoveLimit(tick);
         _weight = -LaneMath.Expm1(-Ln2 * tick.Seconds / p.HalfLife);
     }
 
@@ -84,22 +90,22 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     {
         var touched = PoolObservations.Touch(tick, i);
         var observed = LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
-        var z = PoolObservations.Record(i, observed, touched, _limit);
-        var f = p.Mean == Average.Geometric ? z : LaneMath.Expm1(z);
-        Mean[i] += _weight * (f - Mean[i]);
-        var mean =
-            PoolObservations.InitialSpot[i] * (p.Mean == Average.Geometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
+        var recorded = PoolObservations.Record(i, observed, touched, _moveLimit);
+        var isGeometric = p.Mean == Average.Geometric;
+        var sample = isGeometric ? recorded : LaneMath.Expm1(recorded);
+        Mean[i] += _weight * (sample - Mean[i]);
+        var mean = PoolObservations.InitialSpot[i] * (isGeometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
         var isOpen = PoolObservations.IsOpen(i);
-        var isNear = PoolObservations.IsWithinDeviationLimit(i, mean);
+        var isNearSpot = PoolObservations.IsWithinDeviationLimit(i, mean);
         var status = new OracleStatus
         {
-            Updates = isOpen & isNear,
-            IsFresh = isOpen & isNear & PoolObservations.IsRecent(i),
-            IsFrozen = isOpen & !isNear,
-            Reverts = !isNear,
+            Updates = isOpen & isNearSpot,
+            IsFresh = isOpen & isNearSpot & PoolObservations.IsRecent(i),
+            IsFrozen = isOpen & !isNearSpot,
+            Reverts = !isNearSpot,
         };
-        OracleAnswer.Publish(
-            tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
+        var age = PoolObservations.TimeSinceTouch[i];
+        OracleAnswer.Publish(tick, i, mean, age, status, PoolObservations.ReferencePrice(i));
     }
 
     /// <summary>

@@ -7,23 +7,24 @@ namespace ScenarioGrid.Models.Oracles;
 /// An optimistic oracle, which publishes a bonded price assertion once it has gone undisputed for a challenge window.
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; W = window, M = market price:</para>
+/// <para>
+/// A proposer asserts the market price as soon as the previous assertion is settled. An assertion that goes undisputed
+/// for the window is published, so the price is between one and two windows old. A disputed assertion, true or false,
+/// is void and is replaced by a new one. An attacker asserts a false price if that is profitable. Its prize is the
+/// lenders' available liquidity, less the value of the collateral that it must post:
+/// </para>
 /// <code>
-/// asserted = M, asserted again as soon as the previous assertion is settled
-/// price    = asserted, once undisputed for W; its age is then W, and grows to 2 W before the next update
-/// false    = an attacker asserts M m instead if that is profitable, m = falseMultiple
-/// prize    = (1 - min(m, 1/m)) of the lenders' available liquidity; the rest is offset by the collateral posted
-/// disputed = a false assertion must be disputed on the chain within W; any disputed assertion, true or false, is void
-///            and is replaced by a new one
-/// fresh    = chain up and price younger than staleAge;  a stale price is still returned
+/// false price = falseMultiple * market price
+/// prize       = (1 - min(falseMultiple, 1 / falseMultiple)) * available liquidity
 /// </code>
 /// <para>
 /// A short window lets false prices through while watchers are offline or block builders censor disputes. A long window
 /// makes lenders value collateral at prices that are hours old.
 /// </para>
 /// <para>
-/// Every lane has one value per path. Without <c>lenders</c>, there is no incentive to assert a false price. The oracle
-/// only reports the value exposed. Add a <c>stale-price-borrow</c> attack to extract it.
+/// The price is fresh while the chain is up and the price is no older than staleAge. A stale price is still returned.
+/// Without <c>lenders</c>, there is no incentive to assert a false price. The oracle only reports the value exposed.
+/// Add a <c>stale-price-borrow</c> attack to extract it.
 /// </para>
 /// <para>
 /// Sources: UMA's optimistic oracle (two hours; unverified), and the sources of the dispute model. Voters resolve a
@@ -42,8 +43,12 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         /// <summary>False assertions and the watchers who dispute them.</summary>
         public DisputesParameters Disputes { get; init; } = new()
         {
-            Window = new(7200), Moves = new(1), ClockExtension = new(0), Bond = new(50_000),
-            ChallengeBond = new(50_000), GriefBudget = new(500_000),
+            Window = new(7200),
+            Moves = new(1),
+            ClockExtension = new(0),
+            Bond = new(50_000),
+            ChallengeBond = new(50_000),
+            GriefBudget = new(500_000),
         };
 
         /// <summary>Definition of a false price.</summary>
@@ -109,14 +114,18 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Cost of running the watchers.</summary>
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => OracleAnswer.Price[i] = Asserted[i] = MarketPrice[i];
+    protected override void Start(in Tick tick, int i)
+    {
+        OracleAnswer.Price[i] = MarketPrice[i];
+        Asserted[i] = MarketPrice[i];
+    }
 
     protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
         var up = ChainIsUp[i];
-        var running = Vec.Where(up, tick.Seconds);
+        var uptime = Vec.Where(up, tick.Seconds);
         Tvl[i] = 0;
         for (var lender = 0; lender < Lendable.Count; lender++)
         {
@@ -127,12 +136,12 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FraudulentClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
         var isReportingFalseData = Disputes.ClaimIsLive[i];
-        Disputes.StepGriefing(i, draws.Uniform1, running);
+        Disputes.StepGriefing(i, draws.Uniform1, uptime);
         var falseClaimSettles = Disputes.SimulateDispute(tick, i, up);
         Disputes.Publish(i);
 
         var disputed = Disputes.IsGriefed[i] | (isReportingFalseData & !falseClaimSettles & !Disputes.ClaimIsLive[i]);
-        AssertionAge[i] += Vec.Where(!isReportingFalseData, running);
+        AssertionAge[i] += Vec.Where(!isReportingFalseData, uptime);
         var settles = falseClaimSettles | (!isReportingFalseData & !disputed & (AssertionAge[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
         OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);

@@ -11,20 +11,30 @@ namespace ScenarioGrid.Models.Oracles;
 /// the heartbeat is due. It can also model the delay of Maker's Oracle Security Module (OSM).
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds, market price P, node j of M:</para>
+/// <para>
+/// In a tick of h seconds, each node observes the market price with probability 1 - exp(-h / nodeDelay), and otherwise
+/// keeps its last observation. A node's bias is drawn once per path, from a normal distribution with the standard
+/// deviation nodeBias. Z is a standard normal draw. Byzantine nodes are always up. Of an even number of votes, the
+/// median is the higher of the middle two.
+/// </para>
 /// <code>
-/// seen_j   = ln P with probability 1 - exp(-h/nodeDelay), else unchanged
-/// vote_j   = seen_j + bias_j + nodeNoise Z           bias_j ~ N(0, nodeBias), drawn once per path; Z standard normal
-///            ln P + byzantineShift for a Byzantine node, which is always up
-/// m        = vote at zero-based rank floor(n/2) among the n nodes that are up;  n must be at least quorum M
-/// report   = clip(exp m, minAnswer, maxAnswer)
-/// sent     when |report/last sent - 1| &gt; deviation, or heartbeat seconds after the last one; one at a time
-/// included after latency + congestionShare * chain delay; paused while the chain is down or gas is above gasPriceMax
-/// halted   nothing is sent, included or paid for, and the security module does not update
-/// price    = last included report;  with osmDelay, the report that was current at the second-last multiple of osmDelay
-/// reverts  only with a gracePeriod: during a chain outage or a halt, and for gracePeriod afterwards
-/// fresh    = chain up, no halt, no revert, last included report at most staleAge old;  a stale price is still returned
+/// honest vote     = ln(observed price) + bias + nodeNoise * Z
+/// Byzantine vote  = ln(market price) + byzantineShift
+/// report          = clamp(exp(median vote of the nodes that are up), minAnswer, maxAnswer)
+/// inclusion delay = latency + congestionShare * delay of the chain
 /// </code>
+/// <para>
+/// A report needs a quorum of nodes. It is sent when it differs from the last one by more than deviation, or when the
+/// heartbeat is due, but only one report is pending at a time. Inclusion pauses while the chain is down or the gas
+/// price is above maxGasPrice. During a halt, nothing is sent, included or paid for, and the security module does not
+/// update.
+/// </para>
+/// <para>
+/// The price is the last included report. With osmDelay, it is the report that was current at the second-last multiple
+/// of osmDelay. The feed reverts only if it has a gracePeriod: during a chain outage or a halt, and for that long
+/// afterwards. The price is fresh while the feed is running, does not revert and has a report no older than staleAge. A
+/// stale price is still returned.
+/// </para>
 /// <para>
 /// Each node is a two-state Markov chain. It is up for the share nodeAvailability of the time, and its outages last
 /// nodeOutage on average. If fewer than half of the voting nodes are Byzantine, the median stays within the range of
@@ -47,7 +57,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Sentinel that sorts the votes of offline nodes to the end.</summary>
     private const double SortLast = 1e9;
 
-    private readonly int[] _order = SortingNetwork.CreateComparisons((int)p.Nodes);
+    private readonly int[] _sortComparisons = SortingNetwork.CreateComparisons((int)p.Nodes);
     private double _refreshProbability;
     private double _failureProbability;
     private double _recoveryProbability;
@@ -233,8 +243,13 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        InitialPrice[i] = Sent[i] = IncludedPrice[i] = OsmPrice[i] = OsmNextPrice[i] = OracleAnswer.Price[i] =
-            MarketPrice[i];
+        var price = MarketPrice[i];
+        InitialPrice[i] = price;
+        Sent[i] = price;
+        IncludedPrice[i] = price;
+        OsmPrice[i] = price;
+        OsmNextPrice[i] = price;
+        OracleAnswer.Price[i] = price;
         TimeSinceOutage[i] = p.GracePeriod;
         for (var j = 0; j < Bias.Rows; j++)
         {
@@ -247,10 +262,11 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     {
         _refreshProbability = p.NodeDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.NodeDelay) : 1;
 
-        // With availability a, the recovery rate 1/outage and the failure rate (1 - a)/(a outage) sum to 1/(a outage).
-        var mixed = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
-        _failureProbability = (1 - p.NodeAvailability) * mixed;
-        _recoveryProbability = p.NodeAvailability * mixed;
+        // A node's state is redrawn at the sum of its failure and recovery rates, 1 / (availability * outage). The new
+        // state is up with a probability equal to the availability.
+        var redrawProbability = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
+        _failureProbability = (1 - p.NodeAvailability) * redrawProbability;
+        _recoveryProbability = p.NodeAvailability * redrawProbability;
         _isOsmUpdate = p.OsmDelay > 0 && tick.CompletesInterval(p.OsmDelay);
 
         // A tick longer than the heartbeat contains pushes that are not simulated, so allow one extra tick of age.
@@ -275,40 +291,39 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private Vec Report(in Tick tick, int i, out Vec voters)
     {
         Span<Vec> votes = stackalloc Vec[(int)p.Nodes];
-        var start = InitialPrice[i];
-        var fair = LaneMath.Log(MarketPrice[i] / start);
+        var initialPrice = InitialPrice[i];
+        var logPrice = LaneMath.Log(MarketPrice[i] / initialPrice);
         voters = 0;
         for (var j = 0; j < votes.Length; j++)
         {
             if (j < (int)p.ByzantineNodes)
             {
-                votes[j] = fair + p.ByzantineShift;
+                votes[j] = logPrice + p.ByzantineShift;
                 voters += 1;
                 continue;
             }
 
-            var words = tick.Words(j, i);
-            var observed = Vec.Select(words.Coarse2 < _refreshProbability, fair, ObservedLogPrice[j, i]);
+            var draws = tick.Words(j, i);
+            var observed = Vec.Select(draws.Coarse2 < _refreshProbability, logPrice, ObservedLogPrice[j, i]);
             ObservedLogPrice[j, i] = observed;
             var upProbability = Vec.Select(NodeIsUp[j, i], 1.0 - _failureProbability, _recoveryProbability);
-            var isUp = upProbability > words.Coarse3;
+            var isUp = upProbability > draws.Coarse3;
             NodeIsUp[j, i] = isUp;
             voters += isUp.ToIndicator();
-            var noise = p.NodeNoise > 0
-                ? p.NodeNoise * Gaussian.Inverse(words.Uniform0)
-                : 0;
+            var noise = p.NodeNoise > 0 ? p.NodeNoise * Gaussian.Inverse(draws.Uniform0) : 0;
             votes[j] = Vec.Select(isUp, observed + Bias[j, i] + noise, SortLast);
         }
 
-        SortingNetwork.Sort(votes, _order);
-        var half = Vec.Floor(0.5 * voters);
+        SortingNetwork.Sort(votes, _sortComparisons);
+        var medianRank = Vec.Floor(0.5 * voters);
         var median = votes[0];
         for (var j = 1; j <= votes.Length / 2; j++)
         {
-            median = Vec.Select(half >= j, votes[j], median);
+            median = Vec.Select(medianRank >= j, votes[j], median);
         }
 
-        var report = start * LaneMath.Exp(Vec.Min(median, 40));
+        // The cap on the log price keeps the report finite if no node is up and the median is the sentinel.
+        var report = initialPrice * LaneMath.Exp(Vec.Min(median, 40));
         report = Vec.Max(report, p.MinAnswer);
         return Vec.Min(report, p.MaxAnswer);
     }
@@ -320,22 +335,22 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             canInclude &= GasCost.GasPrice[i] <= p.MaxGasPrice;
         }
 
-        var since = TimeSinceSent[i] + tick.Seconds;
+        var timeSinceSent = TimeSinceSent[i] + tick.Seconds;
         var inFlight = InFlight[i];
         var moved = (report > Sent[i] * (1 + p.Deviation)) | (report < Sent[i] * (1 - p.Deviation));
-        var sends = canSend & !inFlight & (moved | (since >= p.Heartbeat));
+        var sends = canSend & !inFlight & (moved | (timeSinceSent >= p.Heartbeat));
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
         var remaining = Vec.Select(sends, wait, TimeToInclusion[i] - Vec.Where(canInclude, tick.Seconds));
         var value = Vec.Select(sends, report, Sent[i]);
-        since = Vec.Select(sends, 0, since);
+        timeSinceSent = Vec.Select(sends, 0, timeSinceSent);
         inFlight |= sends;
         var isIncluded = inFlight & canInclude & (remaining <= 0);
         Sent[i] = value;
-        TimeSinceSent[i] = since;
+        TimeSinceSent[i] = timeSinceSent;
         TimeToInclusion[i] = Vec.Max(remaining, 0);
         InFlight[i] = inFlight & !isIncluded;
         IncludedPrice[i] = Vec.Select(isIncluded, value, IncludedPrice[i]);
-        IncludedAge[i] = Vec.Select(isIncluded, since, IncludedAge[i] + tick.Seconds);
+        IncludedAge[i] = Vec.Select(isIncluded, timeSinceSent, IncludedAge[i] + tick.Seconds);
         Pushes[i] = isIncluded.ToIndicator();
         PushCost[i] = Vec.Where(isIncluded, GasCost.Compute(i, p.PushGas));
     }
@@ -357,16 +372,16 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             age = OsmAge[i];
         }
 
-        var running = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
-        TimeSinceOutage[i] = running;
-        var inGrace = up & (running < p.GracePeriod);
+        var timeSinceOutage = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
+        TimeSinceOutage[i] = timeSinceOutage;
+        var inGrace = up & (timeSinceOutage < p.GracePeriod);
         var fresh = up & !inGrace & (IncludedAge[i] <= _staleAge);
         var status = new OracleStatus
         {
             Updates = up,
             IsFresh = fresh,
             IsFrozen = inGrace,
-            Reverts = running < p.GracePeriod,
+            Reverts = timeSinceOutage < p.GracePeriod,
         };
         OracleAnswer.Publish(tick, i, answer, age, status, MarketPrice[i]);
     }

@@ -10,25 +10,29 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// A pool is touched when a transaction updates its oracle. The first touch in a block records the closing price of the
-/// previous block. Let s be the venue's spot price at the end of the previous tick, P0 the initial spot price, and now
-/// the end of this tick:
+/// previous block as z, the log of the spot price relative to the initial spot price P0. With truncation, z moves by at
+/// most that many price ticks of 1.0001 per 12 s block. In a tick of h seconds, the accumulator A grows as shown below.
+/// It is sampled every cadence seconds and interpolated linearly between samples.
 /// </para>
 /// <code>
-/// z(t)    = z(t-1) + clip(ln(s/P0) - z(t-1), +-truncation * ln 1.0001 per 12 s block)     if touched, else z(t-1)
-/// f(t)    = z (geometric) or exp(z) - 1 (arithmetic)
-/// A(now)  = A(now - h) + f h                       sampled every cadence seconds
-/// mean    = (A(now) - A(now - window)) / window    A is interpolated linearly between samples
-/// price   = P0 exp(mean) or P0 (1 + mean)          while the chain is up and valid, else unchanged
-/// median  = median of the last n samples of z, n = 2 floor(window / (2 cadence)) + 1
-/// whole   = wholeTicks records floor(ln s / ln 1.0001) and rounds the mean price tick down, as Uniswap v3 does
-/// valid   = the buffer is at least as old as the window, the window has fewer touches than the cardinality,
-///           |mean/last mean - 1| is at most breakLimit, and |ln mean/s| is at most deviationLimit; the last two
-///           are optional guards that Uniswap does not have, and a price that they reject counts as frozen
-/// fresh   = valid, chain up, and touched within staleAge
+/// geometric A     += z * h
+/// arithmetic A    += (exp(z) - 1) * h
+/// mean             = (A(now) - A(now - window)) / window
+/// geometric price  = P0 * exp(mean)
+/// arithmetic price = P0 * (1 + mean)
+/// median price     = P0 * exp(median of the last n samples of z)
+/// n                = 2 * floor(window / (2 * cadence)) + 1
 /// </code>
 /// <para>
-/// The price before the start of the scenario is taken to be P0. The pool is touched in a tick with probability 1 -
-/// exp(-h/touchInterval). Every block with a touch writes one observation.
+/// The price is valid if the buffer is at least as old as the window, the window has fewer touches than the
+/// cardinality, and the price passes two optional guards that Uniswap does not have. One is breakLimit, on its change
+/// since the previous tick. The other is deviationLimit, on its distance from the spot price. A price that a guard
+/// rejects counts as frozen. The price is updated while it is valid and the chain is up. It is fresh if, in addition,
+/// the pool was touched within staleAge.
+/// </para>
+/// <para>
+/// The price before the start of the scenario is taken to be P0. Every block with a touch writes one observation. The
+/// pool is touched in a tick with probability 1 - exp(-h / touchInterval).
 /// </para>
 /// <para>
 /// Sources: the oracles of Uniswap v2 (arithmetic) and v3 (geometric, price ticks, cardinality). The limit of 9116
@@ -42,14 +46,14 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     private const int MaxMedianRows = 513;
 
     private double _cadence;
-    private double _limit;
-    private double _touches;
+    private double _moveLimit;
+    private double _touchRateWhenTouched;
     private double _lastSample;
     private double _window;
     private double _windowStart;
-    private double _share;
+    private double _interpolationWeight;
     private double _touchesBeforeStart;
-    private int _age;
+    private int _startSampleAge;
     private bool _isOldEnough;
 
     /// <summary>The type of average.</summary>
@@ -166,22 +170,24 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var limit = PoolObservations.MaxMoveInPriceTicks(tick);
-        PoolObservations.Start(
-            i, p.Window, GetAveraging(p), (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick);
-        OracleAnswer.Price[i] = LastMean[i] = PoolObservations.VenueSpot[i];
+        var moveLimit = (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick;
+        PoolObservations.Start(i, p.Window, GetAveraging(p), moveLimit);
+        LastMean[i] = PoolObservations.VenueSpot[i];
+        OracleAnswer.Price[i] = LastMean[i];
         InitialPriceTick[i] = p.WholeTicks
-            ? Vec.Floor(LaneMath.Log(PoolObservations.InitialSpot[i]) / PoolObservations.LogTick) : 0;
+            ? Vec.Floor(LaneMath.Log(PoolObservations.InitialSpot[i]) / PoolObservations.LogTick)
+            : 0;
     }
 
     protected override void BeginTick(in Tick tick)
     {
         PoolObservations.Begin(tick);
-        _limit = p.WholeTicks
+        _moveLimit = p.WholeTicks
             ? Math.Floor(PoolObservations.MaxMoveInPriceTicks(tick))
             : p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
         var rate = PoolObservations.TouchRate(tick);
-        _touches = rate * tick.Seconds / Math.Max(
-            PoolObservations.TouchProbability(tick.Seconds), 1e-300) / tick.Seconds;
+        var touchProbability = Math.Max(PoolObservations.TouchProbability(tick.Seconds), 1e-300);
+        _touchRateWhenTouched = rate * tick.Seconds / touchProbability / tick.Seconds;
 
         // Find the sampling times that fall in this tick, and the two that bracket the start of the window.
         var now = (tick.Index + 1) * tick.Seconds;
@@ -192,9 +198,9 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         _isOldEnough = p.BufferAge + now >= p.Window;
         _window = Math.Min(p.Window, p.BufferAge + now);
         _windowStart = Math.Max(now - _window, 0);
-        var grid = Math.Floor(_windowStart / _cadence);
-        _age = (int)(_lastSample - grid);
-        _share = _windowStart / _cadence - grid;
+        var startSample = Math.Floor(_windowStart / _cadence);
+        _startSampleAge = (int)(_lastSample - startSample);
+        _interpolationWeight = _windowStart / _cadence - startSample;
         _touchesBeforeStart = rate * (_window - (now - _windowStart));
     }
 
@@ -221,8 +227,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             IsFrozen = isOpen & coversWindow & !passesGuards,
             Reverts = !isValid,
         };
-        OracleAnswer.Publish(
-            tick, i, mean, PoolObservations.TimeSinceTouch[i], status, PoolObservations.ReferencePrice(i));
+        var age = PoolObservations.TimeSinceTouch[i];
+        OracleAnswer.Publish(tick, i, mean, age, status, PoolObservations.ReferencePrice(i));
     }
 
     private void Record(in Tick tick, int i)
@@ -231,19 +237,20 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         var observed = p.WholeTicks
             ? Vec.Floor(LaneMath.Log(PoolObservations.VenueSpot[i]) / PoolObservations.LogTick) - InitialPriceTick[i]
             : LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
-        var z = PoolObservations.Record(i, observed, touched, _limit);
+        var recorded = PoolObservations.Record(i, observed, touched, _moveLimit);
         if (Touched.Count > 1)
         {
-            Accumulate(tick, i, Touched, ref Touches[i], Vec.Where(touched, _touches));
+            Accumulate(tick, i, Touched, ref Touches[i], Vec.Where(touched, _touchRateWhenTouched));
         }
 
         if (p.Mean == Average.Median)
         {
-            UpdateSortedSamples(i, z);
+            UpdateSortedSamples(i, recorded);
             return;
         }
 
-        Accumulate(tick, i, Observed, ref Cumulative[i], p.Mean == Average.Geometric ? z : LaneMath.Expm1(z));
+        var sample = p.Mean == Average.Geometric ? recorded : LaneMath.Expm1(recorded);
+        Accumulate(tick, i, Observed, ref Cumulative[i], sample);
     }
 
     /// <summary>Adds one tick to an accumulator and stores its value at each sampling time in the tick.</summary>
@@ -260,21 +267,21 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     /// <summary>
     /// Replaces the oldest samples with the recorded price, updating the sorted list in one pass per sample.
     /// </summary>
-    private void UpdateSortedSamples(int i, Vec z)
+    private void UpdateSortedSamples(int i, Vec recorded)
     {
         var rows = Sorted.Rows;
         for (var age = Observed.OpenedCount - 1; age >= 0; age--)
         {
             ref var sample = ref Observed[age, i];
             var old = sample;
-            sample = z;
-            if (Vec.Equal(old, z).All)
+            sample = recorded;
+            if (Vec.Equal(old, recorded).All)
             {
                 continue;
             }
 
             // Entries after the removed price shift down by one, while the new price is carried up to its position.
-            var carried = z;
+            var carried = recorded;
             var isRemoved = default(Mask);
             for (var j = 0; j < rows; j++)
             {
@@ -291,27 +298,28 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     /// <summary>Returns the mean or median price over the window.</summary>
     private Vec ComputeAverage(int i)
     {
-        var f = Sorted[Sorted.Rows / 2, i];
+        var average = Sorted[Sorted.Rows / 2, i];
         if (p.Mean != Average.Median)
         {
-            f = (Cumulative[i] - AtWindowStart(Observed, i)) * (1 / _window);
+            average = (Cumulative[i] - AtWindowStart(Observed, i)) * (1 / _window);
         }
 
         if (p.WholeTicks)
         {
             // The tolerance keeps rounding errors in the elapsed time from pushing an integer mean down a tick.
-            return LaneMath.Exp((InitialPriceTick[i] + Vec.Floor(f + 1e-9)) * PoolObservations.LogTick);
+            return LaneMath.Exp((InitialPriceTick[i] + Vec.Floor(average + 1e-9)) * PoolObservations.LogTick);
         }
 
-        return PoolObservations.InitialSpot[i] * (p.Mean == Average.Arithmetic ? 1 + f : LaneMath.Exp(f));
+        return PoolObservations.InitialSpot[i] * (p.Mean == Average.Arithmetic ? 1 + average : LaneMath.Exp(average));
     }
 
     /// <summary>
     /// Returns an accumulator's value at the start of the window, interpolated linearly between samples. It is 0 before
     /// the start of the scenario.
     /// </summary>
-    private Vec AtWindowStart(RingBuffer<Number> ring, int i) =>
-        _windowStart > 0 ? ring[_age, i] + _share * (ring[_age - 1, i] - ring[_age, i]) : 0;
+    private Vec AtWindowStart(RingBuffer<Number> ring, int i) => _windowStart > 0
+        ? ring[_startSampleAge, i] + _interpolationWeight * (ring[_startSampleAge - 1, i] - ring[_startSampleAge, i])
+        : 0;
 
     /// <summary>Returns the ring buffer size that covers the window, with one extra sample before it.</summary>
     private static int RowCount(Parameters p) => (int)Math.Ceiling(p.Window / EffectiveCadence(p)) + 2;

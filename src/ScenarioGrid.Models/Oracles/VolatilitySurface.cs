@@ -8,9 +8,14 @@ namespace ScenarioGrid.Models.Oracles;
 /// published at a fixed interval.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The market's values are those at the last publication. The stress is the multiplier that shocks apply to the
+/// market's volatility.
+/// </para>
 /// <code>
-/// currentVariance, longRunVariance = (1 + premium) times the market's values at the last publication
-/// varianceAdded              = (1 + premium) currentVariance of the market (stress^2 - 1)
+/// currentVariance = (1 + premium) * current variance of the market
+/// longRunVariance = (1 + premium) * long-run variance of the market
+/// varianceAdded   = currentVariance * (stress^2 - 1)
 /// </code>
 /// <para>
 /// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
@@ -20,7 +25,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>
 /// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
-/// curvature (1 + |skew|) is at most 2 and decay is at most 1/2. The default smile is within 2.6 volatility points of
+/// curvature * (1 + |skew|) is at most 2 and decay is at most 1/2. The default smile is within 2.6 volatility points of
 /// that of heston-market, for expiries of 2 to 90 days and strikes within two standard deviations of the money
 /// (calculated for ScenarioGrid).
 /// </para>
@@ -117,13 +122,12 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
     [DisplayName("implied volatility")]
-    [Bounds(0)] public Lane<Volatility> MonthVolatility { get; } =
-        Lane.Output<Volatility>(0, Aggregation.Max);
+    [Bounds(0)] public Lane<Volatility> MonthVolatility { get; } = Lane.Output<Volatility>(0, Aggregation.Max);
 
     /// <summary>Gas paid for publications.</summary>
     [Bounds(0)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => Publish(i, Vec.Equal(0, 0));
+    protected override void Start(in Tick tick, int i) => Publish(i, isOpen: true);
 
     protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
 

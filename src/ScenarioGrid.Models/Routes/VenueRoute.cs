@@ -11,14 +11,16 @@ namespace ScenarioGrid.Models.Routes;
 /// </summary>
 /// <remarks>
 /// <para>
-/// F1 and F2 are the outputs of the two venues for a net input, according to their latest ladders. g1 and g2 are one
-/// minus their fees, and q is the price of the intermediate coin. The equations describe a sale, per path and tick. A
-/// purchase takes the reverse route:
+/// Each venue publishes a depth ladder, which lists the input that moves its price by each of a fixed set of distances.
+/// F1 and F2 are the dollar outputs of the two venues for a net input, according to their latest ladders. q is the
+/// price of the intermediate coin. The equations describe a sale, per path and tick. A purchase takes the reverse
+/// route.
 /// </para>
 /// <code>
-/// between = F1(g1 order)/q            intermediate coin, sold at the second venue in the same tick as the order
-/// paid    = (1 - margin) F2(g2 between)
-/// spot    = spot1 spot2/q,   fee = 1 - (1 - margin) g1 g2,   depths: see LadderRoute
+/// intermediate coins = F1((1 - fee1) * order) / q
+/// proceeds           = (1 - margin) * F2((1 - fee2) * intermediate coins)
+/// spot               = spot1 * spot2 / q
+/// fee                = 1 - (1 - margin) * (1 - fee1) * (1 - fee2)
 /// </code>
 /// <para>
 /// Both venues trade in the tick of the order, sales first, alongside all other orders at those venues. The sender
@@ -44,7 +46,7 @@ namespace ScenarioGrid.Models.Routes;
 public sealed class VenueRoute(VenueRoute.Parameters p) : Component
 {
     /// <summary>Dollar value below which the solver does not close an inventory position.</summary>
-    private const double Dust = 1;
+    private const double NegligibleValue = 1;
 
     public sealed record Parameters
     {
@@ -198,7 +200,9 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         // Venues start later, at the price of their market.
-        Spot[i] = AverageSellPrice[i] = AverageBuyPrice[i] = MarketPrice[i];
+        Spot[i] = MarketPrice[i];
+        AverageSellPrice[i] = MarketPrice[i];
+        AverageBuyPrice[i] = MarketPrice[i];
         PreviousIntermediatePrice[i] = IntermediatePrice[i];
     }
 
@@ -217,37 +221,36 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <returns>The paths on which the venues filled all legs.</returns>
     private Mask Settle(int i)
     {
-        var rate = 1 / PreviousIntermediatePrice[i];
+        var coinsPerDollar = 1 / PreviousIntermediatePrice[i];
         var price = IntermediatePrice[i];
         var market = MarketPrice[i];
         var (sold, receivedValue) = FirstSales.Filled(i, FirstSales.Order[i]);
         var (spent, bought) = FirstPurchases.Filled(i, FirstPurchases.Order[i]);
-        var (middleSold, proceeds) = SecondSales.Filled(i, SecondSales.Order[i]);
-        var (paid, middleBought) = SecondPurchases.Filled(i, SecondPurchases.Order[i]);
+        var (intermediateSold, proceeds) = SecondSales.Filled(i, SecondSales.Order[i]);
+        var (paid, intermediateBought) = SecondPurchases.Filled(i, SecondPurchases.Order[i]);
         BaseIn[i] = bought;
         BaseOut[i] = sold;
         CashIn[i] = proceeds;
         CashOut[i] = paid;
-        IntermediateIn[i] = receivedValue * rate + middleBought;
-        IntermediateOut[i] = spent * rate + middleSold;
+        IntermediateIn[i] = receivedValue * coinsPerDollar + intermediateBought;
+        IntermediateOut[i] = spent * coinsPerDollar + intermediateSold;
         BaseInventory[i] += bought - sold;
         IntermediateInventory[i] += IntermediateIn[i] - IntermediateOut[i];
         Cash[i] += proceeds - paid;
-        var coinValue = BaseInventory[i] * market;
-        var middleValue = IntermediateInventory[i] * price;
+        var baseValue = BaseInventory[i] * market;
+        var intermediateValue = IntermediateInventory[i] * price;
         var volume = SecondVolume[i];
-        BaseToClose[i] = Vec.Where(Vec.Abs(coinValue) > Dust, BaseInventory[i]);
-        IntermediateToClose[i] = Vec.Where(Vec.Abs(middleValue) > Dust, IntermediateInventory[i]);
-        SolverProfit[i] = Cash[i] + coinValue + middleValue;
+        BaseToClose[i] = Vec.Where(Vec.Abs(baseValue) > NegligibleValue, BaseInventory[i]);
+        IntermediateToClose[i] = Vec.Where(Vec.Abs(intermediateValue) > NegligibleValue, IntermediateInventory[i]);
+        SolverProfit[i] = Cash[i] + baseValue + intermediateValue;
         HubShare[i] = Vec.Where(volume > 0, Vec.Clamp((proceeds + paid) / volume, 0, 1));
         var unfilled = (FirstSales.Order[i] - sold) * market + (FirstPurchases.Order[i] - spent)
-            + (SecondSales.Order[i] - middleSold) * price + (SecondPurchases.Order[i] - paid);
-        return unfilled <= Dust;
+            + (SecondSales.Order[i] - intermediateSold) * price + (SecondPurchases.Order[i] - paid);
+        return unfilled <= NegligibleValue;
     }
 
     /// <summary>Returns the paths on which the chain is up and both venues are trading.</summary>
-    private Mask IsOpen(int i) =>
-        FirstSales.IsUp[i] & SecondSales.IsUp[i] & ChainIsUp[i];
+    private Mask IsOpen(int i) => FirstSales.IsUp[i] & SecondSales.IsUp[i] & ChainIsUp[i];
 
     private void PublishQuote(int i, Mask legsFilled)
     {
@@ -263,24 +266,25 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var isOpen = IsOpen(i);
         Vec order = Vec.Where(IsUp[i], Sell[i]);
         var spot = Spot[i];
-        var rate = 1 / PreviousIntermediatePrice[i];
+        var coinsPerDollar = 1 / PreviousIntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
         var secondGamma = 1 - SecondSales.Fee[i];
         Vec afterMargin = 1 - p.Margin;
-        PublishDepths(true, i, first.Sells, second.Sells, rate * secondGamma, afterMargin * secondGamma);
+        PublishDepths(
+            isSell: true, i, first.Sells, second.Sells, coinsPerDollar * secondGamma, afterMargin * secondGamma);
         var legs = default(SaleLegs);
         var intermediate = Vec.Zero;
         if ((order > 0).Any)
         {
-            var maxOutput = second.Sells.Capacity / (rate * secondGamma);
+            var maxOutput = second.Sells.Capacity / (coinsPerDollar * secondGamma);
             var (net, value) = FillWithinLimit(first.Sells, order * firstGamma, maxOutput);
             order = Vec.Select(net < order * firstGamma, net / firstGamma, order);
-            intermediate = value * rate;
-            legs = new SaleLegs(
-                net, value, intermediate * secondGamma, second.Sells.AmountOut(intermediate * secondGamma));
+            intermediate = value * coinsPerDollar;
+            var netIntermediate = intermediate * secondGamma;
+            legs = new SaleLegs(net, value, netIntermediate, second.Sells.AmountOut(netIntermediate));
         }
 
-        var paid = legs.Dollars * afterMargin;
+        var paid = legs.SecondOut * afterMargin;
         FirstSales.Order[i] = order + Vec.Where(isOpen, Vec.Max(BaseToClose[i], 0));
         SecondSales.Order[i] = intermediate + Vec.Where(isOpen, Vec.Max(IntermediateToClose[i], 0));
         SoldBase[i] = order;
@@ -297,33 +301,33 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var isOpen = IsOpen(i);
         var order = Vec.Where(IsUp[i], Buy[i]);
         var spot = Spot[i];
-        var rate = PreviousIntermediatePrice[i];
+        var coinPrice = PreviousIntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
         var secondGamma = 1 - SecondSales.Fee[i];
         Vec afterMargin = 1 - p.Margin;
-        PublishDepths(false, i, second.Buys, first.Buys, rate * firstGamma, afterMargin * firstGamma);
+        PublishDepths(isSell: false, i, second.Buys, first.Buys, coinPrice * firstGamma, afterMargin * firstGamma);
         Vec intermediate = 0;
         Vec paid = 0;
         if ((order > 0).Any)
         {
-            var net = Vec.Min(order * secondGamma, sale.Dollars + second.Buys.Capacity);
-            var middle = second.BuyAfterSale(sale.Middle, sale.Dollars, net);
-            var maxOutput = (sale.Value + first.Buys.Capacity) / (firstGamma * rate);
-            var isOver = middle > maxOutput;
+            var net = Vec.Min(order * secondGamma, sale.SecondOut + second.Buys.Capacity);
+            var intermediateCoins = second.BuyAfterSale(sale.SecondIn, sale.SecondOut, net);
+            var maxOutput = (sale.FirstOut + first.Buys.Capacity) / (firstGamma * coinPrice);
+            var isOver = intermediateCoins > maxOutput;
             if (isOver.Any)
             {
-                net = Vec.Select(isOver, second.CostAfterSale(sale.Middle, sale.Dollars, maxOutput), net);
-                middle = Vec.Min(middle, maxOutput);
+                net = Vec.Select(isOver, second.CostAfterSale(sale.SecondIn, sale.SecondOut, maxOutput), net);
+                intermediateCoins = Vec.Min(intermediateCoins, maxOutput);
             }
 
             order = Vec.Select(net < order * secondGamma, net / secondGamma, order);
-            intermediate = middle * rate;
-            paid = first.BuyAfterSale(sale.Coins, sale.Value, intermediate * firstGamma) * afterMargin;
+            intermediate = intermediateCoins * coinPrice;
+            paid = first.BuyAfterSale(sale.FirstIn, sale.FirstOut, intermediate * firstGamma) * afterMargin;
         }
 
         // The first venue values its quote at the current price of the intermediate coin.
         var owed = Vec.Where(isOpen, Vec.Max(-BaseToClose[i], 0)) * FirstSales.Spot[i] / firstGamma;
-        FirstPurchases.Order[i] = (intermediate + owed) * (IntermediatePrice[i] / rate);
+        FirstPurchases.Order[i] = (intermediate + owed) * (IntermediatePrice[i] / coinPrice);
         var intermediateOwed = Vec.Where(isOpen, Vec.Max(-IntermediateToClose[i], 0));
         SecondPurchases.Order[i] = order + intermediateOwed * SecondSales.Spot[i] / secondGamma;
         SpentQuote[i] = order;
@@ -332,8 +336,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         AverageBuyPrice[i] = Vec.Select(paid > 0, order / paid, spot / (1 - Fee[i]));
         BaseInventory[i] -= paid;
         Cash[i] += order;
-        Slippage[i] = Vec.Max(
-            OrderFill.Shortfall(SoldBase[i] * spot, Proceeds[i]), OrderFill.Shortfall(order, paid * spot));
+        var sellSlippage = OrderFill.Shortfall(SoldBase[i] * spot, Proceeds[i]);
+        Slippage[i] = Vec.Max(sellSlippage, OrderFill.Shortfall(order, paid * spot));
     }
 
     /// <summary>Returns the net input that can be filled and its output, given a cap on the output.</summary>
@@ -349,20 +353,20 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
 
     /// <summary>Publishes the route's depths, net of all fees, including those charged after the first hop.</summary>
     private void PublishDepths(
-        bool isSell, int i, in LiquidityLadder from, in LiquidityLadder to, Vec exchange, Vec net)
+        bool isSell, int i, in LiquidityLadder from, in LiquidityLadder to, Vec exchangeRate, Vec afterFees)
     {
         Span<Vec> inputs = stackalloc Vec[LiquidityLadder.ExtendedBins];
         var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
-        LadderRoute.InputsUntil(from, to, exchange, roots, inputs);
+        LadderRoute.InputsUntil(from, to, exchangeRate, roots, inputs);
         Lane depths = isSell ? SellDepths : BuyDepths;
         for (var point = 0; point < inputs.Length; point++)
         {
-            depths[point, i] = inputs[point] * net;
+            depths[point, i] = inputs[point] * afterFees;
         }
     }
 
     /// <summary>The net input and the output of a sale at the first venue and at the second venue.</summary>
-    private readonly record struct SaleLegs(Vec Coins, Vec Value, Vec Middle, Vec Dollars);
+    private readonly record struct SaleLegs(Vec FirstIn, Vec FirstOut, Vec SecondIn, Vec SecondOut);
 
     /// <summary>The sell ladder and the buy ladder of a venue.</summary>
     private readonly ref struct VenueLadders(Orders<Token> sales, Orders<Usd> purchases, int i, Span<Vec> memory)
@@ -374,8 +378,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
 
         public LiquidityLadder Sells { get; } = sales.Ladder(i, memory[..LiquidityLadder.ExtendedMemorySize]);
 
-        public LiquidityLadder Buys { get; } =
-            purchases.Ladder(i, memory[LiquidityLadder.ExtendedMemorySize..]);
+        public LiquidityLadder Buys { get; } = purchases.Ladder(i, memory[LiquidityLadder.ExtendedMemorySize..]);
 
         /// <summary>
         /// Returns the coins that a net value buys after earlier sales of <paramref name="sold"/> coins for

@@ -10,18 +10,25 @@ namespace ScenarioGrid.Models.Venues;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Liquidity L is distributed over bins of the log price k around an anchor price. Let s = sqrt(price / anchor), M be
-/// the scale and g = 1 - fee(t). Noise traders, providers, arbitrageurs, the fee and the circuit breaker work as in
-/// <c>constant-product-venue</c>:
+/// Liquidity L is distributed over bins of the log price k = ln(price / anchor), where the anchor is the price on which
+/// the providers centre their ranges. M is the pool's value at the anchor. The weights a and b put the share tailShare
+/// of that value into full-range liquidity and the rest into the shape. A trade within a bin moves s = sqrt(price /
+/// anchor) to s'. A larger trade is summed over the bins that it crosses. The loss rate is the annual loss to
+/// arbitrageurs as a share of the pool's value.
 /// </para>
 /// <code>
-/// L(k)      = M (a shape(k) + b)    shape 1 for |k| &lt; range (uniform), exp(-k^2/(2 range^2)) for |k| &lt; 3 range
-///             (bell); b applies for |k| &lt; 14; a and b make M the value at the anchor, with tailShare of it in b
-/// base     = L/anchor (1/s - 1/s')      quote = L (s' - s)      per bin, accumulated across bins
-/// loss rate = volatility^2/4 L s / value
-/// recentre  when |ln(market/anchor)| > recentreAt, providers move all liquidity to the market price; they pay
-///           recentreCost on the amount swapped, plus the cost of recentreGas
+/// L(k)           = M * (a * shape(k) + b)            for |k| &lt; 14
+/// uniform shape  = 1                                 for |k| &lt; range, else 0
+/// bell shape     = exp(-k^2 / (2 * range^2))         for |k| &lt; 3 * range, else 0
+/// base paid out  = L / anchor * (1/s - 1/s')
+/// quote taken in = L * (s' - s)
+/// loss rate      = volatility^2 / 4 * L * s / value of the pool
 /// </code>
+/// <para>
+/// When |ln(market price / anchor)| exceeds recentreAt, providers move all liquidity to the market price. They pay
+/// recentreCost on the amount swapped, plus the cost of recentreGas. Noise traders, providers, arbitrageurs, the fee
+/// and the circuit breaker work as in <c>constant-product-venue</c>.
+/// </para>
 /// <para>
 /// Fees are paid out to the providers immediately. At either end of the liquidity, the venue is exhausted. It fills as
 /// much of an order as it can (reported in <c>soldBase</c> and <c>spentQuote</c>), its price stays at that end, and
@@ -161,8 +168,11 @@ public sealed class ConcentratedLiquidityVenue : Venue
     protected override void Start(in Tick tick, int i)
     {
         var price = VenuePorts.MarketPrice[i];
-        Scale[i] = HoldScale[i] = _p.Liquidity;
-        Anchor[i] = InitialPrice[i] = PreviousMarketPrice[i] = price;
+        Scale[i] = _p.Liquidity;
+        HoldScale[i] = _p.Liquidity;
+        Anchor[i] = price;
+        InitialPrice[i] = price;
+        PreviousMarketPrice[i] = price;
         VenuePorts.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
         VenuePorts.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
         LiquidityPool.Start(i, new ConcentratedCurve(this, i));
@@ -194,20 +204,20 @@ public sealed class ConcentratedLiquidityVenue : Venue
         var exchanged = Vec.Abs(_baseAtAnchor * value - baseAmount * price);
         var cost = _p.RecentreCost * exchanged + LiquidityPool.GasCost.Compute(i, _p.RecentreGas);
         var isTooFar = (price > _recentreRatio * Anchor[i]) | (price * _recentreRatio < Anchor[i]);
-        var acts = isTooFar & (cost < 0.5 * value) & VenuePorts.IsOpen(i) & LiquidityPool.CircuitBreaker.AllowsTrading(
-            i);
+        var canTrade = VenuePorts.IsOpen(i) & LiquidityPool.CircuitBreaker.AllowsTrading(i);
+        var recentres = isTooFar & (cost < 0.5 * value) & canTrade;
         var remaining = value - cost;
-        Vec baseNew = Vec.Select(acts, _baseAtAnchor * remaining / price, baseAmount);
-        Vec quoteNew = Vec.Select(acts, _quoteAtAnchor * remaining, quote);
+        Vec baseNew = Vec.Select(recentres, _baseAtAnchor * remaining / price, baseAmount);
+        Vec quoteNew = Vec.Select(recentres, _quoteAtAnchor * remaining, quote);
         RecentredBase[i] = baseNew - baseAmount;
         RecentredQuote[i] = quoteNew - quote;
         baseAmount = baseNew;
         quote = quoteNew;
-        SqrtPriceRatio[i] = Vec.Select(acts, 1, SqrtPriceRatio[i]);
-        Scale[i] = Vec.Select(acts, remaining, Scale[i]);
-        Anchor[i] = Vec.Select(acts, price, Anchor[i]);
-        Recentred[i] = acts.ToIndicator();
-        RecentreSpent[i] = Vec.Where(acts, cost);
+        SqrtPriceRatio[i] = Vec.Select(recentres, 1, SqrtPriceRatio[i]);
+        Scale[i] = Vec.Select(recentres, remaining, Scale[i]);
+        Anchor[i] = Vec.Select(recentres, price, Anchor[i]);
+        Recentred[i] = recentres.ToIndicator();
+        RecentreSpent[i] = Vec.Where(recentres, cost);
     }
 
     /// <summary>Creates the liquidity bins, normalised to a value of 1 at an anchor price of 1.</summary>
@@ -217,10 +227,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
         var end = p.Shape == LiquidityShape.Bell ? BellEnd * p.Range : p.Range;
         var edges = new double[bins + 3];
         var shape = new double[bins + 2];
-        var all = new double[bins + 2];
+        var fullRange = new double[bins + 2];
         edges[0] = LaneMath.Exp(-0.5 * TailEnd);
         edges[^1] = LaneMath.Exp(0.5 * TailEnd);
-        Array.Fill(all, 1);
+        Array.Fill(fullRange, 1);
         var width = 2 * end / bins;
         for (var j = 0; j <= bins; j++)
         {
@@ -232,12 +242,12 @@ public sealed class ConcentratedLiquidityVenue : Venue
             }
         }
 
-        var main = (1 - p.TailShare) / Value(edges, shape);
-        var tail = p.TailShare / Value(edges, all);
-        return new LiquidityGrid(edges, [.. shape.Select(s => main * s + tail)]);
+        var shapeWeight = (1 - p.TailShare) / ValueAtAnchor(edges, shape);
+        var tailWeight = p.TailShare / ValueAtAnchor(edges, fullRange);
+        return new LiquidityGrid(edges, [.. shape.Select(s => shapeWeight * s + tailWeight)]);
     }
 
-    private static double Value(double[] edges, double[] depths)
+    private static double ValueAtAnchor(double[] edges, double[] depths)
     {
         var grid = new LiquidityGrid(edges, depths);
         return grid.BaseAt(1)[0] + grid.QuoteAt(1)[0];
@@ -247,10 +257,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         private readonly LiquidityGrid _grid = venue._grid;
         private readonly Vec _anchor = venue.Anchor[i];
-        private Vec _root = venue.SqrtPriceRatio[i];
+        private Vec _sqrtRatio = venue.SqrtPriceRatio[i];
         private Vec _scale = venue.Scale[i];
-        private Vec _hold = venue.HoldScale[i];
-        private Vec _rootAfter;
+        private Vec _holdScale = venue.HoldScale[i];
+        private Vec _sqrtRatioAfterArbitrage;
 
         public static bool KeepsFees => false;
 
@@ -262,12 +272,12 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public Vec Quote { get; private set; } = venue.VenuePorts.ReserveQuote[i];
 
-        public readonly Vec Spot => _root * _root * _anchor;
+        public readonly Vec Spot => _sqrtRatio * _sqrtRatio * _anchor;
 
         /// <summary>Amount of base per unit of the normalised grid.</summary>
         private readonly Vec Unit => _scale / _anchor;
 
-        private readonly Mask IsInside => (_root > _grid.Low) & (_root < _grid.High);
+        private readonly Mask IsInside => (_sqrtRatio > _grid.Low) & (_sqrtRatio < _grid.High);
 
         public readonly Vec ToBase(Vec value) => value / Spot;
 
@@ -275,8 +285,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public readonly Vec LossRate(Vec sigma)
         {
-            var depth = Vec.Where(IsInside, _grid.DepthAt(_root));
-            return 0.25 * sigma * sigma * depth * _root * _scale / (Base * Spot + Quote);
+            var depth = Vec.Where(IsInside, _grid.DepthAt(_sqrtRatio));
+            return 0.25 * sigma * sigma * depth * _sqrtRatio * _scale / (Base * Spot + Quote);
         }
 
         public void Scale(Vec factor)
@@ -284,23 +294,23 @@ public sealed class ConcentratedLiquidityVenue : Venue
             Base = Base * factor;
             Quote = Quote * factor;
             _scale = _scale * factor;
-            _hold = _hold * factor;
+            _holdScale = _holdScale * factor;
         }
 
         public readonly Vec SellLimit(double share) => share >= 1
             ? Vec.Max(_grid.MaxBase - Base / Unit, 0) * Unit / Gamma
-            : _grid.SwapExactOutput(isBase: false, _root, share * _grid.QuoteAt(_root)).Taken * Unit / Gamma;
+            : InputFor(isBase: false, share * _grid.QuoteAt(_sqrtRatio)) * Unit / Gamma;
 
         public readonly Vec BuyLimit(double share) => share >= 1
             ? Vec.Max(_grid.MaxQuote - Quote / _scale, 0) * _scale / Gamma
-            : _grid.SwapExactOutput(isBase: true, _root, share * _grid.BaseAt(_root)).Taken * _scale / Gamma;
+            : InputFor(isBase: true, share * _grid.BaseAt(_sqrtRatio)) * _scale / Gamma;
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
             var fee = (1 - Gamma) * sold * Spot;
-            var swap = _grid.SellBase(_root, Gamma * sold / Unit);
+            var swap = _grid.SellBase(_sqrtRatio, Gamma * sold / Unit);
             var quoteOut = Vec.Min(swap.Out * _scale, Quote);
-            _root = swap.Root;
+            _sqrtRatio = swap.Root;
             Base += Gamma * sold;
             Quote -= quoteOut;
             return (quoteOut, fee);
@@ -308,9 +318,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
-            var swap = _grid.BuyBase(_root, Gamma * spent / _scale);
+            var swap = _grid.BuyBase(_sqrtRatio, Gamma * spent / _scale);
             var bought = Vec.Min(swap.Out * Unit, Base);
-            _root = swap.Root;
+            _sqrtRatio = swap.Root;
             Base -= bought;
             Quote += Gamma * spent;
             return (bought, (1 - Gamma) * spent);
@@ -325,13 +335,14 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public Arbitrage ArbitrageTo(Vec fair)
         {
-            var isUp = Gamma * fair > Spot;
-            var swap = _grid.SwapToPrice(_root, Vec.Sqrt(Vec.Select(isUp, Gamma * fair, fair / Gamma) / _anchor));
-            _rootAfter = swap.Root;
-            var quoteIn = Vec.Where(isUp, swap.Taken * _scale / Gamma);
-            var baseOut = Vec.Where(isUp, swap.Out * Unit);
-            var baseIn = Vec.Where(!isUp, swap.Taken * Unit / Gamma);
-            var quoteOut = Vec.Where(!isUp, swap.Out * _scale);
+            var raisesPrice = Gamma * fair > Spot;
+            var targetPrice = Vec.Select(raisesPrice, Gamma * fair, fair / Gamma);
+            var swap = _grid.SwapToPrice(_sqrtRatio, Vec.Sqrt(targetPrice / _anchor));
+            _sqrtRatioAfterArbitrage = swap.Root;
+            var quoteIn = Vec.Where(raisesPrice, swap.Taken * _scale / Gamma);
+            var baseOut = Vec.Where(raisesPrice, swap.Out * Unit);
+            var baseIn = Vec.Where(!raisesPrice, swap.Taken * Unit / Gamma);
+            var quoteOut = Vec.Where(!raisesPrice, swap.Out * _scale);
             baseOut = Vec.Min(baseOut, Base);
             quoteOut = Vec.Min(quoteOut, Quote);
             return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
@@ -341,31 +352,40 @@ public sealed class ConcentratedLiquidityVenue : Venue
         {
             Base += Gamma * trade.BaseIn - trade.BaseOut;
             Quote += Gamma * trade.QuoteIn - trade.QuoteOut;
-            _root = Vec.Select(acts, _rootAfter, _root);
+            _sqrtRatio = Vec.Select(acts, _sqrtRatioAfterArbitrage, _sqrtRatio);
             return (1 - Gamma) * (trade.QuoteIn + trade.BaseIn * fair);
         }
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.SqrtPriceRatio[i] = _root;
+            venue.SqrtPriceRatio[i] = _sqrtRatio;
             venue.Scale[i] = _scale;
-            venue.HoldScale[i] = _hold;
+            venue.HoldScale[i] = _holdScale;
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
             venue.Exhausted[i] = !IsInside;
             venue.InRange[i] = InRange();
-            var held = _hold * (venue._baseAtAnchor * market / venue.InitialPrice[i] + venue._quoteAtAnchor);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
+            var baseValue = venue._baseAtAnchor * market / venue.InitialPrice[i];
+            var buyAndHoldValue = _holdScale * (baseValue + venue._quoteAtAnchor);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / buyAndHoldValue - 1, -1.0, 0);
             PublishLadder(i);
         }
 
+        /// <summary>Returns the input that buys an output of base or quote, in units of the normalised grid.</summary>
+        private readonly Vec InputFor(bool isBase, Vec output) =>
+            _grid.SwapExactOutput(isBase, _sqrtRatio, output).Taken;
+
+        /// <summary>
+        /// Publishes the amounts that can be traded before the price has moved by each of a fixed set of distances (see
+        /// <see cref="LiquidityLadder"/>).
+        /// </summary>
         private readonly void PublishLadder(int i)
         {
-            var baseAmount = _grid.BaseAt(_root);
-            var quote = _grid.QuoteAt(_root);
+            var baseAmount = _grid.BaseAt(_sqrtRatio);
+            var quote = _grid.QuoteAt(_sqrtRatio);
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                var down = Vec.Max(_root * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);
-                var up = Vec.Min(_root * Math.Sqrt(LiquidityLadder.BuyPrices[point]), _grid.High);
+                var down = Vec.Max(_sqrtRatio * Math.Sqrt(LiquidityLadder.SellPrices[point]), _grid.Low);
+                var up = Vec.Min(_sqrtRatio * Math.Sqrt(LiquidityLadder.BuyPrices[point]), _grid.High);
                 venue.VenuePorts.SellDepths[point, i] = Vec.Max(_grid.BaseAt(down) - baseAmount, 0) * Unit;
                 venue.VenuePorts.BuyDepths[point, i] = Vec.Max(_grid.QuoteAt(up) - quote, 0) * _scale;
                 if (point == LiquidityLadder.OnePercentIndex)
@@ -376,6 +396,6 @@ public sealed class ConcentratedLiquidityVenue : Venue
         }
 
         private readonly Vec InRange() =>
-            Vec.Where(IsInside, Vec.Min(_grid.DepthAt(_root) / venue._depthAtAnchor, 1));
+            Vec.Where(IsInside, Vec.Min(_grid.DepthAt(_sqrtRatio) / venue._depthAtAnchor, 1));
     }
 }

@@ -5,9 +5,15 @@ namespace ScenarioGrid.Models.Venues;
 
 /// <summary>A constant-product pool with noise traders, liquidity providers and arbitrageurs who pay for gas.</summary>
 /// <remarks>
-/// <para>The reserves are x (base) and y (quote), and g = 1 - fee(t). Fees stay in the reserves:</para>
+/// <para>
+/// The reserves are x (base) and y (quote). Their product k changes only through fees, which stay in the reserves, and
+/// when liquidity is added or removed. The loss rate is the annual loss to arbitrageurs as a share of the pool's value.
+/// </para>
 /// <code>
-/// x y = k       spot = y/x       loss rate = volatility^2/8       value = 2 y
+/// x * y      = k
+/// spot price = y / x
+/// value      = 2 * y
+/// loss rate  = volatility^2 / 8
 /// </code>
 /// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
@@ -67,7 +73,7 @@ public sealed class ConstantProductVenue : Venue
 
         public void Scale(Vec factor) => _reserves.Scale(factor);
 
-        // An input of x c / (g (1 - c)) takes the share c of the other reserve.
+        // Withdrawing a share of one reserve takes an input of share / (1 - share) / Gamma times the other.
         public readonly Vec SellLimit(double share) => share / (1 - share) / Gamma * Base;
 
         public readonly Vec BuyLimit(double share) => share / (1 - share) / Gamma * Quote;
@@ -106,8 +112,8 @@ public sealed class ConstantProductVenue : Venue
         {
             venue.LiquidityPool.Tvl[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(
-                ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]), 0);
+            var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
         }
 
         /// <summary>

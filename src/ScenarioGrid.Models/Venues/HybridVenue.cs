@@ -9,20 +9,27 @@ namespace ScenarioGrid.Models.Venues;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The book works as in <c>order-book-venue</c>. The pool has reserves x and y on the curve (x + a)(y + b) = k, and g =
-/// 1 - fee. Per path and tick:
+/// The book works as in <c>order-book-venue</c>. The share ammCapital of the liquidity is in the pool, and the rest
+/// backs the market makers' quotes. The pool has the real reserves x (base) and y (quote), and the virtual reserves a
+/// and b. The concentration c multiplies its depth near the initial price. At c = 1, it is a constant-product pool.
 /// </para>
 /// <code>
-/// capital    the share ammCapital of the liquidity is in the pool, and the rest backs the market makers' quotes
-/// curve      concentration c &gt;= 1: initially a = (c - 1) x, b = (c - 1) y, which multiplies the local depth by c;
-///            the pool is exhausted at (1 - 1/c)^2 and (1 - 1/c)^-2 times the initial price; c = 1 is constant product
-/// match      orders execute across the book and the pool (see HybridWalk) and never trade through a better price
-/// outage     while the sequencer is down, the book has no quotes, but the pool keeps trading if the chain is up
-/// uncross    the book trades against the pool; the profit goes to the protocol (for the providers) or to searchers
-/// arbitrage  moves the pool into the band [g p', p'/g] around the market price p' if the profit covers the gas cost
-/// loss       ammLvr = loss to arbitrage and uncrossing, at the market price, before fees
-/// flight     x, y, a, b *= (multiple(t)/multiple(t-1))^ammLiquidityElasticity
+/// (x + a) * (y + b) = k
+/// initial a         = (c - 1) * x
+/// initial b         = (c - 1) * y
+/// lowest price      = initial price * (1 - 1/c)^2
+/// highest price     = initial price / (1 - 1/c)^2
 /// </code>
+/// <para>
+/// Orders execute across the book and the pool, best price first. While the sequencer is down, the book has no quotes,
+/// but the pool keeps trading if the chain is up. When the prices of the book and the pool cross, the two trade with
+/// each other. This is called uncrossing, and its profit goes to the pool's providers or to MEV searchers.
+/// </para>
+/// <para>
+/// Arbitrageurs move the pool to within its fee of the market price if the profit covers the gas cost. When shocks or
+/// regimes change the liquidity multiplier by some factor, x, y, a and b are multiplied by that factor to the power of
+/// ammLiquidityElasticity.
+/// </para>
 /// <para>
 /// With ammQuoting: orders, the pool trades only through posted orders (see <c>PostedOrders</c>). It posts ammOrders
 /// orders on each side, starting from its price at that time. Until ammRefresh has elapsed, fills on one side do not
@@ -225,8 +232,13 @@ public sealed class HybridVenue : Venue
         ref var pool = ref OrderBook.Pool;
         pool = new BookPool
         {
-            Exists = _p.AmmCapital > 0, Base = PoolBase[i], Quote = PoolQuote[i], VirtualBase = VirtualBase[i],
-            VirtualQuote = VirtualQuote[i], Gamma = 1 - _p.AmmFee, InverseGamma = 1 / (1 - _p.AmmFee),
+            Exists = _p.AmmCapital > 0,
+            Base = PoolBase[i],
+            Quote = PoolQuote[i],
+            VirtualBase = VirtualBase[i],
+            VirtualQuote = VirtualQuote[i],
+            Gamma = 1 - _p.AmmFee,
+            InverseGamma = 1 / (1 - _p.AmmFee),
         };
         if (!pool.Exists || _p.AmmQuoting == Quoting.Curve)
         {
@@ -240,10 +252,10 @@ public sealed class HybridVenue : Venue
         pool.Spacing = _p.AmmSpacing;
         pool.OrdersPerSide = _p.AmmOrders;
         pool.RefreshesAfterEveryTrade = _p.AmmRefresh == 0;
-        var isFirst = pool.PlacedBase <= 0;
+        var isFirstPlacement = pool.PlacedBase <= 0;
         var isDue = _p.AmmRefresh <= tick.Seconds
             || Math.Floor(tick.Start / _p.AmmRefresh) != Math.Floor(tick.PreviousStart / _p.AmmRefresh);
-        pool.PlaceOrders(isDue ? OrderBook.IsUp | isFirst : isFirst);
+        pool.PlaceOrders(isDue ? OrderBook.IsUp | isFirstPlacement : isFirstPlacement);
     }
 
     /// <summary>Scales the pool's reserves when the liquidity multiplier changes.</summary>
@@ -262,8 +274,8 @@ public sealed class HybridVenue : Venue
         }
 
         ref var pool = ref OrderBook.Pool;
-        var factor = Vec.Select(
-            isSame, 1, LaneMath.Pow(targetMultiple / AppliedMultiple[i], _p.AmmLiquidityElasticity));
+        var change = targetMultiple / AppliedMultiple[i];
+        var factor = Vec.Select(isSame, 1, LaneMath.Pow(change, _p.AmmLiquidityElasticity));
         OrderBook.Flows.AddBase(pool.Base * factor - pool.Base);
         OrderBook.Flows.AddQuote(pool.Quote * factor - pool.Quote);
         pool.Base *= factor;
@@ -285,29 +297,29 @@ public sealed class HybridVenue : Venue
         ref var pool = ref OrderBook.Pool;
         var fair = VenuePorts.MarketPrice[i];
         var (bid, ask) = pool.Prices();
-        var outside = OrderBook.IsUp & ((bid > fair) | (ask < fair));
-        if (outside.None)
+        var isMispriced = OrderBook.IsUp & ((bid > fair) | (ask < fair));
+        if (isMispriced.None)
         {
             return;
         }
 
-        var bidAt = pool.InputReserve(isBaseIn: true);
-        var askAt = pool.InputReserve(isBaseIn: false);
-        var baseNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: true, fair) - bidAt, 0);
-        var quoteNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: false, fair) - askAt, 0);
+        var bidReserve = pool.InputReserve(isBaseIn: true);
+        var askReserve = pool.InputReserve(isBaseIn: false);
+        var baseNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: true, fair) - bidReserve, 0);
+        var quoteNet = Vec.Max(pool.InputReserveAtPrice(isBaseIn: false, fair) - askReserve, 0);
         var quoteOut = Vec.Min(pool.Output(isBaseIn: true, baseNet), pool.Quote);
         var baseOut = Vec.Min(pool.Output(isBaseIn: false, quoteNet), pool.Base);
         var loss = (baseOut - baseNet) * fair + (quoteOut - quoteNet);
         var fee = (baseNet * fair + quoteNet) * (pool.InverseGamma - 1);
-        var acts = outside & (loss - fee > GasCost.Compute(i, _p.ArbitrageGas));
+        var acts = isMispriced & (loss - fee > GasCost.Compute(i, _p.ArbitrageGas));
         var newBase = pool.ReserveAfterPayout(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
         var newQuote = pool.ReserveAfterPayout(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
         pool.Base = Vec.Select(acts, newBase, pool.Base);
         pool.Quote = Vec.Select(acts, newQuote, pool.Quote);
         pool.Fees += Vec.Where(acts, fee);
         pool.Loss += Vec.Where(acts, loss);
-        pool.RecordFill(isBaseIn: true, bidAt + Vec.Where(acts, baseNet));
-        pool.RecordFill(isBaseIn: false, askAt + Vec.Where(acts, quoteNet));
+        pool.RecordFill(isBaseIn: true, bidReserve + Vec.Where(acts, baseNet));
+        pool.RecordFill(isBaseIn: false, askReserve + Vec.Where(acts, quoteNet));
         pool.RefreshAfterTrade(OrderBook.IsUp);
         ref var flows = ref OrderBook.Flows;
         flows.BaseIn += Vec.Where(acts, baseNet);
@@ -331,8 +343,8 @@ public sealed class HybridVenue : Venue
         PoolQuote[i] = pool.Quote;
         Filled[0, i] += pool.Volume;
         Filled[1, i] += OrderBook.Matched;
-        var all = Filled[0, i] + Filled[1, i];
-        AmmShare[i] = Vec.Where(all > 0, Filled[0, i] / all);
+        var totalFilled = Filled[0, i] + Filled[1, i];
+        AmmShare[i] = Vec.Where(totalFilled > 0, Filled[0, i] / totalFilled);
         UncrossProfit[i] = pool.UncrossProfit;
         AmmLvr[i] = pool.Loss;
         AmmFees[i] = _p.UncrossBeneficiary == UncrossBeneficiary.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;

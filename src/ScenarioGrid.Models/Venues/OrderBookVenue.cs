@@ -7,14 +7,17 @@ namespace ScenarioGrid.Models.Venues;
 /// rises, and withdraw when the price falls.
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick, where d(j) is the distance of level j from the best level:</para>
+/// <para>
+/// Market makers quote around the anchor, which is the market price as it was makerLatency ago. Level j lies at the
+/// relative distance d(j) from the best level.
+/// </para>
 /// <code>
-/// quotes    anchor (1 +- half-spread) (1 +- d(j)); the anchor is the market price makerLatency ago
-/// snipe     arbitrageurs take the stale quotes that the market price has moved through, at the market makers' loss
+/// ask(j) = anchor * (1 + half-spread) * (1 + d(j))
+/// bid(j) = anchor * (1 - half-spread) * (1 - d(j))
 /// </code>
 /// <para>
-/// Every lane has one value per path, except the asks and bids, which have one per level and path. This is the hybrid
-/// venue without its pool. The reserves are the assets that back the quotes.
+/// Arbitrageurs take (snipe) the stale quotes that the market price has moved through, at the market makers' loss. The
+/// venue's reserves are the assets that back the quotes. It is a <c>hybrid-venue</c> without the pool.
 /// </para>
 /// <para>Source: see <see cref="OrderBook"/>.</para>
 /// </remarks>

@@ -10,17 +10,26 @@ namespace ScenarioGrid.Models.Venues;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The balances are x (base, valued at par) and y (the other n - 1 coins together), and g = 1 - fee(t). The fee is
-/// charged on the output and stays in the reserves. Noise traders, providers, arbitrageurs, the fee and the circuit
-/// breaker work as in <c>constant-product-venue</c>:
+/// The pool has n coins and the amplification A. Its balances are x (the base coin, valued at par) and y (the other n -
+/// 1 coins together). The first equation defines the invariant D and is solved by Newton's method. P is its product
+/// term. The loss rate is the annual loss to arbitrageurs as a share of the pool's value. The moving average ema is in
+/// quote coins, and a tick lasts h seconds.
 /// </para>
 /// <code>
-/// nA (x + y) + D = nA D + D_P                    D by Newton's method,  D_P = D^(n+1) / (n x (n y/(n-1))^(n-1))
-/// spot       = par * (nA + D_P/x) / (nA + D_P (n-1)/y)          par = peg * price of the quote coin
-/// loss rate  = volatility^2/2 * price^2 |dx/dprice| / value
-/// depeg gain = |dprice/dshare| along the curve,  share = x/(x + y)
-/// ema(t)     = ema(t-1)^a spot(t-1)^(1-a)             a = 2^(-h / emaHalfLife), in quote coins
+/// n * A * (x + y) + D = n * A * D + P
+/// P             = D^(n+1) / (n * x * (n * y / (n-1))^(n-1))
+/// par           = peg * price of the quote coin
+/// spot          = par * (n * A + P / x) / (n * A + P * (n-1) / y)
+/// loss rate     = volatility^2 / 2 * price^2 * |dx / dprice| / value of the pool
+/// imbalance     = x / (x + y)
+/// depegLoopGain = |dprice / dimbalance|
+/// decay         = 2^(-h / emaHalfLife)
+/// ema(t)        = ema(t-1)^decay * spot(t-1)^(1 - decay)
 /// </code>
+/// <para>
+/// The fee is charged on the output and stays in the reserves. Noise traders, providers, arbitrageurs, the fee and the
+/// circuit breaker work as in <c>constant-product-venue</c>.
+/// </para>
 /// <para>
 /// The other coins are assumed to hold their peg to each other. Arbitrageurs keep them balanced, so an order is paid
 /// from all of them equally. A large, immediate swap into just one of them would receive less than this model reports.
@@ -39,7 +48,7 @@ namespace ScenarioGrid.Models.Venues;
 [Component("stableswap-venue", Family.Venues)]
 public sealed class StableswapVenue : Venue
 {
-    private readonly double _ann;
+    private readonly double _scaledAmplification;
     private readonly double _peg;
     private readonly double _halfLife;
     private readonly double _initialValue;
@@ -53,11 +62,11 @@ public sealed class StableswapVenue : Venue
         LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _coins = (int)p.Coins;
         _initialValue = p.Liquidity;
-        _ann = _coins * p.Amplification;
+        _scaledAmplification = _coins * p.Amplification;
         _peg = p.Peg;
         _halfLife = p.EmaHalfLife;
-        var up = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
-        _initialQuote = p.Liquidity * up / ConstantProduct.BuyDepth(1);
+        var depthShare = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
+        _initialQuote = p.Liquidity * depthShare / ConstantProduct.BuyDepth(1);
     }
 
     public sealed record Parameters : PoolParameters
@@ -157,7 +166,8 @@ public sealed class StableswapVenue : Venue
         VenuePorts.ReserveBase[i] = InitialBaseShare[i] * Invariant[i] / par;
         VenuePorts.ReserveQuote[i] = InitialQuoteShare[i] * Invariant[i];
         PreviousQuotePrice[i] = QuotePrice[i];
-        LogSpot[i] = LogEma[i] = LaneMath.Log(ratio);
+        LogSpot[i] = LaneMath.Log(ratio);
+        LogEma[i] = LogSpot[i];
         Ema[i] = market;
         if (_coins == 2)
         {
@@ -196,9 +206,9 @@ public sealed class StableswapVenue : Venue
     private void Revalue(int i)
     {
         var factor = QuotePrice[i] / PreviousQuotePrice[i];
-        var now = VenuePorts.ReserveQuote[i] * factor;
-        Revalued[i] = now - VenuePorts.ReserveQuote[i];
-        VenuePorts.ReserveQuote[i] = now;
+        var revaluedQuote = VenuePorts.ReserveQuote[i] * factor;
+        Revalued[i] = revaluedQuote - VenuePorts.ReserveQuote[i];
+        VenuePorts.ReserveQuote[i] = revaluedQuote;
         Invariant[i] *= factor;
         PreviousQuotePrice[i] = QuotePrice[i];
     }
@@ -210,16 +220,16 @@ public sealed class StableswapVenue : Venue
     {
         Vec ratio = 1;
         return _coins == 2
-            ? StablePair.Create(_ann, _coins).BalancesAtPrice(price, ref ratio)
-            : StableBasket.Create(_ann, _coins).BalancesAtPrice(price, ref ratio);
+            ? StablePair.Create(_scaledAmplification, _coins).BalancesAtPrice(price, ref ratio)
+            : StableBasket.Create(_scaledAmplification, _coins).BalancesAtPrice(price, ref ratio);
     }
 
     private struct StableswapCurve<TCurve>(StableswapVenue venue, int i) : IPoolCurve
         where TCurve : struct, IStableCurve<TCurve>
     {
-        private readonly TCurve _curve = TCurve.Create(venue._ann, venue._coins);
+        private readonly TCurve _curve = TCurve.Create(venue._scaledAmplification, venue._coins);
         private readonly Vec _par = venue.PegRatio[i] * venue.QuotePrice[i];
-        private Vec _d = venue.Invariant[i];
+        private Vec _invariant = venue.Invariant[i];
 
         public Vec Gamma { get; set; }
 
@@ -227,7 +237,7 @@ public sealed class StableswapVenue : Venue
 
         public Vec Quote { get; private set; } = venue.VenuePorts.ReserveQuote[i];
 
-        public readonly Vec Spot => _par * _curve.Price(Base * _par, Quote, _d);
+        public readonly Vec Spot => _par * _curve.Price(Base * _par, Quote, _invariant);
 
         public readonly Vec ToBase(Vec value) => value / Spot;
 
@@ -235,8 +245,8 @@ public sealed class StableswapVenue : Venue
 
         public readonly Vec LossRate(Vec sigma)
         {
-            var x = Base * _par / _d;
-            var y = Quote / _d;
+            var x = Base * _par / _invariant;
+            var y = Quote / _invariant;
             var price = _curve.Price(x, y, 1);
             return 0.5 * sigma * sigma * price * _curve.Elasticity(x, y) / (price * x + y);
         }
@@ -245,20 +255,20 @@ public sealed class StableswapVenue : Venue
         {
             Base = Base * factor;
             Quote = Quote * factor;
-            _d = _d * factor;
+            _invariant = _invariant * factor;
         }
 
         public readonly Vec SellLimit(double share) => share >= 1
             ? double.PositiveInfinity
-            : Vec.Max(_curve.FirstBalance(Quote * (1 - share), _d) / _par - Base, 0);
+            : Vec.Max(_curve.FirstBalance(Quote * (1 - share), _invariant) / _par - Base, 0);
 
         public readonly Vec BuyLimit(double share) => share >= 1
             ? double.PositiveInfinity
-            : Vec.Max(_curve.OtherBalances(Base * (_par * (1 - share)), _d) - Quote, 0);
+            : Vec.Max(_curve.OtherBalances(Base * (_par * (1 - share)), _invariant) - Quote, 0);
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
-            var (gross, remaining) = _curve.Sell(sold * _par, Base * _par, Quote, _d);
+            var (gross, remaining) = _curve.Sell(sold * _par, Base * _par, Quote, _invariant);
             gross = Vec.Min(Vec.Where(sold > 0, gross), Quote);
             var fee = (1 - Gamma) * gross;
             Base += sold;
@@ -269,10 +279,10 @@ public sealed class StableswapVenue : Venue
 
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
-            var held = Base * _par;
+            var baseAtPar = Base * _par;
             var spot = Spot;
-            var (gross, remaining) = _curve.Buy(spent, held, Quote, _d);
-            gross = Vec.Min(Vec.Where(spent > 0, gross), held) / _par;
+            var (gross, remaining) = _curve.Buy(spent, baseAtPar, Quote, _invariant);
+            gross = Vec.Min(Vec.Where(spent > 0, gross), baseAtPar) / _par;
             var fee = (1 - Gamma) * gross;
             Base = Vec.Select(spent > 0, remaining / _par + fee, Base);
             Quote += spent;
@@ -291,16 +301,16 @@ public sealed class StableswapVenue : Venue
 
         public readonly Arbitrage ArbitrageTo(Vec fair)
         {
-            var isUp = Gamma * fair > Spot;
+            var raisesPrice = Gamma * fair > Spot;
             Vec ratio = 1;
-            var (first, second) = _curve.BalancesAtPrice(
-                Vec.Select(isUp, Gamma * fair, fair / Gamma) / _par, ref ratio);
-            var baseChange = first * _d / _par - Base;
-            var quoteChange = second * _d - Quote;
-            var quoteIn = Vec.Where(isUp, Vec.Max(quoteChange, 0));
-            var baseIn = Vec.Where(!isUp, Vec.Max(baseChange, 0));
-            var baseOut = Vec.Where(isUp, Vec.Max(-baseChange, 0) * Gamma);
-            var quoteOut = Vec.Where(!isUp, Vec.Max(-quoteChange, 0) * Gamma);
+            var targetPrice = Vec.Select(raisesPrice, Gamma * fair, fair / Gamma);
+            var (baseShare, quoteShare) = _curve.BalancesAtPrice(targetPrice / _par, ref ratio);
+            var baseChange = baseShare * _invariant / _par - Base;
+            var quoteChange = quoteShare * _invariant - Quote;
+            var quoteIn = Vec.Where(raisesPrice, Vec.Max(quoteChange, 0));
+            var baseIn = Vec.Where(!raisesPrice, Vec.Max(baseChange, 0));
+            var baseOut = Vec.Where(raisesPrice, Vec.Max(-baseChange, 0) * Gamma);
+            var quoteOut = Vec.Where(!raisesPrice, Vec.Max(-quoteChange, 0) * Gamma);
             return Arbitrage.Create(fair, quoteIn, baseOut, baseIn, quoteOut);
         }
 
@@ -314,29 +324,32 @@ public sealed class StableswapVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            var held = Base * _par;
-            var x = held / _d;
-            var y = Quote / _d;
+            var baseAtPar = Base * _par;
+            var x = baseAtPar / _invariant;
+            var y = Quote / _invariant;
             var price = _curve.Price(x, y, 1);
             var value = price * x + y;
-            var hold = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
-            venue.Invariant[i] = _d;
-            venue.LiquidityPool.Tvl[i] = value * _d;
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / hold - 1, -1.0, 0);
-            venue.Imbalance[i] = held / (held + Quote);
+            var buyAndHoldValue = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
+            venue.Invariant[i] = _invariant;
+            venue.LiquidityPool.Tvl[i] = value * _invariant;
+            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / buyAndHoldValue - 1, -1.0, 0);
+            venue.Imbalance[i] = baseAtPar / (baseAtPar + Quote);
             venue.DepegLoopGain[i] = _curve.PricePerShare(x, y, price);
-            Vec ratio = 1;
-            Vec ratioUp = 1;
+
+            // Each search for the balances starts from the ratio of the balances that the previous one found.
+            Vec ratioBelow = 1;
+            Vec ratioAbove = 1;
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
-                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(
-                    price * LiquidityLadder.SellPrices[point], ref ratio);
-                var (_, up) = _curve.BalancesAtPrice(price * LiquidityLadder.BuyPrices[point], ref ratioUp);
-                venue.VenuePorts.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _d / _par;
-                venue.VenuePorts.BuyDepths[point, i] = Vec.Max(up - y, 0) * _d;
+                var priceBelow = price * LiquidityLadder.SellPrices[point];
+                var priceAbove = price * LiquidityLadder.BuyPrices[point];
+                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(priceBelow, ref ratioBelow);
+                var (_, quoteAbove) = _curve.BalancesAtPrice(priceAbove, ref ratioAbove);
+                venue.VenuePorts.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _invariant / _par;
+                venue.VenuePorts.BuyDepths[point, i] = Vec.Max(quoteAbove - y, 0) * _invariant;
                 if (point == LiquidityLadder.OnePercentIndex)
                 {
-                    venue.PoolReport.Depth100[i] = Vec.Max(y - quoteBelow, 0) * _d;
+                    venue.PoolReport.Depth100[i] = Vec.Max(y - quoteBelow, 0) * _invariant;
                 }
             }
         }
@@ -345,7 +358,7 @@ public sealed class StableswapVenue : Venue
         {
             if (changed.Any)
             {
-                _d = Vec.Select(changed, _curve.Invariant(Base * _par, Quote, _d), _d);
+                _invariant = Vec.Select(changed, _curve.Invariant(Base * _par, Quote, _invariant), _invariant);
             }
         }
     }

@@ -10,14 +10,19 @@ namespace ScenarioGrid.Models.Venues;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The reserves are x (base, weight w) and y (quote, weight 1 - w), and g = 1 - fee(t). Fees stay in the reserves.
-/// Noise traders, providers, arbitrageurs, the fee and the circuit breaker work as in <c>constant-product-venue</c>:
+/// The reserves are x (base, weight w) and y (quote, weight 1 - w). Fees stay in the reserves. Noise traders,
+/// providers, arbitrageurs, the fee and the circuit breaker work as in <c>constant-product-venue</c>. The loss rate is
+/// the annual loss to arbitrageurs as a share of the pool's value. x' and y' are the reserves after trades have
+/// multiplied the spot price by m.
 /// </para>
 /// <code>
-/// x^w y^(1-w) = k       spot = y w / (x (1 - w))       value = y / (1 - w)       loss rate = w (1-w) volatility^2/2
-/// out(a)  = y (1 - (x / (x + g a))^(w/(1-w)))           arbitrage to m times the spot price gives the reserves
-///                                                       x m^(w-1), y m^w
-/// depth   = x ((1 - u)^(w-1) - 1) base for a fall of u,       y ((1 + u)^w - 1) quote for a rise of u
+/// x^w * y^(1-w)  = constant
+/// spot price     = y * w / (x * (1 - w))
+/// value          = y / (1 - w)
+/// loss rate      = w * (1 - w) * volatility^2 / 2
+/// quote paid out = y * (1 - (x / (x + (1 - fee) * base sold))^(w / (1-w)))
+/// x'             = x * m^(w-1)
+/// y'             = y * m^w
 /// </code>
 /// <para>Source: Martinelli and Mushegian, "Balancer" (2019); Evans (2020).</para>
 /// </remarks>
@@ -25,7 +30,7 @@ namespace ScenarioGrid.Models.Venues;
 public sealed class WeightedVenue : Venue
 {
     private readonly double _weight;
-    private readonly double _power;
+    private readonly double _weightRatio;
     private readonly double _depthShare;
     private readonly double _initialValue;
     private readonly double _initialQuote;
@@ -38,7 +43,7 @@ public sealed class WeightedVenue : Venue
         LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _weight = p.WeightBase;
         _initialValue = p.Liquidity;
-        _power = _weight / (1 - _weight);
+        _weightRatio = _weight / (1 - _weight);
         _sellDepths = RelativeDepths(_weight - 1, LiquidityLadder.SellPrices);
         _buyDepths = RelativeDepths(_weight, LiquidityLadder.BuyPrices);
         _depthShare = -LaneMath.Expm1(_weight * LaneMath.Log1p(-ConstantProduct.DepthMove));
@@ -105,16 +110,16 @@ public sealed class WeightedVenue : Venue
         public void Scale(Vec factor) => _reserves.Scale(factor);
 
         public readonly Vec SellLimit(double share) =>
-            WeightedPool.AmountIn(share * Quote, Base, Quote, venue._power, Gamma);
+            WeightedPool.AmountIn(share * Quote, Base, Quote, venue._weightRatio, Gamma);
 
         public readonly Vec BuyLimit(double share) =>
-            WeightedPool.AmountIn(share * Base, Quote, Base, 1 / venue._power, Gamma);
+            WeightedPool.AmountIn(share * Base, Quote, Base, 1 / venue._weightRatio, Gamma);
 
         public (Vec Out, Vec Fee) Sell(Vec sold)
         {
             var fee = (1 - Gamma) * sold * Spot;
             var maxOut = Vec.Max(Quote - _minQuote, 0);
-            var quoteOut = Vec.Min(WeightedPool.AmountOut(sold, Base, Quote, venue._power, Gamma), maxOut);
+            var quoteOut = Vec.Min(WeightedPool.AmountOut(sold, Base, Quote, venue._weightRatio, Gamma), maxOut);
 
             // The minimum would be lost in rounding when subtracted from a large reserve, so it is enforced separately.
             _reserves.Base = Base + sold;
@@ -125,7 +130,7 @@ public sealed class WeightedVenue : Venue
         public (Vec Out, Vec Fee) Buy(Vec spent)
         {
             var maxOut = Vec.Max(Base - _minBase, 0);
-            var bought = Vec.Min(WeightedPool.AmountOut(spent, Quote, Base, 1 / venue._power, Gamma), maxOut);
+            var bought = Vec.Min(WeightedPool.AmountOut(spent, Quote, Base, 1 / venue._weightRatio, Gamma), maxOut);
             _reserves.Base = Vec.Max(Base - bought, Vec.Min(Base, _minBase));
             _reserves.Quote = Quote + spent;
             return (bought, (1 - Gamma) * spent);

@@ -51,7 +51,7 @@ public class LiquidityRebalancerTests
         Assert.InRange(fixture[fixture.Rebalancer.Imbalance], 0, 0.03);
     }
 
-    // Reference case A29: the optimal liquidity is proportional to demand.
+    // The optimal liquidity is proportional to demand.
     [Fact]
     public void The_demand_target_converges_to_values_proportional_to_demand()
     {

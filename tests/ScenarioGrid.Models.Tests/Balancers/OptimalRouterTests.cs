@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Balancers;
 
 public class OptimalRouterTests
 {
-    // Reference case A27.
+    // The expected legs are those of case A27 in src/ScenarioGrid.Models/References/routing.txt.
     [Fact]
     public void The_legs_match_the_reference_case()
     {
@@ -38,7 +38,7 @@ public class OptimalRouterTests
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
         }
 
         var spot = Value(router.MergedVenues.Spot);
@@ -95,7 +95,7 @@ public class OptimalRouterTests
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
         }
 
         harness.Step();
@@ -111,7 +111,7 @@ public class OptimalRouterTests
             {
                 var (router, harness) = Make(
                     NoSlippageLimit, (1000, 2e6, 0.003), (500, 1.01e6, fee), (100, 1.98e5, 0.0005));
-                SetLadder(router, harness, 1, 1000, depth);
+                SetLadder(router, harness, 1, baseReserve: 1000, depth);
                 harness.Set(isSell ? router.RoutedOrders.Sell : router.RoutedOrders.Buy, isSell ? order : order * 2000);
                 harness.Step();
                 Assert.InRange(Value(router.KktResidual), 0, 1e-9);
@@ -155,7 +155,7 @@ public class OptimalRouterTests
         Assert.True(Value(router.User.Backlog) > 0);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
         }
 
         harness.Set(router.User.Sell, 0).Step();
@@ -174,13 +174,13 @@ public class OptimalRouterTests
         Assert.Equal((12, 12, 0),
             (Value(router.Lateness), Value(router.WaitingTime), Value(router.LateLiquidations)));
         harness.Set(router.RoutedOrders.Sell, 0);
-        Fill(router, harness, 0, 1);
+        Fill(router, harness, 0, share: 1);
         harness.Step();
         Assert.Equal(24, Value(router.Lateness), 1e-9);
         Assert.Equal(10 * Value(router.MergedVenues.Spot), Value(router.LateLiquidations), 200.0);
-        Fill(router, harness, 0, 1);
+        Fill(router, harness, 0, share: 1);
         harness.Step();
-        Fill(router, harness, 0, 1);
+        Fill(router, harness, 0, share: 1);
         harness.Step();
         Assert.Equal((0, 0, 0),
             (Value(router.Lateness), Value(router.WaitingTime), Value(router.LateLiquidations)));
@@ -205,8 +205,8 @@ public class OptimalRouterTests
         {
             var (one, first) = Make(NoSlippageLimit with { Policy = policy });
             var (two, second) = Make(NoSlippageLimit with { Policy = policy }, [.. ThreePools.Reverse()]);
-            SetLadder(one, first, 0, 1000, 0);
-            SetLadder(two, second, 2, 1000, 0);
+            SetLadder(one, first, 0, baseReserve: 1000, multiple: 0);
+            SetLadder(two, second, 2, baseReserve: 1000, multiple: 0);
             first.Set(one.RoutedOrders.Sell, 50).Step();
             second.Set(two.RoutedOrders.Sell, 50).Step();
             Assert.All(Legs(one).Zip(Legs(two).Reverse()), p => Assert.Equal(p.First, p.Second, 1e-9));
@@ -223,7 +223,7 @@ public class OptimalRouterTests
             double Loss(SplitRule policy)
             {
                 var (router, harness) = Make(NoSlippageLimit with { Policy = policy });
-                SetLadder(router, harness, 1, 500, depth);
+                SetLadder(router, harness, 1, baseReserve: 500, depth);
                 harness.Set(router.RoutedOrders.Sell, order).Step();
                 return Value(router.RegretLoss);
             }
@@ -241,7 +241,7 @@ public class OptimalRouterTests
         harness.Set(router.RoutedOrders.Sell, 1).Step();
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
             harness.Set(router.Venues.Base[v], 0.15 * Value(router.Venues.Base[v]));
             harness.Set(router.Venues.Quote[v], 0.15 * Value(router.Venues.Quote[v]));
         }
@@ -283,7 +283,7 @@ public class OptimalRouterTests
         var before = Value(router.MergedVenues.Spot);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
         }
 
         harness.Step();

@@ -39,14 +39,14 @@ internal static class RouterRig
     }
 
     /// <summary>
-    /// Gives a venue the depth ladder of a constant-product pool with base reserve x times the multiple. A multiple of
-    /// 0 is treated as 1.
+    /// Gives a venue the depth ladder (its depths at a fixed set of price distances) of a constant-product pool with
+    /// the given base reserve times the multiple. A multiple of 0 is treated as 1.
     /// </summary>
-    internal static void SetLadder(OptimalRouter router, Harness harness, int v, double x, double multiple)
+    internal static void SetLadder(OptimalRouter router, Harness harness, int v, double baseReserve, double multiple)
     {
         var venues = router.Venues;
         var price = Value(venues.Quote[v]) / Value(venues.Base[v]);
-        var size = x * (multiple == 0 ? 1 : multiple);
+        var size = baseReserve * (multiple == 0 ? 1 : multiple);
         for (var point = 0; point < LiquidityLadder.Bins; point++)
         {
             harness.Set(venues.SellDepths[v], point, size * (LiquidityLadder.SellRoots[point] - 1));

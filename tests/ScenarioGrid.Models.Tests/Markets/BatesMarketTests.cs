@@ -9,12 +9,13 @@ public class BatesMarketTests
     [Fact]
     public void Log_returns_match_the_Bates_characteristic_function()
     {
-        var (market, _) = MarketRig.Run(new BatesMarket(new()), 45, 60_000, Quarter / 45);
+        var (market, _) = MarketRig.Run(new BatesMarket(new()), ticks: 45, paths: 60_000, Quarter / 45);
         double[] logs = [.. market.MarketPrice.Price.Span.ToArray().Select(s => Math.Log(s / 2000))];
         foreach (var u in new[] { 1.0, 3, 6 })
         {
             var expected = CharacteristicFunctions.Heston(u, 0.25, 0.64, 3, 0.7, 1.5, -0.3)
-                * CharacteristicFunctions.Merton(u, 0.25, 0, 6, -0.05, 0.08);
+                * CharacteristicFunctions.Merton(
+                    u, years: 0.25, volatility: 0, intensity: 6, mean: -0.05, deviation: 0.08);
             MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
             MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }
@@ -25,7 +26,7 @@ public class BatesMarketTests
     [Fact]
     public void The_initial_volatility_includes_the_jump_variance()
     {
-        var (market, _) = MarketRig.Run(new BatesMarket(new()), 0, 8, 3600);
+        var (market, _) = MarketRig.Run(new BatesMarket(new()), ticks: 0, paths: 8, seconds: 3600);
 
         Assert.Equal(Math.Sqrt(0.64 + 6 * (0.05 * 0.05 + 0.08 * 0.08)), market.MarketPrice.Volatility.Span[0], 1e-14);
     }
@@ -33,7 +34,8 @@ public class BatesMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = MarketRig.Run(new BatesMarket(new() { JumpIntensity = new(500) }), 50, 4, 3600);
+        var (market, _) = MarketRig.Run(
+            new BatesMarket(new() { JumpIntensity = new(500) }), ticks: 50, paths: 4, seconds: 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }

@@ -15,7 +15,7 @@ public class BootstrapMarketTests
     [Fact]
     public void Blocks_of_one_bar_keep_the_expected_price_constant()
     {
-        var (market, run) = Market(new() { Block = new(3600), Scale = new(2) }, 40_000);
+        var (market, run) = Market(new() { Block = new(3600), Scale = new(2) }, paths: 40_000);
         run.Step(10);
         var prices = market.MarketPrice.Price.Span.ToArray();
         var mean = prices.Average();
@@ -28,7 +28,7 @@ public class BootstrapMarketTests
     public void A_volatility_shock_does_not_change_the_expected_price()
     {
         var falling = new PriceSeries(3600, [.. Returns.Select(r => r - 0.01)], null, null);
-        var (market, run) = Market(new() { Block = new(3600) }, 40_000, falling);
+        var (market, run) = Market(new() { Block = new(3600) }, paths: 40_000, falling);
         run.Set(market.MarketPrice.VolatilityMultiple, 3).Step(10);
         MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
     }
@@ -36,17 +36,17 @@ public class BootstrapMarketTests
     [Fact]
     public void Without_centring_the_mean_return_equals_the_historical_mean()
     {
-        var (market, run) = Market(new() { Centre = false, Block = new(1) }, 40_000);
+        var (market, run) = Market(new() { Centre = false, Block = new(1) }, paths: 40_000);
         run.Step();
         var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         Assert.Equal(Returns.Average(), logs.Average(), 4 * Math.Sqrt(Series.MeanSquare / logs.Length));
     }
 
-    /// <summary>Politis and Romano: a block continues with probability 1 - 1/l.</summary>
+    /// <summary>A block with a mean length of 5 bars continues with probability 1 - 1/5 (Politis and Romano).</summary>
     [Fact]
     public void Blocks_have_the_configured_mean_length()
     {
-        var (market, run) = Market(new() { Block = new(5 * 3600) }, 8000);
+        var (market, run) = Market(new() { Block = new(5 * 3600) }, paths: 8000);
         run.Step();
         var continued = 0;
         var all = 0;
@@ -68,12 +68,12 @@ public class BootstrapMarketTests
     [Fact]
     public void Two_markets_draw_the_same_bars()
     {
-        var (first, a) = Market(new(), 64);
+        var (first, a) = Market(new(), paths: 64);
         var second = new BootstrapMarket(new() { Market = new() { Spot = new(7) } })
         {
             Series = new PriceSeries(3600, [.. Returns.Select(r => 2 * r)], null, null),
         };
-        var b = new Harness(second, 64, 3600).Start();
+        var b = new Harness(second, paths: 64, seconds: 3600).Start();
         a.Step(20);
         b.Step(20);
         Assert.Equal(first.RecordedBars.Bar.Span.ToArray(), second.RecordedBars.Bar.Span.ToArray());
@@ -83,7 +83,7 @@ public class BootstrapMarketTests
     public void A_tick_that_spans_several_bars_draws_all_of_them()
     {
         var market = new BootstrapMarket(new() { Centre = false, Block = new(1) }) { Series = Series };
-        new Harness(market, 20_000, 6 * 3600).Start().Step();
+        new Harness(market, paths: 20_000, seconds: 6 * 3600).Start().Step();
         var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         var mean = logs.Average();
         var barVariance = Series.MeanSquare - Returns.Average() * Returns.Average();
@@ -97,7 +97,7 @@ public class BootstrapMarketTests
     public void A_matched_block_starts_at_the_volatility_at_which_the_previous_one_ended(
         double match, double low, double high)
     {
-        var (market, run) = Market(new() { Block = new(24 * 3600), Match = new(match) }, 2000, TwoRegimes);
+        var (market, run) = Market(new() { Block = new(24 * 3600), Match = new(match) }, paths: 2000, TwoRegimes);
         run.Step(10);
         var same = 0;
         var all = 0;
@@ -130,7 +130,7 @@ public class BootstrapMarketTests
     [InlineData(0.999)]
     public void Matching_leaves_every_bar_equally_likely(double match)
     {
-        var (market, run) = Market(new() { Block = new(2 * 3600), Match = new(match) }, 40_000);
+        var (market, run) = Market(new() { Block = new(2 * 3600), Match = new(match) }, paths: 40_000);
         run.Step(12);
         var counts = new int[Returns.Length];
         foreach (var bar in market.RecordedBars.Bar.Span)
@@ -158,7 +158,7 @@ public class BootstrapMarketTests
     /// </summary>
     private static double Persistence(BootstrapMarket.Parameters p)
     {
-        var (market, run) = Market(p, 4000, TwoRegimes);
+        var (market, run) = Market(p, paths: 4000, TwoRegimes);
         run.Step(20);
         var first = Variances(market);
         run.Step(48);
@@ -174,7 +174,7 @@ public class BootstrapMarketTests
 
     private static double[] Bars(BootstrapMarket.Parameters p, PriceSeries series)
     {
-        var (market, run) = Market(p, 64, series);
+        var (market, run) = Market(p, paths: 64, series);
         run.Step(30);
         return market.RecordedBars.Bar.Span.ToArray();
     }
@@ -183,6 +183,6 @@ public class BootstrapMarketTests
         BootstrapMarket.Parameters p, int paths, PriceSeries? series = null)
     {
         var market = new BootstrapMarket(p) { Series = series ?? Series };
-        return (market, new Harness(market, paths, 3600).Start());
+        return (market, new Harness(market, paths, seconds: 3600).Start());
     }
 }

@@ -11,7 +11,7 @@ public class GbmMarketTests
     {
         var p =
             new GbmMarket.Parameters { Market = new() { Spot = new(100), Drift = new(0.4) }, Volatility = new(0.9) };
-        var (market, _) = MarketRig.Run(new GbmMarket(p), 4, 60_000, Day / 4);
+        var (market, _) = MarketRig.Run(new GbmMarket(p), ticks: 4, paths: 60_000, Day / 4);
 
         MarketRig.AssertCumulants(market, 100, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
     }
@@ -19,16 +19,18 @@ public class GbmMarketTests
     [Fact]
     public void Prices_are_bit_identical_to_the_Merton_market_without_jumps()
     {
-        var gbm = new GbmMarket(new() { Volatility = new(0.8),
-            Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) } });
+        var gbm = new GbmMarket(new()
+        {
+            Volatility = new(0.8), Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) },
+        });
         var merton = new MertonJumpMarket(new()
         {
             Volatility = new(0.8), JumpIntensity = new(0),
             Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) },
         });
-        MarketRig.Run(gbm, 50, 16, 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
+        MarketRig.Run(gbm, ticks: 50, paths: 16, seconds: 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
             .Set(m.MarketPrice.CorrelationStress, 0.3));
-        MarketRig.Run(merton, 50, 16, 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
+        MarketRig.Run(merton, ticks: 50, paths: 16, seconds: 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
             .Set(m.MarketPrice.CorrelationStress, 0.3));
 
         Assert.Equal(merton.MarketPrice.Price.Span.ToArray(), gbm.MarketPrice.Price.Span.ToArray());
@@ -38,7 +40,7 @@ public class GbmMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = MarketRig.Run(new GbmMarket(new()), 50, 4, 3600);
+        var (market, _) = MarketRig.Run(new GbmMarket(new()), ticks: 50, paths: 4, seconds: 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }

@@ -6,7 +6,7 @@ public class HestonMarketTests
 {
     private const double Quarter = 0.25 * 31_536_000;
 
-    /// <summary>Reproduces reference case E8 by simulation, with 13 and 91 steps.</summary>
+    /// <summary>The expected price is case E8 in src/ScenarioGrid.Models/References/markets.txt.</summary>
     [Theory]
     [InlineData(13, 400_000)]
     [InlineData(91, 400_000)]
@@ -19,11 +19,11 @@ public class HestonMarketTests
         MarketRig.AssertMean(2000, prices);
     }
 
-    /// <summary>Reproduces reference case E9 by simulation.</summary>
+    /// <summary>The expected moments are case E9 in src/ScenarioGrid.Models/References/markets.txt.</summary>
     [Fact]
     public void The_variance_after_a_quarter_has_the_moments_of_the_closed_form()
     {
-        var (market, _) = MarketRig.Run(new HestonMarket(new()), 13, 100_000, Quarter / 13);
+        var (market, _) = MarketRig.Run(new HestonMarket(new()), ticks: 13, paths: 100_000, Quarter / 13);
 
         var variances = market.StochasticVariance.SpotVariance.Span.ToArray();
         MarketRig.AssertMean(0.671658006836, variances);
@@ -36,7 +36,7 @@ public class HestonMarketTests
     [InlineData(1, 0.6)]
     public void Log_returns_match_the_Heston_characteristic_function(double multiple, double leverage)
     {
-        // With the multiplier c, the variance is c^2 V and its volatility is c xi.
+        // A multiplier scales the volatility of variance, and its square scales the variance.
         var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(leverage) } };
         var (market, _) = MarketRig.Run(
             new HestonMarket(p), 90, 40_000, Quarter / 90, (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
@@ -45,7 +45,7 @@ public class HestonMarketTests
         foreach (var u in new[] { 1.0, 3, 6 })
         {
             var expected = CharacteristicFunctions.Heston(
-                u, 0.25, 0.64 * square, 3, 0.7 * square, 1.5 * multiple, leverage);
+                u, years: 0.25, 0.64 * square, reversion: 3, 0.7 * square, 1.5 * multiple, leverage);
             MarketRig.AssertMean(expected.Real, [.. logs.Select(x => Math.Cos(u * x))]);
             MarketRig.AssertMean(expected.Imaginary, [.. logs.Select(x => Math.Sin(u * x))]);
         }
@@ -55,7 +55,7 @@ public class HestonMarketTests
     public void Negative_leverage_raises_the_variance_when_the_price_falls()
     {
         var p = new HestonMarket.Parameters { Variance = new() { Leverage = new(-0.8) } };
-        var (market, _) = MarketRig.Run(new HestonMarket(p), 24, 4_000, 3600);
+        var (market, _) = MarketRig.Run(new HestonMarket(p), ticks: 24, paths: 4_000, seconds: 3600);
         var pairs =
             market.MarketPrice.Price.Span.ToArray().Zip(market.StochasticVariance.SpotVariance.Span.ToArray())
                 .ToArray();
@@ -67,9 +67,11 @@ public class HestonMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var p = new HestonMarket.Parameters { Variance = new() { InitialVariance = new(0.02),
-            VolatilityOfVariance = new(8) } };
-        var (market, _) = MarketRig.Run(new HestonMarket(p), 50, 4, 3600);
+        var p = new HestonMarket.Parameters
+        {
+            Variance = new() { InitialVariance = new(0.02), VolatilityOfVariance = new(8) },
+        };
+        var (market, _) = MarketRig.Run(new HestonMarket(p), ticks: 50, paths: 4, seconds: 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal(PinnedVariance, market.StochasticVariance.SpotVariance.Span[1]);

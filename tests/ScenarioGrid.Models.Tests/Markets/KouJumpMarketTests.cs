@@ -8,7 +8,6 @@ public class KouJumpMarketTests
 
     private static readonly KouJumpMarket.Parameters WithJumps = new() { Market = new() { Spot = new(100) } };
 
-    /// <summary>Reference case E11.</summary>
     [Theory]
     [InlineData(1, 200_000, 1)]
     [InlineData(8, 50_000, 1)]
@@ -26,7 +25,7 @@ public class KouJumpMarketTests
     public void The_simulated_call_price_matches_the_closed_form()
     {
         var p = WithJumps with { JumpIntensity = new(40), DownRate = new(8), UpRate = new(15) };
-        var (market, _) = MarketRig.Run(new KouJumpMarket(p), 1, 300_000, 30 * Day);
+        var (market, _) = MarketRig.Run(new KouJumpMarket(p), ticks: 1, paths: 300_000, 30 * Day);
         const double years = 30.0 / 365;
 
         MarketRig.AssertMean(
@@ -41,8 +40,8 @@ public class KouJumpMarketTests
     {
         // Without diffusion, the return minus the compensating drift consists only of jumps.
         var p = WithJumps with { Volatility = new(0), UpShare = new(upShare), JumpIntensity = new(200) };
-        var (market, _) = MarketRig.Run(new KouJumpMarket(p), 1, 400, Day);
-        var drift = -200 * KouCumulants.Growth(upShare, 20, 15) / 365;
+        var (market, _) = MarketRig.Run(new KouJumpMarket(p), ticks: 1, paths: 400, Day);
+        var drift = -200 * KouCumulants.Growth(upShare, upRate: 20, downRate: 15) / 365;
         double[] jumps = [.. market.MarketPrice.Price.Span.ToArray().Select(s => sign * (Math.Log(s / 100) - drift))];
 
         Assert.All(jumps, j => Assert.True(j > -1e-12));
@@ -54,7 +53,7 @@ public class KouJumpMarketTests
     public void A_fixed_seed_gives_the_pinned_prices()
     {
         var p = WithJumps with { JumpIntensity = new(500) };
-        var (market, _) = MarketRig.Run(new KouJumpMarket(p), 50, 4, 3600);
+        var (market, _) = MarketRig.Run(new KouJumpMarket(p), ticks: 50, paths: 4, seconds: 3600);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }

@@ -20,7 +20,7 @@ public class MarketTests
         foreach (var (multiple, stress, systemic) in new[] { (1.0, 0.0, 0.0), (1.5, 0.4, 30) })
         {
             var market = Create(kind, ("systemicIntensity", systemic), ("systemicLoading", -0.7));
-            MarketRig.Run(market, 20, 20_000, Day / 4,
+            MarketRig.Run(market, ticks: 20, paths: 20_000, Day / 4,
                 (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple)
                     .Set(m.MarketPrice.CorrelationStress, stress));
             MarketRig.AssertMean(2000, market.MarketPrice.Price.Span.ToArray());
@@ -32,7 +32,7 @@ public class MarketTests
     public void The_expected_price_grows_at_the_drift(string kind)
     {
         var market = Create(kind, ("drift", 3));
-        MarketRig.Run(market, 10, 20_000, Day);
+        MarketRig.Run(market, ticks: 10, paths: 20_000, Day);
 
         MarketRig.AssertMean(2000 * Math.Exp(30.0 / 365), market.MarketPrice.Price.Span.ToArray());
     }
@@ -43,8 +43,8 @@ public class MarketTests
     {
         var one = Create(kind);
         var other = Create(kind, ("spot", 2000 * 1024));
-        MarketRig.Run(one, 30, 16, 3600);
-        MarketRig.Run(other, 30, 16, 3600);
+        MarketRig.Run(one, ticks: 30, paths: 16, seconds: 3600);
+        MarketRig.Run(other, ticks: 30, paths: 16, seconds: 3600);
 
         Assert.Equal(one.MarketPrice.Price.Span.ToArray().Select(x => x * 1024),
             other.MarketPrice.Price.Span.ToArray());
@@ -57,8 +57,8 @@ public class MarketTests
     {
         var large = Create(kind, ("systemicIntensity", 300));
         var small = Create(kind, ("systemicIntensity", 300));
-        MarketRig.Run(large, 30, 1024, 3600);
-        MarketRig.Run(small, 30, 256, 3600);
+        MarketRig.Run(large, ticks: 30, paths: 1024, seconds: 3600);
+        MarketRig.Run(small, ticks: 30, paths: 256, seconds: 3600);
 
         Assert.Equal(large.MarketPrice.Price.Span[..256].ToArray(), small.MarketPrice.Price.Span.ToArray());
     }
@@ -69,7 +69,7 @@ public class MarketTests
     {
         // Regimes and stochastic variances differ between paths, so compare the mean over many paths.
         var market = Create(kind, ("volatilityHalfLife", 12 * 3600));
-        var harness = new Harness(market, 20_000, 3600).Start();
+        var harness = new Harness(market, paths: 20_000, seconds: 3600).Start();
         var start = market.MarketPrice.Variance.Span[0];
         harness.Step(96, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
 
@@ -85,7 +85,7 @@ public class MarketTests
     public void A_whipsaw_raises_realised_volatility_and_reverts()
     {
         var still = Create("gbm-market", ("volatility", 0));
-        MarketRig.Run(still, 24 * 60, 2000, 60, (m, h) => h.Set(m.MarketPrice.Whipsaw, 4));
+        MarketRig.Run(still, ticks: 24 * 60, paths: 2000, seconds: 60, (m, h) => h.Set(m.MarketPrice.Whipsaw, 4));
         double[] logs = [.. still.MarketPrice.Price.Span.ToArray().Select(p => Math.Log(p / 2000))];
 
         Assert.Equal(4, Math.Sqrt(still.MarketPrice.Variance.Span.ToArray().Average()), 0.1);
@@ -99,7 +99,7 @@ public class MarketTests
     public void Only_the_regime_market_scales_liquidity_and_demand(string kind)
     {
         var market = Create(kind);
-        MarketRig.Run(market, 5, 64, 3600);
+        MarketRig.Run(market, ticks: 5, paths: 64, seconds: 3600);
 
         Assert.Equal(kind != "regime-market", market.MarketPrice.LiquidityScale.Span.ToArray().All(x => x == 1));
         Assert.Equal(kind != "regime-market", market.MarketPrice.DemandScale.Span.ToArray().All(x => x == 1));

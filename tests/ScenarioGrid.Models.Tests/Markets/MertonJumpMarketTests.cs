@@ -22,7 +22,7 @@ public class MertonJumpMarketTests
         JumpVolatility = new(0.07),
     };
 
-    /// <summary>Reference case E10. The standard errors are estimated from the k-statistics of 50 batches.</summary>
+    /// <summary>The standard errors are estimated from 50 batches.</summary>
     [Theory]
     [InlineData(1, 200_000)]
     [InlineData(8, 50_000)]
@@ -30,16 +30,16 @@ public class MertonJumpMarketTests
     {
         var (market, _) = Run(WithJumps, ticks, paths, Day / ticks);
 
-        var expected = MertonCumulants.Compute(1.0 / 365, 0, 0.7, 12, -0.03, 0.07);
+        var expected = MertonCumulants.Compute(
+            years: 1.0 / 365, drift: 0, volatility: 0.7, intensity: 12, mean: -0.03, deviation: 0.07);
         AssertCumulants(market, [expected.First, expected.Second, expected.Third, expected.Fourth]);
     }
 
     [Fact]
     public void Without_jumps_the_price_is_log_normal()
     {
-        var (market, _) = Run(
-            Constant with { Volatility = new(0.9), Market = Constant.Market with { Drift = new(0.4) } }, 4,
-            60_000, Day / 4);
+        var p = Constant with { Volatility = new(0.9), Market = Constant.Market with { Drift = new(0.4) } };
+        var (market, _) = Run(p, ticks: 4, paths: 60_000, Day / 4);
 
         AssertCumulants(market, [(0.4 - 0.405) / 365, 0.81 / 365, 0, 0]);
     }
@@ -50,9 +50,10 @@ public class MertonJumpMarketTests
     [InlineData(1.7, 2)]
     public void The_price_remains_a_martingale_with_systemic_jumps_and_stress(double loading, double multiple)
     {
-        var p =
-            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(30),
-                SystemicLoading = new(loading) } };
+        var p = WithJumps with
+        {
+            Market = WithJumps.Market with { SystemicIntensity = new(30), SystemicLoading = new(loading) },
+        };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 30_000, seconds: 3 * Day).Start();
         harness.Set(market.MarketPrice.VolatilityMultiple, multiple);
@@ -64,14 +65,14 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_expected_price_grows_at_the_drift()
     {
-        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { Drift = new(2) } }, 5, 60_000,
-            10 * Day);
+        var p = WithJumps with { Market = WithJumps.Market with { Drift = new(2) } };
+        var (market, _) = Run(p, ticks: 5, paths: 60_000, 10 * Day);
 
         AssertMean(100 * Math.Exp(2.0 * 50 / 365), Prices(market));
     }
 
     /// <summary>
-    /// Reference cases E18 and E19, with the Broadie-Glasserman-Kou correction for monitoring once per tick.
+    /// The formula includes the Broadie-Glasserman-Kou correction for monitoring once per tick.
     /// </summary>
     [Theory]
     [InlineData(2000, 1500, 0, 0.8, 7, 6)]
@@ -79,8 +80,10 @@ public class MertonJumpMarketTests
     public void The_barrier_hit_rate_matches_the_first_passage_formula(
         double spot, double barrier, double drift, double volatility, double days, int ticksPerDay)
     {
-        var p = Constant with { Market = Constant.Market with { Spot = new(spot), Drift = new(drift) },
-            Volatility = new(volatility) };
+        var p = Constant with
+        {
+            Market = Constant.Market with { Spot = new(spot), Drift = new(drift) }, Volatility = new(volatility),
+        };
         var market = new MertonJumpMarket(p);
         var harness = new Harness(market, paths: 12_000, seconds: Day / ticksPerDay).Start();
         var hit = new bool[harness.Paths];
@@ -119,9 +122,11 @@ public class MertonJumpMarketTests
     [Fact]
     public void Realised_volatility_matches_the_volatility_parameter()
     {
-        var p = Constant with { Volatility = new(0.8),
-            Market = Constant.Market with { VolatilityHalfLife = new(6 * 3600) } };
-        var (market, _) = Run(p, 360, 2_000, 240);
+        var p = Constant with
+        {
+            Volatility = new(0.8), Market = Constant.Market with { VolatilityHalfLife = new(6 * 3600) },
+        };
+        var (market, _) = Run(p, ticks: 360, paths: 2_000, seconds: 240);
 
         var variance = market.MarketPrice.Variance.Span.ToArray();
         AssertMean(0.64, variance);
@@ -141,9 +146,11 @@ public class MertonJumpMarketTests
 
         static double[] Systemic(double loading)
         {
-            var p = Constant with { Market = Constant.Market with { SystemicIntensity = new(200),
-                SystemicLoading = new(loading) } };
-            var (market, _) = Run(p, 1, 400, Day);
+            var p = Constant with
+            {
+                Market = Constant.Market with { SystemicIntensity = new(200), SystemicLoading = new(loading) },
+            };
+            var (market, _) = Run(p, ticks: 1, paths: 400, Day);
             var drift = -200 * MertonCumulants.Growth(-0.05 * loading, 0.08 * loading) / 365;
             return [.. Prices(market).Select(x => Math.Log(x / 100) - drift).Select(x => Math.Abs(x) < 1e-13 ? 0 : x)];
         }
@@ -175,7 +182,7 @@ public class MertonJumpMarketTests
     [Fact]
     public void The_market_starts_at_the_spot_price_and_the_unstressed_volatility()
     {
-        var (market, _) = Run(WithJumps, 0, 4, 12);
+        var (market, _) = Run(WithJumps, ticks: 0, paths: 4, seconds: 12);
 
         Assert.Equal(100, market.MarketPrice.Price.Span[0]);
         Assert.Equal(0, market.MarketPrice.Drawdown.Span[0]);
@@ -185,10 +192,9 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_path_does_not_depend_on_its_block_of_paths()
     {
-        var (whole, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 20, 16,
-            3600);
-        var part = new MertonJumpMarket(
-            WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } });
+        var p = WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } };
+        var (whole, _) = Run(p, ticks: 20, paths: 16, seconds: 3600);
+        var part = new MertonJumpMarket(p);
         var harness = new Harness(part, paths: 8, seconds: 3600, firstPath: 8).Start();
         harness.Step(20, t => Draw(part.MarketPrice.Normal, harness, t));
 
@@ -198,8 +204,8 @@ public class MertonJumpMarketTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_prices()
     {
-        var (market, _) = Run(WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } }, 50, 4,
-            3600);
+        var p = WithJumps with { Market = WithJumps.Market with { SystemicIntensity = new(300) } };
+        var (market, _) = Run(p, ticks: 50, paths: 4, seconds: 3600);
 
         Assert.Equal(PinnedPrices, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal(PinnedVolatility, market.MarketPrice.Volatility.Span[0]);

@@ -9,8 +9,8 @@ public class OrderFlowTests
     private const double Tick = 600;
     private const int Paths = 512;
 
-    private static readonly OrderFlow.Parameters Calm = new() { Volume = new(20e6 / Day),
-        DrawdownSensitivity = new(0) };
+    private static readonly OrderFlow.Parameters Calm =
+        new() { Volume = new(20e6 / Day), DrawdownSensitivity = new(0) };
 
     [Fact]
     public void A_calm_day_splits_the_volume_equally_between_buys_and_sells()

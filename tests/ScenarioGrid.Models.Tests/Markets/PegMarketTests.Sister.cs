@@ -11,15 +11,15 @@ public partial class PegMarketTests
     /// </summary>
     private static readonly PegMarket.Parameters Terra = NoNoise with
     {
-        Supply = new(18.5e9), BackingType = PegBackingType.SeigniorageToken, SeigniorageTokenVolatility = new(
-            0), SellShare = new(0),
-        RedemptionCapacity = new(1e6),
+        Supply = new(18.5e9), BackingType = PegBackingType.SeigniorageToken,
+        SeigniorageTokenVolatility = new(0), SellShare = new(0), RedemptionCapacity = new(1e6),
     };
 
     [Fact]
     public void Redemptions_are_paid_in_seigniorage_tokens_at_the_clearing_price()
     {
-        var (market, harness) = Run(Terra, 1, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
+        var (market, harness) = Run(
+            Terra, ticks: 1, paths: 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.9)));
         var price = market.SeigniorageTokenPrice.Span[0];
         var supply = market.SeigniorageTokenSupply.Span[0];
         harness.Step();
@@ -47,9 +47,10 @@ public partial class PegMarketTests
         static (double Price, double Ratio) ApplyShock(double price)
         {
             var market = new PegMarket(Terra with { SeigniorageTokenInitialPrice = new(price) });
-            var harness = new Harness(market, 8, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
-                .Start().Set(market.MarketPrice.LogShift, -0.05).Step(72).Set(market.MarketPrice.LogShift, 0)
-                    .Step(6 * 24 * 9);
+            var harness = new Harness(
+                market, paths: 8, seconds: 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1);
+            harness.Start().Set(market.MarketPrice.LogShift, -0.05).Step(72);
+            harness.Set(market.MarketPrice.LogShift, 0).Step(6 * 24 * 9);
             return (market.SeigniorageTokenPrice.Span[0], market.PegRatio.Span[0]);
         }
     }
@@ -58,7 +59,7 @@ public partial class PegMarketTests
     public void Without_redemptions_the_seigniorage_token_is_a_martingale()
     {
         var p = Terra with { RunThreshold = new(1), SeigniorageTokenVolatility = new(1.2) };
-        var (market, _) = Run(p, 20, 20_000, 86_400);
+        var (market, _) = Run(p, ticks: 20, paths: 20_000, seconds: 86_400);
 
         MarketRig.AssertMean(77, market.SeigniorageTokenPrice.Span.ToArray());
     }

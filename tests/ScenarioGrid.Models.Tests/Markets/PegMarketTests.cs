@@ -7,7 +7,7 @@ public partial class PegMarketTests
     private const double Hour = 3600;
 
     /// <summary>Parameters with which holders never run, whatever the price.</summary>
-    private static readonly PegMarket.Parameters Calm = new() { RunThreshold = new(1) };
+    private static readonly PegMarket.Parameters NoRun = new() { RunThreshold = new(1) };
 
     /// <summary>Parameters without price noise, so that only the run moves the price.</summary>
     private static readonly PegMarket.Parameters NoNoise = new() { PegVolatility = new(0), Supply = new(1e6) };
@@ -17,7 +17,7 @@ public partial class PegMarketTests
     [InlineData(86_400, 30)]
     public void Without_a_run_the_log_of_the_price_is_a_stationary_Ornstein_Uhlenbeck_process(double seconds, int ticks)
     {
-        var (market, _) = Run(Calm with { PegVolatility = new(0.2) }, ticks, 10_000, seconds);
+        var (market, _) = Run(NoRun with { PegVolatility = new(0.2) }, ticks, paths: 10_000, seconds);
         double[] logs = [.. market.PegRatio.Span.ToArray().Select(x => Math.Log(x))];
 
         MarketRig.AssertMean(0, logs);
@@ -27,9 +27,11 @@ public partial class PegMarketTests
     [Fact]
     public void A_gap_to_par_halves_in_30_hours()
     {
-        var p = Calm with { PegVolatility = new(0), Market = Calm.Market with { Spot = new(0.9) },
-            PegReversion = new(200.2) };
-        var (market, _) = Run(p, 91, 8, 1200);
+        var p = NoRun with
+        {
+            PegVolatility = new(0), Market = NoRun.Market with { Spot = new(0.9) }, PegReversion = new(200.2),
+        };
+        var (market, _) = Run(p, ticks: 91, paths: 8, seconds: 1200);
 
         Assert.Equal(0.5 * Math.Log(0.9), Math.Log(market.PegRatio.Span[0]), 1e-3);
     }
@@ -43,7 +45,7 @@ public partial class PegMarketTests
         {
             SellShare = new(0.25), RedemptionCapacity = new(0), PegReversion = new(0), RunImpact = new(0),
         };
-        var (market, _) = Run(p, 11, 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.95)));
+        var (market, _) = Run(p, ticks: 11, paths: 8, Hour, (m, h) => h.Set(m.MarketPrice.LogShift, Math.Log(0.95)));
 
         // Sold tokens stay outstanding, so only redemption requests reduce the holders' balance.
         var exitShare = 1 - Math.Exp(-12 * 0.04 / 24);
@@ -57,7 +59,7 @@ public partial class PegMarketTests
     [Fact]
     public void No_holder_exits_at_par()
     {
-        var (market, _) = Run(NoNoise, 100, 8, Hour);
+        var (market, _) = Run(NoNoise, ticks: 100, paths: 8, Hour);
 
         Assert.Equal((1e6, 0.0, 1.0), (market.Supply.Span[0], market.Sell.Span[0], market.PegRatio.Span[0]));
     }
@@ -85,10 +87,10 @@ public partial class PegMarketTests
     public void A_larger_reserve_loss_lowers_the_peg_ratio_and_the_supply()
     {
         double[] losses = [0, 0.02, 0.05, 0.1, 0.3];
-        var ends = losses
+        var markets = losses
             .Select(loss => Run(new(), 100, 8, 600, (m, h) => h.Set(m.ReserveLoss, loss)).Market).ToArray();
-        double[] ratios = [.. ends.Select(m => m.PegRatio.Span[3])];
-        double[] supplies = [.. ends.Select(m => m.Supply.Span[3])];
+        double[] ratios = [.. markets.Select(m => m.PegRatio.Span[3])];
+        double[] supplies = [.. markets.Select(m => m.Supply.Span[3])];
 
         Assert.Equal(ratios.OrderDescending(), ratios);
         Assert.Equal(supplies.OrderDescending(), supplies);
@@ -102,7 +104,7 @@ public partial class PegMarketTests
         {
             ReserveRatio = new(0.5), SellShare = new(0), RedemptionCapacity = new(1e6), PegReversion = new(2000),
         };
-        var (market, harness) = Run(p, 0, 8, Hour);
+        var (market, harness) = Run(p, ticks: 0, paths: 8, Hour);
         var paid = 0.0;
         for (var tick = 0; tick < 300; tick++)
         {
@@ -120,7 +122,7 @@ public partial class PegMarketTests
     public void An_inaccessible_reserve_is_never_paid_out()
     {
         var p = NoNoise with { SellShare = new(0), RedemptionCapacity = new(1e6), PegReversion = new(2000) };
-        var (market, harness) = Run(p, 0, 8, Hour, (m, h) => h.Set(m.ReserveLoss, 0.3));
+        var (market, harness) = Run(p, ticks: 0, paths: 8, Hour, (m, h) => h.Set(m.ReserveLoss, 0.3));
         harness.Step(300);
 
         Assert.Equal(0.3e6, market.Reserve.Span[0], 1e-3);
@@ -140,7 +142,7 @@ public partial class PegMarketTests
                     Market = NoNoise.Market with { Spot = new(spot) }, SellShare = new(share),
                     RedemptionCapacity = new(capacity), ReserveRatio = new(reserve),
                 };
-                var (market, harness) = Run(p, 0, 8, Hour);
+                var (market, harness) = Run(p, ticks: 0, paths: 8, Hour);
                 var paid = 0.0;
                 for (var tick = 0; tick < 50; tick++)
                 {
@@ -158,8 +160,8 @@ public partial class PegMarketTests
     public void A_bridged_token_falls_by_the_unbacked_share_of_its_total_supply(
         double backing, double share, double ratio)
     {
-        var p = Calm with { PegVolatility = new(0), BridgedShare = new(share) };
-        var (market, _) = Run(p, 60, 8, 86_400 / 2, (m, h) => h.Set(m.BridgeBacking, backing));
+        var p = NoRun with { PegVolatility = new(0), BridgedShare = new(share) };
+        var (market, _) = Run(p, ticks: 60, paths: 8, seconds: 86_400 / 2, (m, h) => h.Set(m.BridgeBacking, backing));
 
         Assert.Equal(ratio, market.PegRatio.Span[0], 1e-6);
     }
@@ -170,8 +172,8 @@ public partial class PegMarketTests
         var p = new PegMarket.Parameters { Market = new() { Spot = new(1960) }, Par = new(2000), Supply = new(1e6) };
         var one = new PegMarket(p);
         var other = new PegMarket(p);
-        var falling = new Harness(one, 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
-        var flat = new Harness(other, 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
+        var falling = new Harness(one, paths: 16, Hour).Set(one.UnderlyingPrice, 2000).Start();
+        var flat = new Harness(other, paths: 16, Hour).Set(other.UnderlyingPrice, 2000).Start();
         for (var tick = 0; tick < 40; tick++)
         {
             falling.Set(one.UnderlyingPrice, 2000 * Math.Exp(-0.02 * tick));
@@ -190,7 +192,7 @@ public partial class PegMarketTests
     public void A_fixed_seed_gives_the_pinned_prices()
     {
         var p = new PegMarket.Parameters { JumpIntensity = new(500), PegVolatility = new(0.1) };
-        var (market, _) = Run(p, 50, 4, Hour, (m, h) => h.Set(m.ReserveLoss, 0.1));
+        var (market, _) = Run(p, ticks: 50, paths: 4, Hour, (m, h) => h.Set(m.ReserveLoss, 0.1));
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
     }

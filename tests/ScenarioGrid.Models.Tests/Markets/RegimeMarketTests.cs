@@ -18,7 +18,7 @@ public class RegimeMarketTests
         MarkovGenerator.Stationary(Rates, 3, share);
         foreach (var ticks in new[] { 0, 30 })
         {
-            var (market, _) = MarketRig.Run(new RegimeMarket(Independent), ticks, 20_000, Hour);
+            var (market, _) = MarketRig.Run(new RegimeMarket(Independent), ticks, paths: 20_000, Hour);
             for (var state = 0; state < 3; state++)
             {
                 MarketRig.AssertMean(
@@ -35,7 +35,7 @@ public class RegimeMarketTests
         var transition = new double[9];
         MarkovGenerator.Transition(Rates, 3, seconds / Tick.SecondsPerYear, transition);
         var market = new RegimeMarket(Independent);
-        var harness = new Harness(market, 60_000, seconds).Start();
+        var harness = new Harness(market, paths: 60_000, seconds).Start();
         var before = market.State.Span.ToArray();
         harness.Step();
         var pairs = before.Zip(market.State.Span.ToArray()).ToArray();
@@ -50,7 +50,7 @@ public class RegimeMarketTests
     public void Each_regime_has_its_own_volatility_liquidity_and_demand()
     {
         var market = new RegimeMarket(Independent);
-        var harness = new Harness(market, 30_000, Hour).Start();
+        var harness = new Harness(market, paths: 30_000, Hour).Start();
         harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
         double[] volatility = [0.294, 0.803, 2.242];
         double[] liquidity = [1, 0.8, 0.4];
@@ -74,10 +74,10 @@ public class RegimeMarketTests
     {
         var p = Independent with
         {
-            TurbulentJumpIntensity = new(2000), CalmVolatility = new(0), ElevatedVolatility = new(
-                0), TurbulentVolatility = new(0),
+            TurbulentJumpIntensity = new(2000),
+            CalmVolatility = new(0), ElevatedVolatility = new(0), TurbulentVolatility = new(0),
         };
-        var (market, harness) = MarketRig.Run(new RegimeMarket(p), 1, 20_000, Hour);
+        var (market, harness) = MarketRig.Run(new RegimeMarket(p), ticks: 1, paths: 20_000, Hour);
         for (var i = 0; i < harness.Paths; i++)
         {
             Assert.True(market.State.Span[i] == 2 || market.MarketPrice.Price.Span[i] == 2000);
@@ -96,7 +96,7 @@ public class RegimeMarketTests
         {
             // Each instance has its own random stream, and the shared stream has the same key in both.
             var market = new RegimeMarket(new() { IsShared = isShared });
-            var harness = new Harness(market, 64, Hour).Start();
+            var harness = new Harness(market, paths: 64, Hour).Start();
             var key = PhiloxKey.Create(1, name);
             for (var tick = 0; tick < 20; tick++)
             {
@@ -122,7 +122,7 @@ public class RegimeMarketTests
         static double[] Returns(RegimeMarket.Parameters p, int stream, out double[] state)
         {
             var market = new RegimeMarket(p);
-            var harness = new Harness(market, 2_000, Hour).Start();
+            var harness = new Harness(market, paths: 2_000, Hour).Start();
             harness.Step(1, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t, stream));
             state = market.State.Span.ToArray();
             return market.MarketPrice.Price.Span.ToArray();
@@ -133,7 +133,7 @@ public class RegimeMarketTests
     public void A_fixed_seed_gives_the_pinned_prices()
     {
         var p = Independent with { TurbulentJumpIntensity = new(500) };
-        var (market, _) = MarketRig.Run(new RegimeMarket(p), 50, 4, Hour);
+        var (market, _) = MarketRig.Run(new RegimeMarket(p), ticks: 50, paths: 4, Hour);
 
         Assert.Equal(Pinned, market.MarketPrice.Price.Span[..4].ToArray());
         Assert.Equal([0, 0, 1, 1], market.State.Span[..4].ToArray());

@@ -28,7 +28,7 @@ public class ReplayMarketTests
     [Fact]
     public void Within_a_bar_the_price_touches_the_high_and_the_low_and_stays_between_them()
     {
-        var (market, run) = Market(new(), 300);
+        var (market, run) = Market(new(), seconds: 300);
         var high = new double[run.Paths];
         var low = new double[run.Paths];
         run.Step(12);
@@ -51,7 +51,7 @@ public class ReplayMarketTests
     [Fact]
     public void A_tick_longer_than_a_bar_takes_all_of_its_bars()
     {
-        var (market, run) = Market(new(), 7200);
+        var (market, run) = Market(new(), seconds: 7200);
         run.Step();
         Assert.Equal(2000 * Math.Exp(-0.19), market.MarketPrice.Price.Span[0], 1e-9);
     }
@@ -59,7 +59,7 @@ public class ReplayMarketTests
     [Fact]
     public void The_price_is_constant_before_the_first_bar_and_after_the_last()
     {
-        var (market, run) = Market(new() { Begin = new(7200) }, 3600);
+        var (market, run) = Market(new() { Begin = new(7200) }, seconds: 3600);
         run.Step(2);
         Assert.Equal(2000, market.MarketPrice.Price.Span[0]);
         run.Step(4);
@@ -75,7 +75,7 @@ public class ReplayMarketTests
     [InlineData(5400)]
     public void A_replay_starts_at_the_configured_time(double begin)
     {
-        var (market, run) = Market(new() { Begin = new(begin) }, 900);
+        var (market, run) = Market(new() { Begin = new(begin) }, seconds: 900);
         run.Step((int)(begin / 900));
         Assert.Equal(2000, market.MarketPrice.Price.Span[0]);
         run.Step(4, tick => BarRuns.Draw(market, run));
@@ -91,7 +91,7 @@ public class ReplayMarketTests
         double[][] Run(string name)
         {
             var market = new ReplayMarket(new() { StartAt = ReplayMarket.StartPosition.Random }) { Series = Bars };
-            var run = new Harness(market, 64, 300).Start();
+            var run = new Harness(market, paths: 64, seconds: 300).Start();
             var own = PhiloxKey.Create(1, name);
             var shared = PhiloxKey.Create(1, "");
             market.Start(new Tick(0, 24, 300, 0, run.Paths, own, shared));
@@ -110,7 +110,7 @@ public class ReplayMarketTests
     [Fact]
     public void Scale_multiplies_the_log_returns()
     {
-        var (market, run) = Market(new() { Scale = new(1.5) }, 3600);
+        var (market, run) = Market(new() { Scale = new(1.5) }, seconds: 3600);
         run.Step(2);
         Assert.Equal(2000 * Math.Exp(1.5 * -0.19), market.MarketPrice.Price.Span[0], 1e-9);
     }
@@ -118,7 +118,8 @@ public class ReplayMarketTests
     [Fact]
     public void Random_starts_are_uniform_over_the_bars_that_leave_enough_data()
     {
-        var (market, run) = Market(new() { StartAt = ReplayMarket.StartPosition.Random }, 3600, 4000, count: 2);
+        var (market, run) = Market(
+            new() { StartAt = ReplayMarket.StartPosition.Random }, seconds: 3600, paths: 4000, count: 2);
         run.Step();
         var starts = market.RecordedBars.Bar.Span.ToArray().GroupBy(b => b).ToDictionary(g => g.Key, g => g.Count());
 

@@ -17,7 +17,8 @@ public class CompositeOracleTests
     public void Only_the_Liquity_rule_returns_the_last_good_price_when_all_sources_are_frozen(
         CompositeOracle.Rule rule, double isValid)
     {
-        var fixture = new Fixture(new() { Rule = rule }, 2).SetSource(0, 90, age: 20_000).SetSource(1, 90, age: 20_000);
+        var fixture = new Fixture(
+            new() { Rule = rule }, sources: 2).SetSource(0, 90, age: 20_000).SetSource(1, 90, age: 20_000);
 
         fixture.Step();
 
@@ -29,7 +30,7 @@ public class CompositeOracleTests
     public void The_median_uses_only_the_live_sources() =>
         Gen.Select(Gen.Double[1, 100].Array[5], Gen.Bool.Array[5]).Sample((prices, fresh) =>
         {
-            var fixture = new Fixture(new() { MinSources = new(1) }, 5);
+            var fixture = new Fixture(new() { MinSources = new(1) }, sources: 5);
             for (var source = 0; source < 5; source++)
             {
                 fixture.SetSource(source, prices[source], fresh[source]);
@@ -48,7 +49,7 @@ public class CompositeOracleTests
     [Fact]
     public void One_false_source_out_of_three_cannot_move_the_median_outside_the_other_two()
     {
-        var fixture = new Fixture(new(), 3).SetSource(0, 1e6).SetSource(1, 100).SetSource(2, 101);
+        var fixture = new Fixture(new(), sources: 3).SetSource(0, 1e6).SetSource(1, 100).SetSource(2, 101);
         fixture.Step();
         Assert.Equal(101, fixture.Price);
     }
@@ -56,7 +57,7 @@ public class CompositeOracleTests
     [Fact]
     public void A_median_with_too_few_sources_is_frozen()
     {
-        var fixture = new Fixture(new(), 3);
+        var fixture = new Fixture(new(), sources: 3);
         fixture.SetSource(0, 90).SetSource(1, 90, isValid: false).SetSource(2, 90, age: 20_000);
         fixture.Step();
         Assert.Equal((100, false, 12),
@@ -66,7 +67,7 @@ public class CompositeOracleTests
     [Fact]
     public void The_second_source_is_used_while_the_first_is_stale_and_they_agree()
     {
-        var fixture = new Fixture(Fallback, 2);
+        var fixture = new Fixture(Fallback, sources: 2);
         fixture.SetSource(0, 100, age: 20_000).SetSource(1, 104).Step();
         Assert.Equal((104, true, 1), (fixture.Price, fixture.IsFresh, fixture.Oracle.UsesFallback.Span[0]));
         fixture.SetSource(1, 106).Step();
@@ -119,7 +120,7 @@ public class CompositeOracleTests
     public void The_state_transitions_match_those_of_Liquity(
         int state, string first, string second, int next, double price)
     {
-        var fixture = new Fixture(Liquity, 2);
+        var fixture = new Fixture(Liquity, sources: 2);
         fixture.Oracle.Status.Span.Fill(state);
         fixture.SetSource(0, first).SetSource(1, second).Step();
         Assert.Equal((next, price), (fixture.Oracle.Status.Span[0], fixture.Price));
@@ -129,7 +130,7 @@ public class CompositeOracleTests
     [Fact]
     public void A_single_source_has_no_fallback()
     {
-        var fixture = new Fixture(Liquity, 1);
+        var fixture = new Fixture(Liquity, sources: 1);
         fixture.SetSource(0, 101).Step();
         Assert.Equal((4, 101), (fixture.Oracle.Status.Span[0], fixture.Price));
         fixture.SetSource(0, 102, isValid: false).Step();
@@ -139,7 +140,7 @@ public class CompositeOracleTests
     [Fact]
     public void A_chain_outage_freezes_the_state_and_price_and_starts_the_grace_period()
     {
-        var fixture = new Fixture(Liquity with { GracePeriod = new(24) }, 2);
+        var fixture = new Fixture(Liquity with { GracePeriod = new(24) }, sources: 2);
         fixture.Harness.Set(fixture.Oracle.ChainIsUp, 0);
         fixture.SetSource(0, 300).SetSource(1, 100).Step();
         Assert.Equal((0, 100, false), (fixture.Oracle.Status.Span[0], fixture.Price, fixture.IsFresh));
@@ -153,7 +154,7 @@ public class CompositeOracleTests
     [Fact]
     public void A_halted_oracle_keeps_its_state()
     {
-        var fixture = new Fixture(Liquity, 2);
+        var fixture = new Fixture(Liquity, sources: 2);
         fixture.Harness.Set(fixture.Oracle.OracleAnswer.Halted, 1);
         fixture.SetSource(0, 101, isValid: false).Step();
         Assert.Equal((0, 0), (fixture.Oracle.Status.Span[0], fixture.Oracle.UsesFallback.Span[0]));
@@ -164,7 +165,7 @@ public class CompositeOracleTests
     public void The_error_is_inferred_from_the_first_source_if_there_is_no_market()
     {
         // The first source reports 100 and an error of 25 %, which implies a market price of 80.
-        var fixture = new Fixture(Fallback, 2);
+        var fixture = new Fixture(Fallback, sources: 2);
         fixture.Harness.Set(fixture.Oracle.MarketPrice, 0).Set(fixture.Oracle.SourceError[0], Math.Log(1.25));
         fixture.SetSource(0, 100).SetSource(1, 101).Step();
         Assert.Equal(Math.Log(1.25), fixture.Oracle.OracleAnswer.Error.Span[0], tolerance: 1e-12);

@@ -17,7 +17,7 @@ public class DiscountOracleTests
     [InlineData(5 * Day)]
     public void The_feed_window_does_not_affect_the_price_at_a_constant_yield(double window)
     {
-        var (oracle, _) = Make(Compound, 0.2, 90 * Day, window);
+        var (oracle, _) = Make(Compound, yield: 0.2, 90 * Day, window);
 
         Assert.Equal(Math.Exp(-0.2 * 90 / 365), oracle.OracleAnswer.Price.Span[0], 1e-12);
         Assert.Equal(0, oracle.OracleAnswer.Error.Span[0], 1e-12);
@@ -27,14 +27,14 @@ public class DiscountOracleTests
     public void A_linear_discount_follows_the_yield_up_to_its_limit()
     {
         var p = new Parameters { MaxYield = new(0.25) };
-        Assert.Equal(1 - 0.2 * 90 / 365, Make(p, 0.2, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
-        Assert.Equal(1 - 0.25 * 90 / 365, Make(p, 0.6, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
+        Assert.Equal(1 - 0.2 * 90 / 365, Make(p, yield: 0.2, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
+        Assert.Equal(1 - 0.25 * 90 / 365, Make(p, yield: 0.6, 90 * Day).Oracle.OracleAnswer.Price.Span[0], 1e-12);
     }
 
     [Fact]
     public void The_yield_is_fixed_between_updates_while_the_time_to_maturity_falls()
     {
-        var (oracle, harness) = Make(new() { UpdateInterval = new(Day) }, 0.1, 90 * Day);
+        var (oracle, harness) = Make(new() { UpdateInterval = new(Day) }, yield: 0.1, 90 * Day);
         harness.Set(oracle.FeedPrice, Math.Exp(-0.3 * 89 / 365)).Set(oracle.TimeLeft, 89 * Day);
 
         Assert.Equal(1 - 0.1 * 89 / 365, Step(22), 1e-12);
@@ -52,7 +52,8 @@ public class DiscountOracleTests
     {
         double Price(bool isPegged)
         {
-            var (oracle, harness) = Make(new() { IsPegged = isPegged, UpdateInterval = new(Day) }, 0.1, 90 * Day);
+            var (oracle, harness) = Make(
+                new() { IsPegged = isPegged, UpdateInterval = new(Day) }, yield: 0.1, 90 * Day);
             harness.Set(oracle.FaceValue, 0.7).Step();
             return oracle.OracleAnswer.Price.Span[0] / (1 - 0.1 * 90 / 365);
         }
@@ -65,7 +66,7 @@ public class DiscountOracleTests
     {
         double IsFresh(Parameters p)
         {
-            var (oracle, harness) = Make(p, 0.1, 90 * Day);
+            var (oracle, harness) = Make(p, yield: 0.1, 90 * Day);
             harness.Set(oracle.FeedIsFresh, 0).Set(oracle.FeedIsValid, 0).Step();
             return oracle.OracleAnswer.IsFresh.Span[0];
         }
@@ -77,7 +78,7 @@ public class DiscountOracleTests
         Parameters p, double yield, double timeLeft, double window = 0)
     {
         var oracle = new DiscountOracle(p);
-        var harness = new Harness(oracle, 8, Hour);
+        var harness = new Harness(oracle, paths: 8, Hour);
         harness.Set(oracle.FeedPrice, Math.Exp(-yield * (timeLeft + window / 2) / 365 / Day));
         harness.Set(oracle.FeedIsFresh, 1).Set(oracle.FeedWindow, window).Set(oracle.FaceValue, 1);
         harness.Set(oracle.MarketPrice, Math.Exp(-yield * timeLeft / 365 / Day)).Set(oracle.TimeLeft, timeLeft);

@@ -28,7 +28,7 @@ public class EmaOracleTests
     [Fact]
     public void The_average_does_not_depend_on_the_tick_length()
     {
-        var (slow, slowHarness) = Make(Geometric, 600);
+        var (slow, slowHarness) = Make(Geometric, seconds: 600);
         var (fast, fastHarness) = Make(Geometric);
         for (var step = 0; step < 20; step++)
         {
@@ -54,8 +54,7 @@ public class EmaOracleTests
             Assert.InRange(oracle.OracleAnswer.Price.Span[0], low - 1e-9, high + 1e-9);
         }, iter: 50);
 
-    // Reference case T13, to within 4 standard errors. Using the previous block's price changes the result by about 0.5
-    // %.
+    // The tolerance is 4 standard errors. Using the previous block's price changes the result by about 0.5 %.
     [Fact]
     public void The_standard_deviation_of_the_lag_error_matches_the_closed_form()
     {
@@ -71,10 +70,10 @@ public class EmaOracleTests
             }
         });
 
-        // The discrete variance is the sum of (step decay^k)^2 over ages k >= 0, slightly above the continuous form.
+        // The discrete variance is the sum of (step * decay^age)^2 over all ages, slightly above the continuous form.
         var decay = Math.Exp(-12.0 / 600);
         var expected = step / Math.Sqrt(1 - decay * decay);
-        Assert.Equal(TwapLag.DeviationOfExponential(0.8, 600), expected, 0.02 * expected);
+        Assert.Equal(TwapLag.DeviationOfExponential(volatility: 0.8, constantSeconds: 600), expected, 0.02 * expected);
         var deviation = Math.Sqrt(oracle.OracleAnswer.Error.Span.ToArray().Average(e => e * e));
         Assert.InRange(deviation / expected, 1 - 4 / Math.Sqrt(2 * Paths), 1 + 4 / Math.Sqrt(2 * Paths));
     }
@@ -83,9 +82,8 @@ public class EmaOracleTests
     public void The_average_of_an_untouched_pool_converges_to_the_last_price_and_goes_stale()
     {
         var (oracle, harness) = Make(Geometric with { Record = Geometric.Record with { StaleAge = new(1200) } });
-        harness.Step(5).Set(oracle.PoolObservations.VenueSpot, 1.2 * Price).Step().Set(
-            oracle.PoolObservations.ChainIsUp,
-            0).Step(200);
+        harness.Step(5).Set(oracle.PoolObservations.VenueSpot, 1.2 * Price).Step();
+        harness.Set(oracle.PoolObservations.ChainIsUp, 0).Step(200);
         Assert.Equal(0, oracle.OracleAnswer.IsFresh.Span[0]);
         Assert.Equal(Price * Math.Pow(1.2, 1 - Math.Pow(2, -0.02)), oracle.OracleAnswer.Price.Span[0], 1e-9 * Price);
         Assert.Equal(1.2, Math.Exp(oracle.Mean.Span[0]), 0.02);
@@ -114,8 +112,8 @@ public class EmaOracleTests
     {
         var oracle = new EmaOracle(parameters);
         var harness = new Harness(oracle, paths, seconds);
-        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice,
-            Price).Set(oracle.PoolObservations.ChainIsUp, 1).Start();
+        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice, Price);
+        harness.Set(oracle.PoolObservations.ChainIsUp, 1).Start();
         return (oracle, harness);
     }
 }

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Tests.Oracles;
 
 public class OptimisticOracleTests
 {
-    private const double Slot = 12;
+    private const double BlockTime = 12;
     private const double Minute = 60;
 
     /// <summary>
@@ -16,8 +16,8 @@ public class OptimisticOracleTests
         Disputes = new()
         {
             Window = new(10 * Minute), Moves = new(1), Watchers = new(1), Availability = new(1), CommonCause = new(0),
-            DetectionTime = new(0), DisputeErrorProbability = new(0), CensorshipOnset = new(0), FraudRate = new(
-                0), GriefRate = new(0),
+            DetectionTime = new(0), DisputeErrorProbability = new(0), CensorshipOnset = new(0),
+            FraudRate = new(0), GriefRate = new(0),
         },
     };
 
@@ -99,7 +99,7 @@ public class OptimisticOracleTests
     {
         var oracle = new OptimisticOracle(p);
         var harness = new Harness(oracle, paths, Minute).Set(oracle.MarketPrice, 100).Set(oracle.ChainIsUp, 1)
-            .Set(oracle.Disputes.ParentInclusion, 1).Set(oracle.Disputes.ParentBlocks, Minute / Slot)
+            .Set(oracle.Disputes.ParentInclusion, 1).Set(oracle.Disputes.ParentBlocks, Minute / BlockTime)
             .Set(oracle.Lendable[0], 6e6).Set(oracle.Lendable[1], 4e6);
         return (oracle, harness.Start());
     }

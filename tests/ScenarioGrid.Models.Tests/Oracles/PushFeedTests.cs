@@ -16,8 +16,8 @@ public class PushFeedTests
 
     private static readonly Parameters ManyNodes = IdealNode with { Nodes = new(31) };
 
-    // Reference case T14, by simulation. Monitoring once per tick widens the band by 0.5826 sigma sqrt(h) (Broadie,
-    // Glasserman and Kou).
+    // Monitoring once per tick widens the band by 0.5826 standard deviations of a tick's return (Broadie, Glasserman
+    // and Kou).
     [Theory]
     [InlineData(1e6)]
     [InlineData(3600)]
@@ -58,8 +58,8 @@ public class PushFeedTests
             }
 
             harness.Step();
-            Assert.All(feed.OracleAnswer.Error.Span.ToArray(), e
-                => Assert.InRange(e, Math.Log(1 / 1.00501), Math.Log(1 / 0.99499)));
+            var errors = feed.OracleAnswer.Error.Span.ToArray();
+            Assert.All(errors, error => Assert.InRange(error, Math.Log(1 / 1.00501), Math.Log(1 / 0.99499)));
         }
     }
 
@@ -136,8 +136,8 @@ public class PushFeedTests
     public void Nodes_stop_pushing_while_gas_is_above_their_maximum_price()
     {
         var (feed, harness) = Make(IdealNode with { MaxGasPrice = new(100), PushGas = new(1e6) });
-        harness.Set(feed.GasCost.GasPrice, 300).Set(feed.GasCost.NativePrice, 1000).Set(feed.MarketPrice, 0.7
-            * Price).Step(50);
+        harness.Set(feed.GasCost.GasPrice, 300).Set(feed.GasCost.NativePrice, 1000);
+        harness.Set(feed.MarketPrice, 0.7 * Price).Step(50);
         Assert.Equal((Price, 0), (feed.OracleAnswer.Price.Span[0], feed.PushCost.Span[0]));
         harness.Set(feed.GasCost.GasPrice, 90).Step();
         Assert.Equal(0.7 * Price, feed.OracleAnswer.Price.Span[0], 1e-9 * Price);
@@ -158,7 +158,7 @@ public class PushFeedTests
     [Fact]
     public void The_security_module_shows_the_price_of_one_to_two_delays_ago()
     {
-        var (feed, harness) = Make(IdealNode with { OsmDelay = new(3600), Deviation = new(0) }, 600);
+        var (feed, harness) = Make(IdealNode with { OsmDelay = new(3600), Deviation = new(0) }, seconds: 600);
         for (var tick = 0; tick < 60; tick++)
         {
             harness.Set(feed.MarketPrice, Price + tick).Step();
@@ -174,7 +174,7 @@ public class PushFeedTests
     [Fact]
     public void The_price_is_not_fresh_until_the_grace_period_after_an_outage_ends()
     {
-        var (feed, harness) = Make(IdealNode with { GracePeriod = new(3600) }, 600);
+        var (feed, harness) = Make(IdealNode with { GracePeriod = new(3600) }, seconds: 600);
         harness.Step(2);
         Assert.Equal(1, feed.OracleAnswer.IsFresh.Span[0]);
         harness.Set(feed.ChainIsUp, 0).Step(3).Set(feed.ChainIsUp, 1);

@@ -33,7 +33,7 @@ public partial class TwapOracleTests
     [Fact]
     public void The_median_weights_each_price_by_its_duration_with_long_ticks()
     {
-        var (oracle, harness) = Make(Median with { Cadence = new(60), BreakLimit = new(10) }, 600);
+        var (oracle, harness) = Make(Median with { Cadence = new(60), BreakLimit = new(10) }, seconds: 600);
         harness.Step(4).Set(oracle.PoolObservations.VenueSpot, 3000).Step();
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price), 1e-9);
         harness.Step();

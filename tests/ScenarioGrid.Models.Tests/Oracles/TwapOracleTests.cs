@@ -13,8 +13,8 @@ public partial class TwapOracleTests
 
     private static readonly Parameters Arithmetic = Geometric with { Mean = TwapOracle.Average.Arithmetic };
 
-    // Holding a multiple m for k of W blocks multiplies a geometric mean by m^(k/W) and an arithmetic mean by 1 + (m -
-    // 1) k/W.
+    // Holding the spot price at a multiple m for the share s of the window multiplies a geometric mean by m^s and an
+    // arithmetic mean by 1 + (m - 1) * s. The window has 150 blocks.
     [Fact]
     public void The_effect_of_a_held_spot_price_matches_the_closed_form() =>
         Gen.Select(Gen.Double[0.1, 20], Gen.Int[1, 160]).Sample((multiple, blocks) =>
@@ -78,19 +78,18 @@ public partial class TwapOracleTests
     [Fact]
     public void A_longer_tick_gives_the_mean_of_its_blocks()
     {
-        var (slow, slowHarness) = Make(Geometric, 600);
+        var (slow, slowHarness) = Make(Geometric, seconds: 600);
         var (fast, fastHarness) = Make(Geometric);
-        for (var hour = 0; hour < 30; hour++)
+        for (var step = 0; step < 30; step++)
         {
-            var price = Price * (1 + 0.1 * Math.Sin(hour));
+            var price = Price * (1 + 0.1 * Math.Sin(step));
             slowHarness.Set(slow.PoolObservations.VenueSpot, price).Step();
             fastHarness.Set(fast.PoolObservations.VenueSpot, price).Step(50);
             Assert.Equal(Value(fast.OracleAnswer.Price), Value(slow.OracleAnswer.Price), 1e-9 * Price);
         }
     }
 
-    // The volatility is 80 %, and the window holds 150 prices aged 1 to 150 blocks. This is reference case T12, which
-    // tends to T11 in the limit.
+    // The volatility is 80 %, and the window holds 150 prices aged 1 to 150 blocks.
     [Fact]
     public void The_standard_deviation_of_the_lag_error_matches_the_closed_form()
     {
@@ -107,7 +106,7 @@ public partial class TwapOracleTests
         });
         var errors = oracle.OracleAnswer.Error.Span.ToArray();
         var deviation = Math.Sqrt(errors.Average(e => e * e));
-        var expected = TwapLag.DeviationOfBlocks(0.8, 12, 150);
+        var expected = TwapLag.DeviationOfBlocks(volatility: 0.8, blockSeconds: 12, blocks: 150);
         Assert.InRange(deviation / expected, 1 - 4 / Math.Sqrt(2 * Paths), 1 + 4 / Math.Sqrt(2 * Paths));
         var absolute = oracle.OracleAnswer.Lag.Span.ToArray().Average();
         Assert.InRange(absolute / TwapLag.MeanAbsolute(expected), 0.93, 1.07);
@@ -118,8 +117,8 @@ public partial class TwapOracleTests
     public void The_error_after_a_crash_shrinks_as_the_window_moves_on()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * 0.6).Set(
-            oracle.PoolObservations.MarketPrice, Price * 0.6);
+        harness.Step(200).Set(oracle.PoolObservations.VenueSpot, Price * 0.6);
+        harness.Set(oracle.PoolObservations.MarketPrice, Price * 0.6);
         for (var block = 1; block < 160; block++)
         {
             harness.Step();
@@ -127,7 +126,7 @@ public partial class TwapOracleTests
         }
     }
 
-    // Reference case T18: with a limit of 9116 price ticks per block, one block moves the mean by at most 0.61 %.
+    // With a limit of 9116 price ticks per block, one block moves the mean by at most 0.61 %.
     [Fact]
     public void Truncation_limits_the_effect_of_one_block()
     {
@@ -155,8 +154,8 @@ public partial class TwapOracleTests
     public void A_chain_outage_freezes_the_price_and_the_observations()
     {
         var (oracle, harness) = Make(Geometric);
-        harness.Step(10).Set(oracle.PoolObservations.ChainIsUp, 0).Set(oracle.PoolObservations.VenueSpot, 1000).Step(
-            100);
+        harness.Step(10).Set(oracle.PoolObservations.ChainIsUp, 0);
+        harness.Set(oracle.PoolObservations.VenueSpot, 1000).Step(100);
         Assert.Equal(0, Value(oracle.OracleAnswer.IsFresh));
         Assert.Equal(Price, Value(oracle.OracleAnswer.Price));
         harness.Set(oracle.PoolObservations.ChainIsUp, 1).Step();
@@ -197,13 +196,13 @@ public partial class TwapOracleTests
     {
         var (oracle, harness) = Make(
             Geometric with { Record = Geometric.Record with { TouchInterval = new(86_400), StaleAge = new(120) } },
-                paths: 64);
+            paths: 64);
         harness.Set(oracle.PoolObservations.VenueSpot, 1.1 * Price).Step(11);
         var stale = oracle.OracleAnswer.IsFresh.Span.ToArray().Count(f => f == 0);
         Assert.InRange(stale, 50, 64);
+        var answer = oracle.OracleAnswer;
         Assert.All(Enumerable.Range(0, 64), path =>
-            Assert.True(oracle.OracleAnswer.IsFresh.Span[path] == 1 || oracle.OracleAnswer.Price.Span[path] <= Price
-                * 1.0101));
+            Assert.True(answer.IsFresh.Span[path] == 1 || answer.Price.Span[path] <= Price * 1.0101));
     }
 
     [Fact]
@@ -244,8 +243,8 @@ public partial class TwapOracleTests
     {
         var oracle = new TwapOracle(parameters);
         var harness = new Harness(oracle, paths, seconds);
-        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice,
-            Price).Set(oracle.PoolObservations.ChainIsUp, 1).Start();
+        harness.Set(oracle.PoolObservations.VenueSpot, Price).Set(oracle.PoolObservations.MarketPrice, Price);
+        harness.Set(oracle.PoolObservations.ChainIsUp, 1).Start();
         return (oracle, harness);
     }
 

@@ -89,7 +89,6 @@ public class VolatilitySurfaceTests
     }
 
     private static Harness Run(VolatilitySurface surface, double seconds) => new Harness(surface, seconds: seconds)
-        .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64).Set(
-            surface.MarketMeanReversion, 3)
-        .Set(surface.MarketStress, 1);
+        .Set(surface.MarketCurrentVariance, 0.64).Set(surface.MarketLongRunVariance, 0.64)
+        .Set(surface.MarketMeanReversion, 3).Set(surface.MarketStress, 1);
 }

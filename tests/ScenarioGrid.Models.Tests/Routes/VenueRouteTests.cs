@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Tests.Routes;
 /// </summary>
 public class VenueRouteTests
 {
-    private const double Middle = 30_000;
+    private const double CoinPrice = 30_000;
     private const double Gamma = 0.997;
 
     [Fact]
@@ -36,7 +36,7 @@ public class VenueRouteTests
             var expected = (Gamma * order * pool.Out / (pool.In + Gamma * order))[0];
             Assert.Equal(expected, Value(route.BoughtBase), 1e-9 * expected);
             Assert.Equal(order, Value(route.SecondPurchases.Order));
-            var intermediate = 200 * Gamma * order / (6e6 + Gamma * order) * Middle;
+            var intermediate = 200 * Gamma * order / (6e6 + Gamma * order) * CoinPrice;
             Assert.Equal(intermediate, Value(route.FirstPurchases.Order), 1e-9 * intermediate);
         });
 
@@ -81,13 +81,13 @@ public class VenueRouteTests
         harness.Set(route.Sell, 10).Step();
         var promised = Value(route.Proceeds);
         var intermediate = Value(route.SecondSales.Order);
-        harness.Set(route.Sell, 0).Set(route.FirstSales.Fill, 0.6).Set(route.FirstSales.AveragePrice, intermediate
-            * Middle / 10);
+        harness.Set(route.Sell, 0).Set(route.FirstSales.Fill, 0.6);
+        harness.Set(route.FirstSales.AveragePrice, intermediate * CoinPrice / 10);
         harness.Set(route.SecondSales.Fill, 1);
         harness.Set(route.SecondSales.AveragePrice, (promised + 100) / intermediate).Step();
         Assert.Equal(4, Value(route.FirstSales.Order), 1e-12);
         Assert.Equal(0.4 * intermediate / Gamma * 30_000, Value(route.SecondPurchases.Order), 1e-6);
-        Assert.Equal(100 + 4 * 3000 - 0.4 * intermediate * Middle, Value(route.SolverProfit), 1e-6);
+        Assert.Equal(100 + 4 * 3000 - 0.4 * intermediate * CoinPrice, Value(route.SolverProfit), 1e-6);
     }
 
     /// <summary>The second venue is a book with bids for 50 intermediate coins and asks worth 1.5M USD.</summary>
@@ -105,12 +105,12 @@ public class VenueRouteTests
         var intermediate = 50 / Gamma;
         Assert.Equal(intermediate, Value(route.SecondSales.Order), 1e-9);
         Assert.Equal(1000 * intermediate / (100 - intermediate) / Gamma, Value(route.SoldBase), 1e-6);
-        Assert.InRange(Value(route.Proceeds), 0.998 * 50 * Middle, 50 * Middle);
+        Assert.InRange(Value(route.Proceeds), 0.998 * 50 * CoinPrice, 50 * CoinPrice);
 
         // A small purchase after the sale trades at the price left by the filled part only.
-        var left = Value(route.Proceeds) / Value(route.SoldBase);
+        var salePrice = Value(route.Proceeds) / Value(route.SoldBase);
         Fill(route, harness).Set(route.Buy, 1).Step();
-        Assert.InRange(Value(route.BoughtBase), 0, 4 / left);
+        Assert.InRange(Value(route.BoughtBase), 0, 4 / salePrice);
 
         Fill(route, harness).Set(route.Sell, 0).Set(route.Buy, 1e7).Step();
         Assert.Equal(1.5e6 / Gamma, Value(route.SpentQuote), 1e-6);
@@ -133,7 +133,7 @@ public class VenueRouteTests
 
         // A sale in the same tick increases the amount that can be bought.
         Fill(route, harness).Set(route.Sell, 100).Step();
-        Assert.Equal(1.5e6 + Value(route.SecondSales.Order) * Middle, Value(route.FirstPurchases.Order), 1.0);
+        Assert.Equal(1.5e6 + Value(route.SecondSales.Order) * CoinPrice, Value(route.FirstPurchases.Order), 1.0);
     }
 
     [Fact]
@@ -142,8 +142,8 @@ public class VenueRouteTests
         var (route, harness) = Make();
         harness.Set(route.Sell, 10).Step();
         var intermediate = Value(route.SecondSales.Order);
-        harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, intermediate * Middle / 10);
-        harness.Set(route.SecondSales.Fill, 0.1).Set(route.SecondSales.AveragePrice, Middle).Step();
+        harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, intermediate * CoinPrice / 10);
+        harness.Set(route.SecondSales.Fill, 0.1).Set(route.SecondSales.AveragePrice, CoinPrice).Step();
         Assert.Equal((0.0, 0.0, 0.0), (Value(route.IsUp), Value(route.SoldBase), Value(route.FirstSales.Order)));
         Assert.Equal(0.9 * intermediate, Value(route.SecondSales.Order), 1e-12);
 
@@ -163,7 +163,7 @@ public class VenueRouteTests
     /// <summary>Makes the venues fill all legs at the quoted prices.</summary>
     private static Harness Fill(VenueRoute route, Harness harness)
     {
-        var firstSalePrice = Price(route.SecondSales.Order, route.FirstSales.Order) * Middle;
+        var firstSalePrice = Price(route.SecondSales.Order, route.FirstSales.Order) * CoinPrice;
         harness.Set(route.FirstSales.Fill, 1).Set(route.FirstSales.AveragePrice, firstSalePrice);
 
         var firstPurchasePrice = Price(route.FirstPurchases.Order, route.BoughtBase);
@@ -172,7 +172,7 @@ public class VenueRouteTests
         var secondSalePrice = Price(route.Proceeds, route.SecondSales.Order);
         harness.Set(route.SecondSales.Fill, 1).Set(route.SecondSales.AveragePrice, secondSalePrice);
 
-        var secondPurchasePrice = Price(route.SecondPurchases.Order, route.FirstPurchases.Order) * Middle;
+        var secondPurchasePrice = Price(route.SecondPurchases.Order, route.FirstPurchases.Order) * CoinPrice;
         return harness.Set(route.SecondPurchases.Fill, 1).Set(route.SecondPurchases.AveragePrice, secondPurchasePrice);
     }
 
@@ -184,12 +184,12 @@ public class VenueRouteTests
     {
         var route = new VenueRoute(new());
         var harness = new Harness(route);
-        harness.Set(route.MarketPrice, 3000).Set(route.IntermediatePrice, Middle).Set(route.ChainIsUp, 1);
-        harness.Set(route.FirstSales.Spot, 3000).Set(route.FirstSales.Reserve, 1000).Set(route.FirstPurchases.Reserve,
-            100 * Middle);
+        harness.Set(route.MarketPrice, 3000).Set(route.IntermediatePrice, CoinPrice).Set(route.ChainIsUp, 1);
+        harness.Set(route.FirstSales.Spot, 3000).Set(route.FirstSales.Reserve, 1000);
+        harness.Set(route.FirstPurchases.Reserve, 100 * CoinPrice);
         harness.Set(route.FirstSales.Fee, 1 - Gamma).Set(route.FirstSales.IsUp, 1);
-        harness.Set(route.SecondSales.Spot, Middle).Set(route.SecondSales.Reserve,
-            200).Set(route.SecondPurchases.Reserve, 6e6);
+        harness.Set(route.SecondSales.Spot, CoinPrice).Set(route.SecondSales.Reserve, 200);
+        harness.Set(route.SecondPurchases.Reserve, 6e6);
         harness.Set(route.SecondSales.Fee, 1 - Gamma).Set(route.SecondSales.IsUp, 1);
         return (route, harness.Start());
     }

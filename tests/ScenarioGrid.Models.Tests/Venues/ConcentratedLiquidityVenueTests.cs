@@ -16,6 +16,7 @@ public class ConcentratedLiquidityVenueTests
     public void An_order_within_the_range_matches_the_closed_form() => Gen.Double[1e-3, 1000].Sample(sell =>
     {
         var (venue, harness) = Make(Narrow with { Arbitrage = false });
+        // The liquidity of a pool worth 100M USD in a range of +-0.1 in log price, which is +-0.05 in its square root.
         var depth = 1e8 / (2 - 2 * Math.Exp(-0.05)) / Math.Sqrt(Price);
         harness.Set(venue.VenuePorts.Sell, sell).Step();
         var root = LiquidityGrid.AfterBase(Math.Sqrt(Price), depth, 0.997 * sell)[0];
@@ -29,7 +30,7 @@ public class ConcentratedLiquidityVenueTests
     {
         var (venue, harness) = Make(Quiet with { TailShare = new(1), Arbitrage = false });
         harness.Set(venue.VenuePorts.Sell, 1000).Step();
-        var paid = ConstantProduct.AmountOut(1000, 25_000, 5e7, 0.997)[0];
+        var paid = ConstantProduct.AmountOut(input: 1000, reserveIn: 25_000, reserveOut: 5e7, gamma: 0.997)[0];
         Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 2e-3 * paid);
     }
 
@@ -60,8 +61,7 @@ public class ConcentratedLiquidityVenueTests
         Assert.Equal(efficiency, Value(venue.PoolReport.Depth100) / Value(wide.PoolReport.Depth100), 2e-3 * efficiency);
     }
 
-    // In reference case A36, a range of 1800 to 2200 at a price of 2000 loses 1.635 times its value per year at 80 %
-    // volatility. This test uses a range that is symmetric in the log price.
+    // The range is symmetric in the log price. The default hurdle rate is 0.08.
     [Fact]
     public void Providers_leave_a_range_whose_loss_is_above_its_fees()
     {
@@ -105,6 +105,7 @@ public class ConcentratedLiquidityVenueTests
         Assert.Equal(1, Value(venue.Recentred));
         var value = baseAmount * Price * 0.8 + quote;
         var half = 0.5 * value;
+        // The cost is 10 bps of the amount swapped, plus 10M gas at 20 gwei.
         var cost = 0.001 * Math.Abs(baseAmount * Price * 0.8 - half) + 20e-9 * 1e7 * Price;
         Assert.Equal(cost, Value(venue.RecentreSpent), 1e-6 * cost);
         Assert.Equal(value - cost, Value(venue.LiquidityPool.Tvl), 1e-3);
@@ -117,8 +118,10 @@ public class ConcentratedLiquidityVenueTests
     [Fact]
     public void A_bell_shaped_distribution_is_deepest_at_the_anchor()
     {
-        var parameters = Quiet with { Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05),
-            Bins = new(64) };
+        var parameters = Quiet with
+        {
+            Shape = ConcentratedLiquidityVenue.LiquidityShape.Bell, Range = new(0.05), Bins = new(64),
+        };
         var (venue, harness) = Make(parameters);
         var depths = new List<double> { Value(venue.PoolReport.Depth100) };
         for (var step = 1; step <= 3; step++)

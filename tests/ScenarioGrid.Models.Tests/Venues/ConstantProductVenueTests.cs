@@ -5,6 +5,7 @@ using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 
+/// <summary>Tests on the default pool, which holds 25,000 tokens and 50M USD and has a fee of 30 bps.</summary>
 public class ConstantProductVenueTests
 {
     [Fact]
@@ -12,7 +13,7 @@ public class ConstantProductVenueTests
     {
         var (venue, harness) = Make(Quiet with { Arbitrage = false });
         harness.Set(venue.VenuePorts.Sell, sell).Step();
-        var paid = ConstantProduct.AmountOut(sell, 25_000, 5e7, 0.997)[0];
+        var paid = ConstantProduct.AmountOut(sell, reserveIn: 25_000, reserveOut: 5e7, gamma: 0.997)[0];
         Assert.Equal(sell, Value(venue.VenuePorts.SoldBase));
         Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-12 * paid);
         Assert.Equal(paid / sell, Value(venue.VenuePorts.AverageSellPrice), 1e-12 * Price);
@@ -35,8 +36,8 @@ public class ConstantProductVenueTests
         Assert.True(product > 25_000 * 5e7);
     }
 
-    // Reference case A34: a pool of value V with no fee that is arbitraged in every step loses V (1 - exp(-sigma^2
-    // dt/8)) on average.
+    // A pool with no fee that is arbitraged in every tick of h years loses the share 1 - exp(-volatility^2 * h / 8) of
+    // its value on average.
     [Fact]
     public void Loss_versus_rebalancing_matches_the_closed_form()
     {

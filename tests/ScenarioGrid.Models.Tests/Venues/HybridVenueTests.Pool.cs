@@ -25,7 +25,8 @@ public partial class HybridVenueTests
         }
     }
 
-    // Reference case A34: a pool with no fee that is arbitraged in every step loses V (1 - exp(-sigma^2 dt/8)).
+    // A pool with no fee that is arbitraged in every tick of h years loses the share 1 - exp(-volatility^2 * h / 8) of
+    // its value on average.
     [Fact]
     public void Loss_versus_rebalancing_matches_the_closed_form()
     {
@@ -57,7 +58,7 @@ public partial class HybridVenueTests
         var (flat, _) = Make(Quiet with { AmmCapital = new(1) });
         var (concentrated, harness) = Make(Quiet with { AmmCapital = new(1), Concentration = new(20) });
         Assert.Equal(20, concentrated.VenuePorts.SellDepths.Row(2)[0] / flat.VenuePorts.SellDepths.Row(2)[0], 1e-6);
-        harness.Set(concentrated.ArbitrageOff(), 1e9).Set(concentrated.VenuePorts.Sell, 1e6).Step();
+        harness.DisableArbitrage(concentrated).Set(concentrated.VenuePorts.Sell, 1e6).Step();
         Assert.Equal(0, Value(concentrated.PoolQuote), 1e-6);
         Assert.True(Value(concentrated.VenuePorts.SoldBase) < 20_000);
         Assert.Equal(12, Value(concentrated.OrderBook.TimeWithoutQuotes));

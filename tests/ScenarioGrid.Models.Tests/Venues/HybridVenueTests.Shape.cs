@@ -30,22 +30,22 @@ public partial class HybridVenueTests
         {
             var p = Shaped with { DepthPower = new(power), AmmCapital = new(share) };
             var (venue, harness) = Make(p);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
+            harness.DisableArbitrage(venue).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
             var bid = 0.9995 * Spot(venue);
             var ask = Spot(venue) / 0.9995;
             var size = Value(venue.OrderBook.MarketMakers.DepthMultiple) * (1 - share) * 25e6 / (move * Price);
-            Assert.True(
-                Value(venue.OrderBook.Asks.ConsumedDepth) >= size * (1 - 1e-9) || bid <= Best(true) * (1 + 1e-8));
-            Assert.True(
-                Value(venue.OrderBook.Bids.ConsumedDepth) >= size * (1 - 1e-9) || ask >= Best(false) * (1 - 1e-8));
+            var asks = venue.OrderBook.Asks;
+            var bids = venue.OrderBook.Bids;
+            Assert.True(Value(asks.ConsumedDepth) >= size * (1 - 1e-9) || bid <= BestPrice(isAsk: true) * (1 + 1e-8));
+            Assert.True(Value(bids.ConsumedDepth) >= size * (1 - 1e-9) || ask >= BestPrice(isAsk: false) * (1 - 1e-8));
             Assert.True(Value(venue.UncrossProfit) >= 0);
             Assert.True(Math.Abs(move - 1) < 0.001 || Value(venue.UncrossProfit) > 0);
 
-            double Best(bool isAsk)
+            double BestPrice(bool isAsk)
             {
-                var used = (isAsk
-                    ? Value(venue.OrderBook.Asks.ConsumedDepth) : Value(venue.OrderBook.Bids.ConsumedDepth)) / size;
-                var distance = QuoteGrid.Distance(0.0001, 0.1, 32) * Math.Pow(used, 1 / power);
+                var consumed = isAsk ? venue.OrderBook.Asks.ConsumedDepth : venue.OrderBook.Bids.ConsumedDepth;
+                var used = Value(consumed) / size;
+                var distance = QuoteGrid.Distance(tick: 0.0001, growth: 0.1, level: 32) * Math.Pow(used, 1 / power);
                 return move * Price * (isAsk ? 1.0001 * (1 + distance) : 0.9999 * (1 - distance));
             }
         });

@@ -5,6 +5,10 @@ using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;
 
+/// <summary>
+/// Tests on the default venue, which has 25M USD (12,500 tokens) on each side. A fifth of that is in the pool, whose
+/// fee of 5 bps leaves 0.9995 of an input.
+/// </summary>
 public partial class HybridVenueTests
 {
     internal const double Price = 2000;
@@ -27,7 +31,7 @@ public partial class HybridVenueTests
             var levels = Levels(p, venue, isAsk: !isSell);
             var pool = LiquidityCurve.ConstantProduct(
                 Math.Max(Value(venue.PoolBase), 1e-9), Math.Max(Value(venue.PoolQuote), 2e-6), 0.9995);
-            harness.Set(venue.ArbitrageOff(), 1e9);
+            harness.DisableArbitrage(venue);
             if (isSell)
             {
                 var fill = HybridMatch.Sell(amount, pool, levels);
@@ -85,7 +89,7 @@ public partial class HybridVenueTests
     public void The_book_never_stays_crossed_with_the_pool() => Gen.Double[0.9, 1.1].Sample(move =>
     {
         var (venue, harness) = Make(Quiet with { MakerLatency = new(0) });
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
+        harness.DisableArbitrage(venue).Set(venue.VenuePorts.MarketPrice, move * Price).Step();
         var bid = 0.9995 * Spot(venue);
         var ask = Spot(venue) / 0.9995;
 
@@ -102,9 +106,9 @@ public partial class HybridVenueTests
     public void The_pool_keeps_trading_while_the_sequencer_is_down()
     {
         var (venue, harness) = Make(Quiet);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.VenuePorts.Sell, 100)
+        harness.DisableArbitrage(venue).Set(venue.OrderBook.SequencerIsUp, 0).Set(venue.VenuePorts.Sell, 100)
             .Step();
-        var paid = ConstantProduct.AmountOut(100, 0.2 * 12_500, 0.2 * 25e6, 0.9995)[0];
+        var paid = ConstantProduct.AmountOut(input: 100, reserveIn: 0.2 * 12_500, 0.2 * 25e6, gamma: 0.9995)[0];
         Assert.Equal(1, Value(venue.VenuePorts.IsUp));
         Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-9 * paid);
         Assert.Equal(1, Value(venue.AmmShare));
@@ -191,13 +195,13 @@ public partial class HybridVenueTests
     [Fact]
     public void Prices_do_not_depend_on_the_size_of_the_venue()
     {
-        var (one, first) = Make(Quiet);
-        var (ten, second) = Make(Quiet with { Liquidity = new(500e6), TrackedSize = new(1000) });
-        first.Set(one.VenuePorts.Sell, 300).Step(5);
-        second.Set(ten.VenuePorts.Sell, 3000).Step(5);
-        Assert.Equal(Value(one.VenuePorts.AverageSellPrice), Value(ten.VenuePorts.AverageSellPrice), 1e-9 * Price);
-        Assert.Equal(10 * Value(one.OrderBook.Depth100), Value(ten.OrderBook.Depth100), 1e-9
-            * Value(ten.OrderBook.Depth100));
+        var (small, first) = Make(Quiet);
+        var (large, second) = Make(Quiet with { Liquidity = new(500e6), TrackedSize = new(1000) });
+        first.Set(small.VenuePorts.Sell, 300).Step(5);
+        second.Set(large.VenuePorts.Sell, 3000).Step(5);
+        Assert.Equal(Value(small.VenuePorts.AverageSellPrice), Value(large.VenuePorts.AverageSellPrice), 1e-9 * Price);
+        var depth = Value(large.OrderBook.Depth100);
+        Assert.Equal(10 * Value(small.OrderBook.Depth100), depth, 1e-9 * depth);
     }
 
     [Fact]
@@ -229,8 +233,8 @@ public partial class HybridVenueTests
         {
             harness.Set(venue.VenuePorts.MarketPrice, Price * (1 + swing * Math.Sin(tick / 9.0)));
             harness.Set(venue.VenuePorts.MarketVolatility, 1 + tick % 5);
-            harness.Set(venue.VenuePorts.Sell, tick % 3 * 100.0 * swing).Set(
-                venue.VenuePorts.Buy, tick % 4 == 0 ? 5e5 : 0);
+            harness.Set(venue.VenuePorts.Sell, tick % 3 * 100.0 * swing);
+            harness.Set(venue.VenuePorts.Buy, tick % 4 == 0 ? 5e5 : 0);
             harness.Set(venue.OrderBook.SequencerIsUp, tick % 40 > 34 ? 0 : 1).Step();
             coins.Check();
             money.Check();
@@ -254,7 +258,7 @@ public partial class HybridVenueTests
     internal static double AveragePrice(Parameters p, bool isSell, double amount)
     {
         var (venue, harness) = Make(p);
-        harness.Set(venue.ArbitrageOff(), 1e9);
+        harness.DisableArbitrage(venue);
         harness.Set(isSell ? venue.VenuePorts.Sell : venue.VenuePorts.Buy, isSell ? amount : amount * Price).Step();
         Assert.Equal(0, Value(venue.OrderBook.TradeThroughs));
         return Value(isSell ? venue.VenuePorts.AverageSellPrice : venue.VenuePorts.AverageBuyPrice);
@@ -287,8 +291,9 @@ public partial class HybridVenueTests
     internal static double Value(Lane lane) => lane.Span[0];
 }
 
-/// <summary>Helpers that disable arbitrage by setting a prohibitive gas price.</summary>
 internal static class HybridVenueExtensions
 {
-    public static Lane ArbitrageOff(this HybridVenue venue) => venue.GasCost.GasPrice;
+    /// <summary>Disables arbitrage by setting a prohibitive gas price.</summary>
+    public static Harness DisableArbitrage(this Harness harness, HybridVenue venue) =>
+        harness.Set(venue.GasCost.GasPrice, 1e9);
 }

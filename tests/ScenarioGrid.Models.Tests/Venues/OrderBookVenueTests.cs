@@ -56,23 +56,25 @@ public class OrderBookVenueTests
             Liquidity = new(100e6), TrackedSize = new(200), SizeSmall = new(20_000), SizeLarge = new(500_000),
             Users = new() { TradeSize = new(2000), Excitation = new(0.6) },
         };
-        var (one, first) = Make(plain);
-        var (two, second) = Make(twice);
-        second.Set(two.VenuePorts.MarketPrice, 2 * Price).Start();
-        first.Set(one.VenuePorts.Sell, 20).Set(one.VenuePorts.MarketVolatility, 2).Step(50);
-        second.Set(two.VenuePorts.Sell, 20).Set(two.VenuePorts.MarketVolatility, 2).Step(50);
+        var (original, first) = Make(plain);
+        var (doubled, second) = Make(twice);
+        second.Set(doubled.VenuePorts.MarketPrice, 2 * Price).Start();
+        first.Set(original.VenuePorts.Sell, 20).Set(original.VenuePorts.MarketVolatility, 2).Step(50);
+        second.Set(doubled.VenuePorts.Sell, 20).Set(doubled.VenuePorts.MarketVolatility, 2).Step(50);
         foreach (var (a, b) in new (Lane, Lane)[]
         {
-            (one.VenuePorts.Proceeds, two.VenuePorts.Proceeds), (one.OrderBook.Depth100, two.OrderBook.Depth100),
-                (one.VenuePorts.ReserveQuote, two.VenuePorts.ReserveQuote),
-            (one.VenuePorts.Spot, two.VenuePorts.Spot), (one.VenuePorts.Volume, two.VenuePorts.Volume),
+            (original.VenuePorts.Proceeds, doubled.VenuePorts.Proceeds),
+            (original.OrderBook.Depth100, doubled.OrderBook.Depth100),
+            (original.VenuePorts.ReserveQuote, doubled.VenuePorts.ReserveQuote),
+            (original.VenuePorts.Spot, doubled.VenuePorts.Spot),
+            (original.VenuePorts.Volume, doubled.VenuePorts.Volume),
         })
         {
             Assert.Equal(2 * Value(a), Value(b), 1e-9 * Value(b));
         }
 
-        Assert.Equal(Value(one.VenuePorts.SoldBase), Value(two.VenuePorts.SoldBase), 1e-9);
-        Assert.Equal(Value(one.VenuePorts.Slippage), Value(two.VenuePorts.Slippage), 1e-9);
+        Assert.Equal(Value(original.VenuePorts.SoldBase), Value(doubled.VenuePorts.SoldBase), 1e-9);
+        Assert.Equal(Value(original.VenuePorts.Slippage), Value(doubled.VenuePorts.Slippage), 1e-9);
     }
 
     [Fact]

@@ -10,33 +10,34 @@ public class StableswapVenueTests
 
     [Fact]
     public void An_order_receives_the_same_output_as_in_the_contract() =>
-        Gen.Select(Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((sell, a) =>
+        Gen.Select(Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((sell, amplification) =>
         {
-            var (venue, harness) = Make(Quiet with { Arbitrage = false, Amplification = new(a) });
+            var (venue, harness) = Make(Quiet with { Arbitrage = false, Amplification = new(amplification) });
             harness.Set(venue.VenuePorts.Sell, sell).Step();
-            var paid = StableBalances.Out([5e7, 5e7], 0, 1, sell, 2 * a) * 0.9996;
+            var paid = StableBalances.Out([5e7, 5e7], 0, 1, sell, 2 * amplification) * 0.9996;
             Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-12 * paid + 1e-7);
         });
 
     [Fact]
     public void An_order_is_paid_equally_from_the_other_coins_and_preserves_the_invariant() =>
-        Gen.Select(Gen.Int[3, 8], Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((coins, sell, a) =>
+        Gen.Select(Gen.Int[3, 8], Gen.Double[1e-3, 8e7], Gen.Double[2, 2000]).Sample((coins, sell, amplification) =>
         {
             var (venue, harness) = Make(Quiet with
             {
-                Arbitrage = false, Amplification = new(a), Coins = new(coins), Fee = new(0),
+                Arbitrage = false, Amplification = new(amplification), Coins = new(coins), Fee = new(0),
             });
             harness.Set(venue.VenuePorts.Sell, sell).Step();
-            var each = Value(venue.VenuePorts.ReserveQuote) / (coins - 1);
-            double[] all = [Value(venue.VenuePorts.ReserveBase), .. Enumerable.Repeat(each, coins - 1)];
-            Assert.Equal(1e8, StableBalances.Invariant(all, coins * a), 1e-2);
-            Assert.Equal(1e8 / coins + sell, all[0], 1e-6);
-            Assert.Equal(1e8 * (coins - 1) / coins - each * (coins - 1), Value(venue.VenuePorts.Proceeds), 1e-6);
-            var price = StableBalances.Price(all, 0, 1, coins * a);
+            var otherBalance = Value(venue.VenuePorts.ReserveQuote) / (coins - 1);
+            double[] balances = [Value(venue.VenuePorts.ReserveBase), .. Enumerable.Repeat(otherBalance, coins - 1)];
+            Assert.Equal(1e8, StableBalances.Invariant(balances, coins * amplification), 1e-2);
+            Assert.Equal(1e8 / coins + sell, balances[0], 1e-6);
+            var paid = 1e8 * (coins - 1) / coins - otherBalance * (coins - 1);
+            Assert.Equal(paid, Value(venue.VenuePorts.Proceeds), 1e-6);
+            var price = StableBalances.Price(balances, 0, 1, coins * amplification);
             Assert.Equal(price, Value(venue.VenuePorts.Spot), 1e-9);
         });
 
-    // Reference case A38: on 15 June 2023, USDT traded at 0.997 USD and made up 73.79 % of Curve's 3pool.
+    // On 15 June 2023, USDT traded at 0.997 USD and made up 73.79 % of Curve's 3pool.
     [Fact]
     public void The_3pool_holds_the_published_share_of_USDT_at_the_June_2023_price()
     {
@@ -47,8 +48,7 @@ public class StableswapVenueTests
         Assert.Equal(0.7379, Value(venue.Imbalance), 0.05);
     }
 
-    // Reference cases A30 and A31: a stETH/ETH pool that starts at the discounts published in 2022 holds the published
-    // balances.
+    // A stETH/ETH pool that starts at the discounts published in 2022 holds the published balances.
     [Theory]
     [InlineData(0.9812490232, 0.683)]
     [InlineData(0.9373817574, 491_000 / 602_300.0)]
@@ -66,9 +66,9 @@ public class StableswapVenueTests
     [Fact]
     public void A_depeg_fills_the_pool_with_the_depegged_coin()
     {
-        (double Imbalance, double Return, double Slippage) Run(double a)
+        (double Imbalance, double Return, double Slippage) Run(double amplification)
         {
-            var (venue, harness) = Make(Quiet with { Amplification = new(a) });
+            var (venue, harness) = Make(Quiet with { Amplification = new(amplification) });
             harness.Step(50, tick => harness.Set(venue.VenuePorts.MarketPrice, 1 - 0.01 * (tick + 1)));
             harness.Set(venue.VenuePorts.Sell, 1e7).Step();
             return (Value(venue.Imbalance), Value(venue.PoolReport.LpReturn), Value(venue.VenuePorts.Slippage));
@@ -91,9 +91,10 @@ public class StableswapVenueTests
             harness.Set(venue.VenuePorts.Sell, tick % 7 * 1e5);
             var now = Value(venue.Invariant);
             Assert.True(now >= invariant * (1 - 1e-12), $"{now:R} < {invariant:R} in tick {tick}");
-            Assert.Equal(now, StableBalances.Invariant([Value(venue.VenuePorts.ReserveBase),
-                Value(venue.VenuePorts.ReserveQuote)], 200),
-                1e-3);
+            double[] balances = [Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote)];
+
+            // 200 is the number of coins times the default amplification.
+            Assert.Equal(now, StableBalances.Invariant(balances, 200), 1e-3);
             invariant = now;
         });
         Assert.True(invariant > 1e8);
@@ -124,9 +125,9 @@ public class StableswapVenueTests
 
     [Fact]
     public void An_order_that_drains_the_pool_leaves_finite_positive_reserves() =>
-        Gen.Select(Gen.Double[0, 25], Gen.Double[0, 0.05], Gen.Double[1, 1e5]).Sample((log, fee, a) =>
+        Gen.Select(Gen.Double[0, 25], Gen.Double[0, 0.05], Gen.Double[1, 1e5]).Sample((log, fee, amplification) =>
         {
-            var parameters = Quiet with { Amplification = new(a), Fee = new(fee), Arbitrage = false };
+            var parameters = Quiet with { Amplification = new(amplification), Fee = new(fee), Arbitrage = false };
             var (venue, harness) = Make(parameters);
             harness.Set(venue.VenuePorts.Sell, Math.Exp(log + 10)).Step();
             harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.Buy, Math.Exp(log)).Step();

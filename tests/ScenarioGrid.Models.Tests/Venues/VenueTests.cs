@@ -29,13 +29,13 @@ public class VenueTests
     [MemberData(nameof(Kinds))]
     public void A_venue_opens_at_the_market_price_with_its_configured_liquidity(string kind)
     {
-        var one = Start(kind, 2000);
-        var two = Start(kind, 4000);
-        Assert.Equal(2000, one.VenuePorts.Spot.Span[0], 1e-6);
-        Assert.Equal(one.VenuePorts.ReserveQuote.Span[0], two.VenuePorts.ReserveQuote.Span[0], 1e-9
-            * one.VenuePorts.ReserveQuote.Span[0]);
-        Assert.Equal(one.VenuePorts.ReserveBase.Span[0], 2 * two.VenuePorts.ReserveBase.Span[0], 1e-9
-            * one.VenuePorts.ReserveBase.Span[0]);
+        var cheap = Start(kind, 2000);
+        var expensive = Start(kind, 4000);
+        Assert.Equal(2000, cheap.VenuePorts.Spot.Span[0], 1e-6);
+        var quoteReserve = cheap.VenuePorts.ReserveQuote.Span[0];
+        var baseReserve = cheap.VenuePorts.ReserveBase.Span[0];
+        Assert.Equal(quoteReserve, expensive.VenuePorts.ReserveQuote.Span[0], 1e-9 * quoteReserve);
+        Assert.Equal(baseReserve, 2 * expensive.VenuePorts.ReserveBase.Span[0], 1e-9 * baseReserve);
     }
 
     [Theory]
@@ -57,14 +57,13 @@ public class VenueTests
     {
         var router = BuiltInComponents.Catalog.Components["optimal-router"];
         var venue = BuiltInComponents.Catalog.Components["order-book-venue"];
-        string[] read =
+        string[] tradingPorts =
         [
             "averageBuyPrice", "averageSellPrice", "boughtBase", "buy", "buyDepths", "buyFill", "fee", "hasLadder",
-            "isUp",
-            "latency", "proceeds", "reserveBase", "reserveQuote", "sell", "sellDepths", "sellFill", "soldBase",
+            "isUp", "latency", "proceeds", "reserveBase", "reserveQuote", "sell", "sellDepths", "sellFill", "soldBase",
             "spentQuote", "spot",
         ];
-        Assert.All(read, name => Assert.Equal(Shape(venue.FindPort(name)!), Shape(router.FindPort(name)!)));
+        Assert.All(tradingPorts, name => Assert.Equal(Shape(venue.FindPort(name)!), Shape(router.FindPort(name)!)));
 
         static (LaneKind Kind, UnitInfo Unit, int Rows) Shape(PortInfo port) => (port.Kind, port.Unit, port.Rows);
     }

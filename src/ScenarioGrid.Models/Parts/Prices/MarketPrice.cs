@@ -84,18 +84,22 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 /// <summary>The price logic that all markets share, which is everything except the asset's own price process.</summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path, for a tick of D years. v is the volatility multiplier, w the correlation stress, and x
-/// the log of the price divided by the initial price:
+/// The equations apply per path, for a tick of D years. x is the log of the price divided by the initial price. Shocks
+/// set the volatility multiplier v and the correlation stress w. The market's normal draw Z mixes its own draw with one
+/// that all markets share. c is the growth from the convexity and the jumps of the asset's own process. The number N of
+/// systemic jumps and their sum J are the same for all markets, and Z' is another shared normal draw. k is the mean
+/// relative change of the price in one systemic jump.
 /// </para>
 /// <code>
-/// Z  = sqrt(1-w) Zown + sqrt(w) Zshared             correlation (1-w) rho + w 11'
-/// Ns ~ Poisson(lambdaS v^2 D),  Js = Ns mS + sqrt(Ns) dS Z''     Ns and Js are the same for all markets
-/// x += mu D - v^2 (c + lambdaS kS) D                c: compensation for the process's convexity and jumps
-/// x  = move(x, Z) + psi g v sigmaDay netFlow / dailyVolume
-/// x += beta Js,                                     kS = exp(beta mS + beta^2 dS^2/2) - 1
-/// s' = s 2^(-D/1 h) + whipsaw noise(D) Z            transient swings with a half-life of one hour
-/// price = spot exp(x + logShift + s)
-/// variance' = L variance + (1-L) r^2/D,   r = change of the log of the price,   L = 2^(-D/halfLife)
+/// Z     = sqrt(1 - w) * own draw + sqrt(w) * shared draw
+/// N     ~ Poisson(systemicIntensity * v^2 * D)
+/// J     = N * systemicMean + sqrt(N) * systemicVolatility * Z'
+/// k     = exp(systemicLoading * systemicMean + (systemicLoading * systemicVolatility)^2 / 2) - 1
+/// x    += drift * D - v^2 * (c + systemicIntensity * k) * D
+/// x    += move of the asset's own process, driven by Z
+/// x    += feedback * impact * v * daily deviation * netFlow / dailyVolume
+/// x    += systemicLoading * J
+/// price = spot * exp(x + logShift + swing)
 /// </code>
 /// <para>
 /// The assets' own jumps occur at times that all markets share, and a market with a higher intensity jumps at more of
@@ -103,16 +107,18 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 /// </para>
 /// <para>
 /// The volatility multiplier is a time change by the factor v^2. The total variance, including jumps, is multiplied by
-/// v^2, while the expected price still grows at the rate mu. sigmaDay is the daily standard deviation from all sources
-/// of risk in calm markets.
+/// v^2, while the expected price still grows at the rate drift. The daily deviation is the standard deviation of a
+/// day's return from all sources of risk in calm markets. The realised variance is a moving average of the squared log
+/// returns, with the half-life volatilityHalfLife.
 /// </para>
 /// <para>
-/// The whipsaw stress adds tick-to-tick volatility without changing the distribution of the price days later. At 400 %,
-/// the swings have a standard deviation of 3.6 %, and the expected price is 0.07 % higher.
+/// The whipsaw stress drives the swing, a deviation that decays with a half-life of one hour. It adds tick-to-tick
+/// volatility without changing the distribution of the price days later. At 400 %, the swings have a standard deviation
+/// of 3.6 %, and the expected price is 0.07 % higher.
 /// </para>
 /// <para>
-/// Every lane has one value per path. The model assumes that systemic jumps differ between markets only by their
-/// loadings, and that on-chain flow has a permanent, linear price impact (no decay and no concavity).
+/// The model assumes that systemic jumps differ between markets only by their loadings, and that on-chain flow has a
+/// permanent, linear price impact (no decay and no concavity).
 /// </para>
 /// <para>Source of the impact: Almgren, Thum, Hauptmann and Li, "Direct estimation of equity market impact"
 /// (2005).</para>
@@ -134,7 +140,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         * new NormalJumps(p.SystemicLoading * p.SystemicMean, p.SystemicLoading * p.SystemicVolatility).Growth;
 
     private double _seconds;
-    private double _systemic;
+    private double _systemicJumpsPerTick;
     private double _drift;
     private double _compensation;
     private double _impact;
@@ -158,7 +164,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Extra volatility from transient price swings, which revert within hours.</summary>
     public Lane<Volatility> Whipsaw { get; } = Lane.StressInput<Volatility>(0);
 
-    /// <summary>Weight of the all-ones matrix in the correlation of the diffusions, clamped to [0, 1].</summary>
+    /// <summary>Weight that shifts the correlations between markets towards 1, clamped to [0, 1].</summary>
     public Lane<Fraction> CorrelationStress { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Log of the price divided by the initial price, excluding shifts and swings.</summary>
@@ -225,9 +231,12 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Sets the price to its initial value, optionally offset by <paramref name="logPrice"/>.</summary>
     public void Start(int i, in ProcessRisk risk, double logPrice = 0)
     {
-        Price[i] = Peak[i] = p.Spot * LaneMath.Exp(logPrice);
-        LogPrice[i] = LogShifted[i] = logPrice;
-        Variance[i] = CurrentVariance[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
+        Price[i] = p.Spot * LaneMath.Exp(logPrice);
+        Peak[i] = Price[i];
+        LogPrice[i] = logPrice;
+        LogShifted[i] = logPrice;
+        Variance[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
+        CurrentVariance[i] = Variance[i];
         Volatility[i] = Vec.Sqrt(Variance[i]);
         LongRunVariance[i] = risk.Variance + SystemicVariance;
 
@@ -239,14 +248,15 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     {
         _compensation = -(risk.Growth + _systemicGrowth) * tick.Years;
         _impact = p.Feedback > 0
-            ? p.Feedback * p.Impact * Math.Sqrt((risk.Variance + SystemicVariance) / 365) / p.DailyVolume : 0;
+            ? p.Feedback * p.Impact * Math.Sqrt((risk.Variance + SystemicVariance) / 365) / p.DailyVolume
+            : 0;
         if (_seconds == tick.Seconds)
         {
             return;
         }
 
         _seconds = tick.Seconds;
-        _systemic = p.SystemicIntensity * tick.Years;
+        _systemicJumpsPerTick = p.SystemicIntensity * tick.Years;
         _drift = p.Drift * tick.Years;
         _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.VolatilityHalfLife);
         _returnWeight = (1 - _varianceDecay) / tick.Years;
@@ -265,35 +275,37 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public PriceStepInputs BeginStep(in Tick tick, int i, Vec stress)
     {
-        var v = VolatilityMultiple[i];
-        var w = Vec.Clamp(stress, 0, 1);
-        var z = (w > 0).Any
-            ? Vec.Sqrt(1 - w) * Normal[i] + Vec.Sqrt(w) * tick.SharedNormal(SharedFactor, i)
+        var multiple = VolatilityMultiple[i];
+        var weight = Vec.Clamp(stress, 0, 1);
+        var normal = (weight > 0).Any
+            ? Vec.Sqrt(1 - weight) * Normal[i] + Vec.Sqrt(weight) * tick.SharedNormal(SharedFactor, i)
             : Normal[i];
-        return new PriceStepInputs(LogPrice[i] + _drift + v * v * _compensation, v, z);
+        return new PriceStepInputs(LogPrice[i] + _drift + multiple * multiple * _compensation, multiple, normal);
     }
 
     /// <summary>
-    /// Adds price impact, systemic jumps, shifts and swings to the process's log price x, and publishes the price. z is
-    /// the normal draw that the process used.
+    /// Adds price impact, systemic jumps, shifts and swings to the process's log price, and publishes the price.
+    /// <paramref name="normal"/> is the normal draw that the process used.
     /// </summary>
-    public void Publish(in Tick tick, int i, Vec x, Vec z)
+    public void Publish(in Tick tick, int i, Vec logPrice, Vec normal)
     {
-        var v = VolatilityStress[i] = VolatilityMultiple[i];
-        x += v * _impact * NetFlow[i];
-        if (_systemic > 0)
+        var multiple = VolatilityMultiple[i];
+        VolatilityStress[i] = multiple;
+        logPrice += multiple * _impact * NetFlow[i];
+        if (_systemicJumpsPerTick > 0)
         {
-            x += p.SystemicLoading * SystemicJump(tick, i, _systemic * (v * v));
+            logPrice += p.SystemicLoading * SystemicJump(tick, i, _systemicJumpsPerTick * (multiple * multiple));
         }
 
-        var swing = Swing[i] = _swingDecay * Swing[i] + _swingScale * Whipsaw[i] * z;
-        var y = Vec.Clamp(x + LogShift[i] + swing, -LogRange, LogRange);
-        var r = y - LogShifted[i];
-        var variance = _varianceDecay * Variance[i] + _returnWeight * r * r;
-        var price = p.Spot * LaneMath.Exp(y);
+        var swing = _swingDecay * Swing[i] + _swingScale * Whipsaw[i] * normal;
+        Swing[i] = swing;
+        var logShifted = Vec.Clamp(logPrice + LogShift[i] + swing, -LogRange, LogRange);
+        var logReturn = logShifted - LogShifted[i];
+        var variance = _varianceDecay * Variance[i] + _returnWeight * logReturn * logReturn;
+        var price = p.Spot * LaneMath.Exp(logShifted);
         var peak = Vec.Max(Peak[i], price);
-        LogPrice[i] = x;
-        LogShifted[i] = y;
+        LogPrice[i] = logPrice;
+        LogShifted[i] = logShifted;
         Variance[i] = variance;
         Peak[i] = peak;
         Price[i] = price;
@@ -310,7 +322,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
             return 0;
         }
 
-        var n = Counts.Poisson(mean, uniform);
-        return n * p.SystemicMean + Vec.Sqrt(n) * p.SystemicVolatility * tick.SharedNormal(SystemicSize, i);
+        var count = Counts.Poisson(mean, uniform);
+        return count * p.SystemicMean + Vec.Sqrt(count) * p.SystemicVolatility * tick.SharedNormal(SystemicSize, i);
     }
 }

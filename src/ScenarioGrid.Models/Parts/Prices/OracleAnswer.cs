@@ -57,9 +57,10 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// <summary>Consecutive ticks in which the price has been further than falseLimit from the market.</summary>
     public Lane<Count> TicksOffMarket { get; } = Lane.State<Count>();
 
-    /// <summary>False once the price has been further than falseLimit from the market for more than two ticks. A
-    /// simulated update takes up to two ticks, so a shorter deviation may only reflect the length of the
-    /// tick.</summary>
+    /// <summary>
+    /// False once the price has been further than falseLimit from the market for more than two ticks. A simulated
+    /// update takes up to two ticks, so a shorter deviation may only reflect the length of the tick.
+    /// </summary>
     public FlagLane IsAccurate { get; } = FlagLane.Output(true);
 
     /// <summary>True while a shock or a guardian has halted the oracle.</summary>
@@ -110,7 +111,8 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         IsFresh[i] = status.IsFresh & isActive;
         IsHalted[i] = !isActive;
         Error[i] = LaneMath.Log(Price[i] / fair);
-        Lag[i] = LagMax[i] = Vec.Abs(Error[i]);
+        Lag[i] = Vec.Abs(Error[i]);
+        LagMax[i] = Lag[i];
         StaleTime[i] = Vec.Where(!IsFresh[i], tick.Seconds);
         FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
         var isOffMarket = Lag[i] > p.FalseLimit;

@@ -54,9 +54,13 @@ public sealed record PoolObservationParameters : PartParameters
 /// read.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A pool is touched when a transaction updates its oracle, which requires that the chain is up. The recorded log price
+/// z changes only on a touch, and by no more than the limit that truncation sets. A tick lasts h seconds.
+/// </para>
 /// <code>
-/// z(t)    = z(t-1) + clip(observed - z(t-1), +-limit)   if touched, else z(t-1);  observed = ln(spot/initial spot)
-/// touched = chain up, with probability 1 - exp(-h/touchInterval) in a tick of h seconds
+/// P(touch) = 1 - exp(-h / touchInterval)
+/// z       += clamp(ln(spot / initial spot) - z, -limit, limit)
 /// </code>
 /// <para>
 /// Source: Uniswap v2 and v3, where the first transaction (touch) in a block records the price, and the Uniswap v4

@@ -33,6 +33,7 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
     internal const double MinResolvedAgeInTicks = 2;
 
     /// <summary>True while the oracle returns a price, and false while a call to it reverts.</summary>
+    // The suffix "?" makes an input optional, because a market has no such output.
     public FlagLane OracleIsValid { get; } =
         FlagLane.Input(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", fallback: true);
 

@@ -3,7 +3,9 @@ using ScenarioGrid.Models.Formulas.Probability;
 
 namespace ScenarioGrid.Models.Parts.Prices;
 
-/// <summary>A price path driven by historical bars, in the order in which the caller selects them.</summary>
+/// <summary>
+/// A price path driven by historical bars (open, high, low and close), in the order in which the caller selects them.
+/// </summary>
 /// <param name="scale">Multiplier applied to every return.</param>
 public sealed class RecordedBars(double scale) : Part
 {
@@ -87,28 +89,28 @@ public sealed class RecordedBars(double scale) : Part
     public void StartBar(in Tick tick, int i, int number, Vec bar)
     {
         Bar[i] = bar;
-        var read = BarVec.Read(Series, Vec.Max(bar, 0));
+        var prices = BarVec.Read(Series, Vec.Max(bar, 0));
         var moves = bar >= 0;
-        BarReturn[i] = (number > 0 ? BarReturn[i] : 0) + Vec.Where(moves, read.Return);
+        BarReturn[i] = (number > 0 ? BarReturn[i] : 0) + Vec.Where(moves, prices.Return);
         if (_barSpansTicks)
         {
-            BarHigh[i] = Vec.Where(moves, read.High);
-            BarLow[i] = Vec.Where(moves, read.Low);
+            BarHigh[i] = Vec.Where(moves, prices.High);
+            BarLow[i] = Vec.Where(moves, prices.Low);
             IntrabarReturn[i] = Vec.Zero;
             (FirstNode[i], SecondNode[i]) = _bridge.DrawNodes(
                 tick.SharedUniform(FirstNodeDraw, i), tick.SharedUniform(SecondNodeDraw, i));
         }
     }
 
-    /// <summary>Returns the tick's log return, given the volatility multiplier v and the normal draw z.</summary>
-    public Vec Move(int i, Vec v, Vec z)
+    /// <summary>Returns the tick's log return, given the volatility multiplier and the normal draw.</summary>
+    public Vec Move(int i, Vec volatilityMultiple, Vec normal)
     {
         if (!_barSpansTicks)
         {
-            return v * scale * BarReturn[i];
+            return volatilityMultiple * scale * BarReturn[i];
         }
 
-        return v * scale * (_tickInBar < 0 ? 0 : WithinBar(i, z));
+        return volatilityMultiple * scale * (_tickInBar < 0 ? 0 : WithinBar(i, normal));
     }
 
     private Vec WithinBar(int i, Vec normal)

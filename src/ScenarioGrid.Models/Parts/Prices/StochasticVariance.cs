@@ -15,8 +15,8 @@ public sealed record VarianceParameters : PartParameters
     [Bounds(0.01, 1000)] public Quantity<PerYear> MeanReversion { get; init; } = new(3);
 
     /// <summary>
-    /// Volatility of variance: xi in dV = ... + xi sqrt(V) dW. The Feller condition is not required. If xi^2 exceeds
-    /// twice the long-run variance times the mean-reversion speed, the variance can reach 0.
+    /// Volatility of variance. The Feller condition is not required. If the square of this value exceeds twice the
+    /// long-run variance times the mean-reversion speed, the variance can reach 0.
     /// </summary>
     [Bounds(1e-3, 10)] public Quantity<PerYear> VolatilityOfVariance { get; init; } = new(1.5);
 
@@ -41,8 +41,11 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
     // The largest double below 1. Beyond eight standard deviations, the normal CDF rounds to 1.
     private const double MaxUniform = 1 - 1.1102230246251565e-16;
 
-    private readonly ProcessRisk _risk = new(p.VarianceMean + intensity * jumps.Variance, intensity * jumps.Growth,
-        p.InitialVariance + intensity * jumps.Variance, p.MeanReversion);
+    private readonly ProcessRisk _risk = new(
+        Variance: p.VarianceMean + intensity * jumps.Variance,
+        Growth: intensity * jumps.Growth,
+        InitialVariance: p.InitialVariance + intensity * jumps.Variance,
+        p.MeanReversion);
 
     private QuadraticExponential _scheme;
     private double _jumpsPerTick;
@@ -64,11 +67,14 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
     /// <summary>Advances the variance and the price, which must have two factors.</summary>
     public void Step(in Tick tick, int i, MarketPrice price)
     {
-        var (x, v, z) = price.BeginStep(tick, i);
-        var n = _jumpsPerTick > 0 ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * v * v) : 0;
+        var (logPrice, multiple, normal) = price.BeginStep(tick, i);
+        var jumpCount = _jumpsPerTick > 0
+            ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * multiple * multiple)
+            : 0;
+        var jumpVariance = jumpCount * (jumps.Deviation * jumps.Deviation);
         var uniform = Vec.Min(Gaussian.Cdf(price.Normal[1, i]), MaxUniform);
-        x += _scheme.Advance(ref SpotVariance[i], uniform, v, z, n * (jumps.Deviation * jumps.Deviation));
-        price.Publish(tick, i, x + n * jumps.Mean, z);
+        logPrice += _scheme.Advance(ref SpotVariance[i], uniform, multiple, normal, jumpVariance);
+        price.Publish(tick, i, logPrice + jumpCount * jumps.Mean, normal);
         price.CurrentVariance[i] = SpotVariance[i] + (intensity * jumps.Variance + price.SystemicVariance);
     }
 }

@@ -5,8 +5,9 @@ namespace ScenarioGrid.Models.Parts.Routing;
 
 /// <summary>An aggregate view of several venues, which shows the liquidity available to the next order.</summary>
 /// <remarks>
-/// Reserves are summed, and depth ladders are summed around the mean spot price. If the policy sends each order to one
-/// venue regardless of price, only the next venue in turn is shown.
+/// Reserves are summed. A venue other than a constant-product pool publishes a depth ladder, which lists the input that
+/// moves its price by each of a fixed set of distances. These ladders are summed around the mean spot price. If the
+/// policy sends each order to one venue regardless of price, only the next venue in turn is shown.
 /// </remarks>
 public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Part
 {
@@ -73,23 +74,23 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             allDown &= !venues.IsUp[v][i];
         }
 
-        Vec x = 0;
-        Vec y = 0;
+        Vec totalBase = 0;
+        Vec totalQuote = 0;
         Vec fees = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
             var quote = Vec.Where(isEligible, venues.Quote[v][i]);
-            x += Vec.Where(isEligible, venues.Base[v][i]);
-            y += quote;
+            totalBase += Vec.Where(isEligible, venues.Base[v][i]);
+            totalQuote += quote;
             fees += quote * venues.Fee[v][i];
         }
 
         // The reserves are 0 until the venues have started, so use the market price, at which they will start.
-        var price = Vec.Select(x > 0, y / x, venues.Market[0][i]);
-        ReserveBase[i] = x;
-        ReserveQuote[i] = y;
-        Fee[i] = Vec.Where(y > 0, fees / y);
+        var price = Vec.Select(totalBase > 0, totalQuote / totalBase, venues.Market[0][i]);
+        ReserveBase[i] = totalBase;
+        ReserveQuote[i] = totalQuote;
+        Fee[i] = Vec.Where(totalQuote > 0, fees / totalQuote);
         Spot[i] = price;
         if (hasLadders || HasLadder[i].Any)
         {
@@ -135,18 +136,18 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             return allDown | up;
         }
 
-        Vec before = 0;
-        Vec all = 0;
+        Vec upBefore = 0;
+        Vec upCount = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var one = venues.IsUp[v][i].ToIndicator();
-            before += v < venue ? one : 0;
-            all += one;
+            var indicator = venues.IsUp[v][i].ToIndicator();
+            upBefore += v < venue ? indicator : 0;
+            upCount += indicator;
         }
 
         var turn = policy.Turn[i];
-        turn -= all * Vec.Floor(turn / Vec.Max(all, 1));
-        return allDown | (up & Vec.Equal(before, turn));
+        turn -= upCount * Vec.Floor(turn / Vec.Max(upCount, 1));
+        return allDown | (up & Vec.Equal(upBefore, turn));
     }
 
     /// <summary>Merges the ladders and constant-product pools around their mean spot price.</summary>
@@ -154,21 +155,21 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     {
         Mask anyLadder = false;
         Vec weights = 0;
-        Vec sum = 0;
+        Vec weightedSpots = 0;
         for (var v = 0; v < venues.Count; v++)
         {
             var isEligible = IsEligible(v, i, allDown);
             var isLadder = venues.HasLadder[v][i];
             anyLadder |= isEligible & isLadder;
-            var pool = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
+            var poolDepth = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
             var spot = venues.Spot[v][i];
             var depth = venues.SellDepths[v][LiquidityLadder.OnePercentIndex, i] * spot;
-            var weight = Vec.Where(isEligible, Vec.Select(isLadder, depth, pool));
+            var weight = Vec.Where(isEligible, Vec.Select(isLadder, depth, poolDepth));
             weights += weight;
-            sum += weight * spot;
+            weightedSpots += weight * spot;
         }
 
-        var price = Vec.Select(anyLadder & (weights > 0), sum / weights, Spot[i]);
+        var price = Vec.Select(anyLadder & (weights > 0), weightedSpots / weights, Spot[i]);
         Spot[i] = price;
         HasLadder[i] = anyLadder;
         Span<Vec> depths = stackalloc Vec[2 * Points];
@@ -184,8 +185,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Vec maxBuyDepth = 0;
         for (var point = 0; point < Points; point++)
         {
-            SellDepths[point, i] = maxSellDepth = Vec.Max(depths[point], maxSellDepth);
-            BuyDepths[point, i] = maxBuyDepth = Vec.Max(depths[Points + point], maxBuyDepth);
+            maxSellDepth = Vec.Max(depths[point], maxSellDepth);
+            maxBuyDepth = Vec.Max(depths[Points + point], maxBuyDepth);
+            SellDepths[point, i] = maxSellDepth;
+            BuyDepths[point, i] = maxBuyDepth;
         }
     }
 
@@ -195,19 +198,19 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         var isLadder = venues.HasLadder[v][i];
         var ladder = venues.Ladder(memory, v, i, isSell);
         var start = isSell ? 1 / Vec.Sqrt(price) : Vec.Sqrt(price);
-        var x = venues.Base[v][i];
-        var y = venues.Quote[v][i];
-        Vec input = isSell ? x : y;
-        Vec output = isSell ? y : x;
+        var baseReserve = venues.Base[v][i];
+        var quoteReserve = venues.Quote[v][i];
+        Vec input = isSell ? baseReserve : quoteReserve;
+        Vec output = isSell ? quoteReserve : baseReserve;
         var roots = isSell ? LiquidityLadder.SellRoots : LiquidityLadder.BuyRoots;
         Lane venueDepths = isSell ? venues.SellDepths[v] : venues.BuyDepths[v];
         for (var point = 0; point < Points; point++)
         {
             // At the outer ladder points, the differences between the venues' spot prices are negligible.
-            var u = start * roots[point];
-            var pool = Vec.Max(Vec.Sqrt(input * output) * u - input, 0);
-            var ladderDepth = point < Bins ? ladder.InputUntil(u) : venueDepths[point, i];
-            depths[point] += Vec.Where(isEligible, Vec.Select(isLadder, ladderDepth, pool));
+            var targetRoot = start * roots[point];
+            var poolDepth = Vec.Max(Vec.Sqrt(input * output) * targetRoot - input, 0);
+            var ladderDepth = point < Bins ? ladder.InputUntil(targetRoot) : venueDepths[point, i];
+            depths[point] += Vec.Where(isEligible, Vec.Select(isLadder, ladderDepth, poolDepth));
         }
     }
 }

@@ -15,12 +15,14 @@ public abstract record RoutingParameters
 
     /// <summary>
     /// Maximum value of sales, and of purchases, that a venue accepts from this router in a tick. It is multiplied by
-    /// the share of bids that the venue's chain includes. Use none for no limit.
+    /// the share of transactions that the venue's chain includes. Use none for no limit.
     /// </summary>
     [Bounds(0, 1e12, AllowsNone = true)]
     public Quantity<Usd> Capacity { get; init; } = new(Quantity.None);
 
-    /// <summary>Gas used by one leg of an order. The default is 120k, for a swap.</summary>
+    /// <summary>
+    /// Gas used by one leg, which is the part of an order that goes to one venue. The default is 120k, for a swap.
+    /// </summary>
     [Bounds(0, 1e7)] public Quantity<Gas> LegGas { get; init; } = new(120_000);
 
     /// <summary>Number of venues that the power-of-d policy samples.</summary>
@@ -46,7 +48,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     public LaneList<Volatility> Volatility { get; } =
         Lane.Inputs<Volatility>("venues/market.volatility", fallback: 0);
 
-    /// <summary>Expected delay until the chain of each venue includes a bid.</summary>
+    /// <summary>Expected delay until the chain of each venue includes a transaction.</summary>
     public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("venues/chain.delay", fallback: 0);
 
     /// <summary>Gas price on the chain of each venue. A venue without a chain uses the router's gas price.</summary>
@@ -89,7 +91,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
                 split.Greedy(order, (int)p.Slices);
                 break;
             case SplitRule.Single:
-                split.RoundRobin(order, 0);
+                split.RoundRobin(order, turn: 0);
                 break;
             case SplitRule.RoundRobin:
                 split.RoundRobin(order, Turn[i]);
@@ -121,8 +123,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
         Span<Vec> uniforms = stackalloc Vec[split.Venues];
         for (var v = 0; v < split.Venues; v++)
         {
-            var words = tick.Words(v, i);
-            uniforms[v] = isSell ? words.Uniform0 : words.Uniform1;
+            var draws = tick.Words(v, i);
+            uniforms[v] = isSell ? draws.Uniform0 : draws.Uniform1;
         }
 
         split.PowerOfD(order, (int)p.Choices, uniforms);
@@ -148,12 +150,12 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
 
     private void SplitSticky(in OptimalSplit split, in Tick tick, int i, Vec order)
     {
-        Span<Vec> homes = stackalloc Vec[(int)p.Slices];
-        for (var client = 0; client < homes.Length; client++)
+        Span<Vec> homeVenues = stackalloc Vec[(int)p.Slices];
+        for (var client = 0; client < homeVenues.Length; client++)
         {
-            homes[client] = Vec.Floor(split.Venues * tick.PathUniform(client, i));
+            homeVenues[client] = Vec.Floor(split.Venues * tick.PathUniform(client, i));
         }
 
-        split.Sticky(order, homes, p.LoadBound);
+        split.Sticky(order, homeVenues, p.LoadBound);
     }
 }

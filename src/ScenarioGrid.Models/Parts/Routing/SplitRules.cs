@@ -94,9 +94,9 @@ internal static class SplitRules
 
     /// <summary>
     /// Splits the order equally among clients and assigns them to venues by consistent hashing with bounded loads.
-    /// <paramref name="homes"/> holds the zero-based venue that each client hashes to. A venue takes at most ceil(bound
-    /// * clients * its share of the input reserves) clients, for a bound of at least 1. Further clients move to the
-    /// next venue.
+    /// <paramref name="homes"/> holds the zero-based venue that each client hashes to. A venue takes at most
+    /// <paramref name="bound"/> times as many clients as its share of the input reserves implies, rounded up. The bound
+    /// must be at least 1. Further clients move to the next venue.
     /// </summary>
     public static void Sticky(this in OptimalSplit split, Vec order, ReadOnlySpan<Vec> homes, double bound)
     {

@@ -2,7 +2,9 @@ using ScenarioGrid.Models.Formulas.OrderBooks;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
-/// <summary>The legs of an order at several venues: either tokens to sell or dollars to spend.</summary>
+/// <summary>
+/// The parts (legs) of an order that go to each of several venues: either tokens to sell or dollars to spend.
+/// </summary>
 /// <param name="slot">Slot that names the venues.</param>
 public sealed class VenueLegs<TInput>(string slot) : Part
     where TInput : IUnit
@@ -21,6 +23,6 @@ public sealed class VenueLegs<TInput>(string slot) : Part
     public LaneList<TInput> Order { get; } = Lane.Pushes<TInput>(slot + (IsSale ? ".sell" : ".buy"));
 
     /// <summary>Returns the filled input and the output of the last leg sent to a venue.</summary>
-    public (Vec Given, Vec Got) Filled(int venue, int i) =>
+    public (Vec AmountIn, Vec AmountOut) Filled(int venue, int i) =>
         OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
 }

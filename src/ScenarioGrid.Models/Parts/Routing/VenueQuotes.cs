@@ -3,12 +3,18 @@ using ScenarioGrid.Models.Formulas.Routing;
 namespace ScenarioGrid.Models.Parts.Routing;
 
 /// <summary>A router's view of its venues: either their current state or their quotes at the last refresh.</summary>
+/// <remarks>
+/// A venue describes its liquidity either by the reserves of a constant-product pool or by a depth ladder. The ladder
+/// lists the input that moves the price by each of a fixed set of distances (see <see cref="LiquidityLadder"/>).
+/// </remarks>
 public sealed class VenueQuotes(RoutingParameters p) : Part
 {
     /// <summary>Maximum number of venues.</summary>
     public const int MaxVenues = 16;
 
     private const int Bins = LiquidityLadder.Bins;
+
+    // Each venue has a row of QuotedLadder for its spot price, followed by its sell depths and its buy depths.
     private const int QuotesPerVenue = 1 + 2 * Bins;
 
     private bool _refreshes;
@@ -32,8 +38,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public FlagLaneList HasLadder { get; } = FlagLane.Inputs("venues.hasLadder");
 
     /// <summary>Base, net of the fee, that lowers each venue's price to each point of its depth ladder.</summary>
-    public LaneList<Token> SellDepths { get; } = Lane.Inputs<Token>(
-        "venues.sellDepths", rows: LiquidityLadder.ExtendedBins);
+    public LaneList<Token> SellDepths { get; } =
+        Lane.Inputs<Token>("venues.sellDepths", rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Quote, net of the fee, that raises each venue's price to each point of its depth ladder.</summary>
     public LaneList<Usd> BuyDepths { get; } = Lane.Inputs<Usd>("venues.buyDepths", rows: LiquidityLadder.ExtendedBins);
@@ -41,7 +47,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Market price of each venue.</summary>
     public LaneList<UsdPerToken> Market { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
 
-    /// <summary>Share of bids that the chain of each venue includes.</summary>
+    /// <summary>Share of transactions that the chain of each venue includes.</summary>
     public LaneList<Fraction> Inclusion { get; } = Lane.Inputs<Fraction>("venues/chain.inclusion", fallback: 1);
 
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
@@ -102,10 +108,11 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     {
         for (var v = 0; v < split.Venues; v++)
         {
-            var x = isLatest ? Base[v][i] : QuotedBase[v, i];
-            var y = isLatest ? Quote[v][i] : QuotedQuote[v, i];
+            var baseReserve = isLatest ? Base[v][i] : QuotedBase[v, i];
+            var quoteReserve = isLatest ? Quote[v][i] : QuotedQuote[v, i];
+            var (reserveIn, reserveOut) = isSell ? (baseReserve, quoteReserve) : (quoteReserve, baseReserve);
             var usable = IsUp[v][i];
-            split.Set(v, isSell ? x : y, isSell ? y : x, 1 - Fee[v][i], usable);
+            split.Set(v, reserveIn, reserveOut, 1 - Fee[v][i], usable);
             var isLadder = HasLadder[v][i];
             if (HasLadders && isLadder.Any)
             {
@@ -141,9 +148,9 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
             return new LiquidityLadder(memory, isSell, Vec.Max(Spot[v][i], 1e-12), depths, i, 0);
         }
 
-        var first = v * QuotesPerVenue;
-        var row = first + (isSell ? 1 : 1 + Bins);
-        return new LiquidityLadder(memory, isSell, Vec.Max(QuotedLadder[first, i], 1e-12), QuotedLadder, i, row);
+        var spotRow = v * QuotesPerVenue;
+        var row = spotRow + (isSell ? 1 : 1 + Bins);
+        return new LiquidityLadder(memory, isSell, Vec.Max(QuotedLadder[spotRow, i], 1e-12), QuotedLadder, i, row);
     }
 
     private void LoadLadder(in OptimalSplit split, int v, int i, bool isSell, bool isLatest, Mask isUsed)
@@ -157,14 +164,14 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// </summary>
     private void RefreshLadder(int v, int i, Mask isLadder)
     {
-        var first = v * QuotesPerVenue;
-        QuotedLadder[first, i] = Vec.Select(isLadder, Spot[v][i], QuotedLadder[first, i]);
+        var spotRow = v * QuotesPerVenue;
+        QuotedLadder[spotRow, i] = Vec.Select(isLadder, Spot[v][i], QuotedLadder[spotRow, i]);
         for (var bin = 0; bin < Bins; bin++)
         {
-            QuotedLadder[first + 1 + bin, i] =
-                Vec.Select(isLadder, SellDepths[v][bin, i], QuotedLadder[first + 1 + bin, i]);
-            QuotedLadder[first + 1 + Bins + bin, i] =
-                Vec.Select(isLadder, BuyDepths[v][bin, i], QuotedLadder[first + 1 + Bins + bin, i]);
+            var sellRow = spotRow + 1 + bin;
+            var buyRow = sellRow + Bins;
+            QuotedLadder[sellRow, i] = Vec.Select(isLadder, SellDepths[v][bin, i], QuotedLadder[sellRow, i]);
+            QuotedLadder[buyRow, i] = Vec.Select(isLadder, BuyDepths[v][bin, i], QuotedLadder[buyRow, i]);
         }
     }
 }

@@ -59,8 +59,8 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     [Bounds(0, 0.5)] public Quantity<Number> TickGrowth { get; init; } = new(0.1);
 
     /// <summary>
-    /// Exponent b in the cumulative depth A d^b within a distance d of the best price. An exponent of 2 gives
-    /// square-root marginal price impact.
+    /// Shape of the depth: the total size within a distance of the best price is proportional to that distance raised
+    /// to this power. An exponent of 2 gives square-root marginal price impact.
     /// </summary>
     [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(2);
 
@@ -149,8 +149,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
         {
             yield return ("tickGrowth", $"tickGrowth is {TickGrowth.Value:0.####}: {Levels.Value} levels with a "
                 + $"tickSize of {TickSize.Value:0.######} span a price range of {PriceRange:0.####}, "
-                + "but the maximum is "
-                + $"{MaxPriceRange}; reduce tickGrowth, tickSize or levels");
+                + $"but the maximum is {MaxPriceRange}; reduce tickGrowth, tickSize or levels");
         }
 
         if (SizeSmall > SizeLarge)

@@ -60,7 +60,9 @@ public struct BookPool
     /// <summary>Loss to arbitrage in this tick, at the market price.</summary>
     public Vec Loss;
 
-    /// <summary>Profit from uncrossing against the book in this tick.</summary>
+    /// <summary>
+    /// Profit in this tick from uncrossing, which is trading against the book while their prices cross.
+    /// </summary>
     public Vec UncrossProfit;
 
     /// <summary>False if the venue has no pool.</summary>
@@ -69,10 +71,13 @@ public struct BookPool
     /// <summary>The state of a venue that has no pool.</summary>
     public static BookPool None => new() { Gamma = 1.0, InverseGamma = 1.0 };
 
+    /// <summary>Total base reserve, real and virtual.</summary>
     public readonly Vec X => Base + VirtualBase;
 
+    /// <summary>Total quote reserve, real and virtual.</summary>
     public readonly Vec Y => Quote + VirtualQuote;
 
+    /// <summary>The invariant of the curve: the product of the total reserves.</summary>
     public readonly Vec Product => X * Y;
 
     public readonly bool PostsOrders => Spacing > 0;
@@ -97,8 +102,8 @@ public struct BookPool
             return Orders(isBaseIn).ReserveAtRate(isBaseIn ? price : 1 / price);
         }
 
-        return Vec.Min(
-            Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price), MaxInputReserve(isBaseIn));
+        var reserve = Vec.Sqrt(isBaseIn ? Gamma * Product / price : Gamma * Product * price);
+        return Vec.Min(reserve, MaxInputReserve(isBaseIn));
     }
 
     /// <summary>Returns the input reserve after the trades so far.</summary>
@@ -117,8 +122,8 @@ public struct BookPool
     {
         var product = PlacedBase * PlacedQuote;
         var maxReserve = product / (isBaseIn ? VirtualQuote : VirtualBase);
-        return new PostedOrders(
-            isBaseIn ? PlacedBase : PlacedQuote, product, Gamma, maxReserve, Spacing, OrdersPerSide);
+        var placedReserve = isBaseIn ? PlacedBase : PlacedQuote;
+        return new PostedOrders(placedReserve, product, Gamma, maxReserve, Spacing, OrdersPerSide);
     }
 
     /// <summary>Returns the best bid and ask including the fee, even if a side has no liquidity left.</summary>
@@ -129,11 +134,11 @@ public struct BookPool
     /// <summary>
     /// Returns the best bid and ask including the fee. An empty side has a bid of 0 or an infinite ask.
     /// </summary>
-    public readonly (Vec Bid, Vec Ask) BestAvailablePrices(Mask up)
+    public readonly (Vec Bid, Vec Ask) BestAvailablePrices(Mask isUp)
     {
         var (bid, ask) = Prices();
-        return (Vec.Where(up & (Quote > EmptyTolerance * Y), bid),
-            Vec.Select(up & (Base > EmptyTolerance * X), ask, double.PositiveInfinity));
+        return (Vec.Where(isUp & (Quote > EmptyTolerance * Y), bid),
+            Vec.Select(isUp & (Base > EmptyTolerance * X), ask, double.PositiveInfinity));
     }
 
     /// <summary>Starts the execution of an order against the book and this pool.</summary>
@@ -144,8 +149,8 @@ public struct BookPool
             return new HybridExecution(amount, Orders(isBaseIn), InputReserve(isBaseIn), Gamma);
         }
 
-        return new HybridExecution(
-            amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, Exists ? MaxInputReserve(isBaseIn) : 0);
+        var maxReserve = Exists ? MaxInputReserve(isBaseIn) : 0;
+        return new HybridExecution(amount, isBaseIn ? X : Y, isBaseIn ? Y : X, Gamma, maxReserve);
     }
 
     /// <summary>Returns the points of the curve that <see cref="DepthTo"/> needs.</summary>
@@ -156,9 +161,9 @@ public struct BookPool
             return new CurvePoints(Vec.Zero, Vec.Zero, Vec.Zero);
         }
 
-        var net = Gamma * Product;
-        return new CurvePoints(
-            isBaseIn ? X : Y, Vec.Sqrt(isBaseIn ? net / spot : net * spot), MaxInputReserve(isBaseIn));
+        var netProduct = Gamma * Product;
+        var reserveAtSpot = Vec.Sqrt(isBaseIn ? netProduct / spot : netProduct * spot);
+        return new CurvePoints(isBaseIn ? X : Y, reserveAtSpot, MaxInputReserve(isBaseIn));
     }
 
     /// <summary>
@@ -202,11 +207,11 @@ public struct BookPool
     }
 
     /// <summary>Replaces the posted orders if the pool refreshes them after every trade.</summary>
-    public void RefreshAfterTrade(Mask up)
+    public void RefreshAfterTrade(Mask isUp)
     {
         if (RefreshesAfterEveryTrade)
         {
-            PlaceOrders(up);
+            PlaceOrders(isUp);
         }
     }
 
@@ -225,13 +230,13 @@ public struct BookPool
     {
         var amountOut = Swap(isBaseIn, net, requestedOut);
         var gross = net * InverseGamma;
-        var moved = Vec.Min(isBaseIn ? gross : amountOut, size);
-        UncrossProfit += isBaseIn ? amountOut - moved * price : moved * price - gross;
+        var baseTraded = Vec.Min(isBaseIn ? gross : amountOut, size);
+        UncrossProfit += isBaseIn ? amountOut - baseTraded * price : baseTraded * price - gross;
         Fees += (gross - net) * (isBaseIn ? fair : 1.0);
         Loss += isBaseIn ? amountOut - net * fair : amountOut * fair - net;
-        flows.AddBase(isBaseIn ? net - moved : -amountOut);
-        flows.AddQuote(isBaseIn ? -amountOut : net - moved * price);
-        return moved;
+        flows.AddBase(isBaseIn ? net - baseTraded : -amountOut);
+        flows.AddQuote(isBaseIn ? -amountOut : net - baseTraded * price);
+        return baseTraded;
     }
 
     /// <summary>Adds the input to the reserves and returns the output, which is capped at the real reserve.</summary>

@@ -2,9 +2,13 @@ namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>On-chain settlement of an order book's matches, which takes time and can fail.</summary>
 /// <remarks>
+/// <para>
+/// A tick's matches fail at random, or because the price moves by more than the margin before they settle. The taker
+/// then keeps its input. Phi is the standard normal distribution function.
+/// </para>
 /// <code>
-/// probability that a tick's matches fail, at volatility s (the taker then keeps its input):
-///     1 - (1 - settlementFailure)(1 - 2 Phi(-margin/(s sqrt(settlementLatency))))
+/// P(large move) = 2 * Phi(-settlementMargin / (volatility * sqrt(settlementLatency in years)))
+/// P(failure)    = 1 - (1 - settlementFailure) * (1 - P(large move))
 /// </code>
 /// </remarks>
 public sealed class BookSettlement(BookParameters p) : Part
@@ -33,7 +37,7 @@ public sealed class BookSettlement(BookParameters p) : Part
 
         var stdDevs = p.SettlementMargin / Vec.Max(sigma * _sqrtLatency, 1e-12);
 
-        // 2 Phi(-10) is 2e-23, which vanishes in rounding when it is subtracted from 1.
+        // Beyond 10 standard deviations, P(large move) is below 2e-23 and vanishes when it is subtracted from 1.
         return (stdDevs > MaxStdDevs).All
             ? 1.0 - (1 - p.SettlementFailure)
             : 1 - (1 - p.SettlementFailure) * (1 - 2 * Gaussian.Cdf(-stdDevs));
@@ -42,6 +46,6 @@ public sealed class BookSettlement(BookParameters p) : Part
     /// <summary>
     /// Settles earlier matches while the chain is up, and adds this tick's matches to the unsettled value.
     /// </summary>
-    public void Settle(int i, Mask chainIsUp, Vec matched) => Unsettled[i] =
-        Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + (p.SettlementLatency > 0 ? matched : 0);
+    public void Settle(int i, Mask chainIsUp, Vec matched) =>
+        Unsettled[i] = Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + (p.SettlementLatency > 0 ? matched : 0);
 }

@@ -26,15 +26,19 @@ public readonly struct Bid : IBookSide
 
 /// <summary>The quotes on one side of an order book, stored as discrete levels or as a continuous shape.</summary>
 /// <remarks>
+/// <para>
+/// N is the amount of base that the side would show without any trades, and D is N as a multiple of its calm value. A
+/// tick lasts h seconds. With discrete levels, level j has the size q(j) and the share w(j) of the target. A shape
+/// stores the consumed base E instead, and ends at the relative distance R from the best price.
+/// </para>
 /// <code>
-/// levels  q(j) += (1 - exp(-ln 2/refillHalfLife D h)) (calm q(j) D - q(j))         calm q(j) = w(j) N
-/// shape   E *= exp(-ln 2/refillHalfLife min(D, 1) h)        E += base traded or sniped
-///         base within distance d of the best quoted price: N min(d/R, 1)^b - E            R: end of the last level
+/// decay = exp(-ln(2) * min(D, 1) * h / refillHalfLife)
+/// q(j) += (1 - decay) * (w(j) * N - q(j))
+/// E     = decay * E + base traded in this tick
+/// base of a shape within the distance d = N * min(d / R, 1)^depthPower - E
 /// </code>
 /// <para>
-/// N is the amount of base that the side would show without any trades, and D is its multiple of the calm depth. A
-/// shape stores the consumed base E instead of the sizes q(j). A change in D applies to N immediately. While the
-/// sequencer is down, all of N counts as consumed.
+/// A change in D applies to N immediately. While the sequencer is down, all of N counts as consumed.
 /// </para>
 /// <para>Source: Obizhaeva and Wang (2013) for resilience.</para>
 /// </remarks>
@@ -42,6 +46,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     where TSide : struct, IBookSide
 {
     private const double EmptyTolerance = 1e-12;
+    private const int BisectionSteps = 60;
 
     private readonly QuoteGrid _grid = new(p, IsAsk);
     private readonly DepthShape? _shape = p.Mode == BookMode.Shape ? new(p.PriceRange, p.DepthPower, IsAsk) : null;
@@ -84,19 +89,20 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// Moves the quoted sizes towards the market makers' target. For the asks, it returns the change in base. For the
     /// bids, it returns their total value in units of the best price.
     /// </summary>
-    public Vec Refill(int i, Mask sequencer, Vec replenishment)
+    public Vec Refill(int i, Mask sequencerIsUp, Vec replenishment)
     {
         if (_shape is not null)
         {
             var before = Sizes[i];
-            ConsumedDepth[i] = Vec.Select(sequencer, Vec.Min(replenishment * ConsumedDepth[i], TargetSize), TargetSize);
+            var stillConsumed = Vec.Min(replenishment * ConsumedDepth[i], TargetSize);
+            ConsumedDepth[i] = Vec.Select(sequencerIsUp, stillConsumed, TargetSize);
             Sizes[i] = TargetSize - ConsumedDepth[i];
             return IsAsk ? Sizes[i] - before : new ShapedSide(_shape, 1, TargetSize, Sizes[i]).Value;
         }
 
         // All quotes are removed while the sequencer is down.
-        var weight = Vec.Select(sequencer, replenishment, 1);
-        var target = Vec.Where(sequencer, TargetSize);
+        var weight = Vec.Select(sequencerIsUp, replenishment, 1);
+        var target = Vec.Where(sequencerIsUp, TargetSize);
         Vec sum = 0;
         for (var j = 0; j < _grid.Levels; j++)
         {
@@ -116,11 +122,11 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// <returns>
     /// The amount taken (base for the asks, value in units of the best price for the bids) and the market makers' loss.
     /// </returns>
-    public (Vec Taken, Vec Loss) Snipe(int i, Mask up, Vec top, Vec fair, double shareAfterFee)
+    public (Vec Taken, Vec Loss) Snipe(int i, Mask isUp, Vec top, Vec fair, double shareAfterFee)
     {
         if (_shape is not null)
         {
-            return SnipeShape(i, up, new ShapedSide(_shape, top, TargetSize, Sizes[i]), fair, shareAfterFee);
+            return SnipeShape(i, isUp, new ShapedSide(_shape, top, TargetSize, Sizes[i]), fair, shareAfterFee);
         }
 
         Vec taken = 0;
@@ -128,13 +134,13 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         for (var j = 0; j < _grid.Levels; j++)
         {
             var price = top * _grid.Factor[j];
-            var passed = up & (IsAsk ? price < fair * shareAfterFee : price * shareAfterFee > fair);
-            if (passed.None)
+            var isProfitable = isUp & (IsAsk ? price < fair * shareAfterFee : price * shareAfterFee > fair);
+            if (isProfitable.None)
             {
                 break;
             }
 
-            var size = Vec.Where(passed, Sizes[j, i]);
+            var size = Vec.Where(isProfitable, Sizes[j, i]);
             Sizes[j, i] -= size;
             taken += IsAsk ? size : size * _grid.Factor[j];
             loss += size * (IsAsk ? fair - price : price - fair);
@@ -144,18 +150,18 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     }
 
     /// <summary>Executes an order against this side and the pool, best price first.</summary>
-    public void Walk(ref HybridExecution walk, in BookPool pool, int i)
+    public void Walk(ref HybridExecution execution, in BookPool pool, int i)
     {
         if (_shape is not null)
         {
-            Consume(i, walk.FillShapedSide(GetShape(i)));
+            Consume(i, execution.FillShapedSide(GetShape(i)));
             return;
         }
 
         var orders = pool.PostsOrders ? pool.Orders(!IsAsk) : default;
         var inverseTop = 1 / TopPrice;
         var root = Vec.Sqrt(pool.Gamma * pool.Product * (IsAsk ? TopPrice : inverseTop));
-        for (var j = 0; j < _grid.Levels && (walk.Remaining > 0).Any; j++)
+        for (var j = 0; j < _grid.Levels && (execution.Remaining > 0).Any; j++)
         {
             ref var size = ref Sizes[j, i];
             var price = TopPrice * _grid.Factor[j];
@@ -163,7 +169,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             var rate = OutputPerInput(j, price, inverseTop, pool.PostsOrders);
             var levelRoot = IsAsk ? _grid.Root[j] : _grid.InverseRoot[j];
             var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : root * levelRoot;
-            var fill = walk.FillLevel(target, rate, capacity);
+            var fill = execution.FillLevel(target, rate, capacity);
             size = Vec.Where(fill < capacity, Vec.Max(size - (IsAsk ? fill * rate : fill), 0));
         }
     }
@@ -189,40 +195,40 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         {
             // The level supplies the pool's input and receives the pool's output at the level's price.
             var price = TopPrice * _grid.Factor[j];
-            var at = pool.InputReserve(IsAsk);
+            var inputReserve = pool.InputReserve(IsAsk);
             var rate = IsAsk ? price : 1 / price;
             var levelRoot = IsAsk ? _grid.InverseRoot[j] : _grid.Root[j];
             var target = pool.PostsOrders ? orders.ReserveAtRate(rate) : Vec.Min(root * levelRoot, maxReserve);
-            var room = Vec.Where(crossed, Vec.Max(target - at, 0));
-            if ((room > 0).None)
+            var maxInput = Vec.Where(crossed, Vec.Max(target - inputReserve, 0));
+            if ((maxInput > 0).None)
             {
                 break;
             }
 
             ref var size = ref Sizes[j, i];
-            var net = Vec.Min(room, IsAsk ? pool.Gamma * size : pool.Input(size));
+            var net = Vec.Min(maxInput, IsAsk ? pool.Gamma * size : pool.Input(size));
             size -= pool.Uncross(IsAsk, net, pool.Output(IsAsk, net), price, size, fair, ref flows);
-            pool.RecordFill(IsAsk, at + net);
+            pool.RecordFill(IsAsk, inputReserve + net);
         }
     }
 
     /// <summary>
     /// Returns the best price that has size left. An empty side returns 0 for bids and infinity for asks.
     /// </summary>
-    public Vec BestAvailablePrice(int i, Mask up)
+    public Vec BestAvailablePrice(int i, Mask isUp)
     {
         Vec best = IsAsk ? double.PositiveInfinity : 0;
         if (_shape is not null)
         {
             var side = GetShape(i);
-            return Vec.Select(up & (side.Base > EmptyTolerance * TargetSize), side.PriceAt(side.From), best);
+            return Vec.Select(isUp & (side.Base > EmptyTolerance * TargetSize), side.PriceAt(side.From), best);
         }
 
-        for (var j = 0; j < _grid.Levels && up.Any; j++)
+        for (var j = 0; j < _grid.Levels && isUp.Any; j++)
         {
-            var hasSize = up & (Sizes[j, i] > 0);
+            var hasSize = isUp & (Sizes[j, i] > 0);
             best = Vec.Select(hasSize, TopPrice * _grid.Factor[j], best);
-            up &= !hasSize;
+            isUp &= !hasSize;
         }
 
         return best;
@@ -235,16 +241,16 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         _shape is null ? Sizes[i] : Vec.Max(_grid.Weight[0] * TargetSize - ConsumedDepth[i], 0);
 
     /// <summary>
-    /// Writes the combined depth of this side and the pool at each point of the liquidity ladder. Returns the total
-    /// base of the asks or the total value of the bids.
+    /// Writes the combined depth of this side and the pool at each of the price distances of
+    /// <see cref="LiquidityLadder"/>. Returns the total base of the asks or the total value of the bids.
     /// </summary>
-    public Vec Publish(int i, Mask up, Vec spot, in BookPool pool, Lane depths)
+    public Vec Publish(int i, Mask isUp, Vec spot, in BookPool pool, Lane depths)
     {
         var prices = IsAsk ? LiquidityLadder.BuyPrices : LiquidityLadder.SellPrices;
         var roots = IsAsk ? LiquidityLadder.BuyRoots : LiquidityLadder.SellRoots;
         var side = _shape is null ? default : GetShape(i);
         var curve = pool.GetCurvePoints(spot, !IsAsk);
-        Vec within = 0;
+        Vec runningDepth = 0;
         Vec sum = 0;
         var end = spot / TopPrice;
         var level = 0;
@@ -254,26 +260,26 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             if (_shape is not null)
             {
                 var to = side.DistanceAt(spot * prices[point]);
-                depths[point, i] = Vec.Where(up, IsAsk ? side.ValueTo(to) : side.BaseTo(to)) + poolDepth;
+                depths[point, i] = Vec.Where(isUp, IsAsk ? side.ValueTo(to) : side.BaseTo(to)) + poolDepth;
                 continue;
             }
 
             // Levels in range on every path join the running total. Levels in range on only some paths are added for
-            // this ladder point alone.
+            // this price distance alone.
             var limit = end * prices[point];
             for (; level < _grid.Levels && IsWithinLimit(level, limit).All; level++)
             {
-                Add(level, i, 1, ref within, ref sum);
+                Add(level, i, 1, ref runningDepth, ref sum);
             }
 
-            var depthAtPoint = within;
+            var depthAtPoint = runningDepth;
             Vec unused = 0;
             for (var j = level; j < _grid.Levels && IsWithinLimit(j, limit) is { Any: true } inRange; j++)
             {
                 Add(j, i, inRange.ToIndicator(), ref depthAtPoint, ref unused);
             }
 
-            depths[point, i] = Vec.Where(up, IsAsk ? depthAtPoint * TopPrice : depthAtPoint) + poolDepth;
+            depths[point, i] = Vec.Where(isUp, IsAsk ? depthAtPoint * TopPrice : depthAtPoint) + poolDepth;
         }
 
         if (_shape is not null)
@@ -283,7 +289,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
 
         for (; level < _grid.Levels; level++)
         {
-            Add(level, i, 1, ref within, ref sum);
+            Add(level, i, 1, ref runningDepth, ref sum);
         }
 
         return IsAsk ? sum : sum * TopPrice;
@@ -309,19 +315,20 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         ConsumedDepth[i] = Vec.Select(traded > 0, TargetSize - Sizes[i], ConsumedDepth[i]);
     }
 
-    private (Vec Taken, Vec Loss) SnipeShape(int i, Mask up, in ShapedSide side, Vec fair, double shareAfterFee)
+    private (Vec Taken, Vec Loss) SnipeShape(int i, Mask isUp, in ShapedSide side, Vec fair, double shareAfterFee)
     {
         var end = side.DistanceAt(fair * (IsAsk ? shareAfterFee : 1 / shareAfterFee));
-        var taken = Vec.Where(up, side.BaseTo(end));
+        var taken = Vec.Where(isUp, side.BaseTo(end));
         if ((taken > 0).None)
         {
             return (0, 0);
         }
 
-        var value = Vec.Where(up, side.ValueTo(end));
+        var value = Vec.Where(isUp, side.ValueTo(end));
         Consume(i, taken);
         return IsAsk
-            ? (taken, Vec.Max(taken * fair - value, 0)) : (value / side.Top, Vec.Max(value - taken * fair, 0));
+            ? (taken, Vec.Max(taken * fair - value, 0))
+            : (value / side.Top, Vec.Max(value - taken * fair, 0));
     }
 
     /// <summary>
@@ -333,8 +340,8 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         var low = side.From;
         Vec high = 1;
         var maxReserve = pool.MaxInputReserve(IsAsk);
-        var net = pool.Gamma * pool.Product;
-        for (var n = 0; n < 60; n++)
+        var netProduct = pool.Gamma * pool.Product;
+        for (var step = 0; step < BisectionSteps; step++)
         {
             // Asks sell to the pool until its bid falls to their price. Bids buy from the pool until its ask rises to
             // their price.
@@ -342,19 +349,19 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             var price = side.PriceAt(middle);
             var size = side.BaseTo(middle);
             var meets = IsAsk
-                ? Vec.Fma(pool.Gamma, size, pool.X) >= Vec.Min(Vec.Sqrt(net / price), maxReserve)
-                : (pool.X - size) * Vec.Min(Vec.Sqrt(net * price), maxReserve) <= pool.Product;
+                ? Vec.Fma(pool.Gamma, size, pool.X) >= Vec.Min(Vec.Sqrt(netProduct / price), maxReserve)
+                : (pool.X - size) * Vec.Min(Vec.Sqrt(netProduct * price), maxReserve) <= pool.Product;
             high = Vec.Select(meets, middle, high);
             low = Vec.Select(meets, low, middle);
         }
 
         var end = side.PriceAt(high);
-        var moved = side.BaseTo(high);
-        var target = Vec.Min(Vec.Sqrt(IsAsk ? net / end : net * end), maxReserve);
-        var room = Vec.Where(crossed, Vec.Max(target - pool.InputReserve(IsAsk), 0));
-        var taken = Vec.Min(room, IsAsk ? pool.Gamma * moved : pool.Input(moved));
-        var given = pool.Output(IsAsk, taken);
-        Consume(i, pool.Uncross(IsAsk, taken, given, side.MeanPrice(high), moved, fair, ref flows));
+        var baseTraded = side.BaseTo(high);
+        var target = Vec.Min(Vec.Sqrt(IsAsk ? netProduct / end : netProduct * end), maxReserve);
+        var maxInput = Vec.Where(crossed, Vec.Max(target - pool.InputReserve(IsAsk), 0));
+        var poolInput = Vec.Min(maxInput, IsAsk ? pool.Gamma * baseTraded : pool.Input(baseTraded));
+        var poolOutput = pool.Output(IsAsk, poolInput);
+        Consume(i, pool.Uncross(IsAsk, poolInput, poolOutput, side.MeanPrice(high), baseTraded, fair, ref flows));
     }
 
     private Mask IsWithinLimit(int level, Vec limit) =>

@@ -21,8 +21,9 @@ public sealed record CircuitBreakerParameters : PartParameters
 
 /// <summary>A circuit breaker that halts trading after a large price move.</summary>
 /// <remarks>
+/// <para>Trading halts for haltTime when this condition holds:</para>
 /// <code>
-/// halts for haltTime when |ln spot(t)/spot(t - breakerWindow)| is above breakerThreshold
+/// |ln(spot(t) / spot(t - breakerWindow))| &gt; breakerThreshold
 /// </code>
 /// <para>The window is rounded up to whole ticks. Reference prices are sampled every eighth of the window.</para>
 /// </remarks>
@@ -55,9 +56,10 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
 
         // Count in whole ticks, because rounding errors in seconds would occasionally skip a sampling time.
         const double Intervals = SampleCount - 1;
-        var ticks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
-        ReferencePrices.Begin(
-            Math.Floor(tick.Index * Intervals / ticks), Math.Floor((tick.Index + 1) * Intervals / ticks));
+        var windowTicks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
+        var previousSample = Math.Floor(tick.Index * Intervals / windowTicks);
+        var currentSample = Math.Floor((tick.Index + 1) * Intervals / windowTicks);
+        ReferencePrices.Begin(previousSample, currentSample);
         _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 

@@ -3,6 +3,10 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>Effective half-spreads paid by takers, grouped by order size.</summary>
 public sealed class EffectiveSpreads(BookParameters p) : Part
 {
+    // Rows of Paid that hold the value of each size bucket. The next row holds the bucket's cost.
+    private const int SmallRow = 0;
+    private const int MediumRow = 2;
+    private const int LargeRow = 4;
     /// <summary>
     /// Effective half-spread on small orders: the cumulative cost relative to the mid price, including the fee, divided
     /// by the value executed against the book. An order is the net order of a tick, from noise traders or other
@@ -12,11 +16,11 @@ public sealed class EffectiveSpreads(BookParameters p) : Part
     public Lane<Fraction> EffectiveHalfSpreadSmall { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Effective half-spread, including the fee, on orders between sizeSmall and sizeLarge.</summary>
-    [DefinedWhen(nameof(Paid), Row = 2)]
+    [DefinedWhen(nameof(Paid), Row = MediumRow)]
     public Lane<Fraction> EffectiveHalfSpreadMedium { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Effective half-spread, including the fee, on orders of sizeLarge or more.</summary>
-    [DefinedWhen(nameof(Paid), Row = 4)]
+    [DefinedWhen(nameof(Paid), Row = LargeRow)]
     public Lane<Fraction> EffectiveHalfSpreadLarge { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Cumulative value and cost of small, medium and large orders, in alternating rows.</summary>
@@ -32,9 +36,9 @@ public sealed class EffectiveSpreads(BookParameters p) : Part
 
         var isSmall = (value > 0) & (value <= p.SizeSmall);
         var isLarge = !isSmall & (value >= p.SizeLarge);
-        Add(i, 0, EffectiveHalfSpreadSmall, isSmall, value, cost);
-        Add(i, 2, EffectiveHalfSpreadMedium, (value > p.SizeSmall) & !isLarge, value, cost);
-        Add(i, 4, EffectiveHalfSpreadLarge, isLarge, value, cost);
+        Add(i, SmallRow, EffectiveHalfSpreadSmall, isSmall, value, cost);
+        Add(i, MediumRow, EffectiveHalfSpreadMedium, (value > p.SizeSmall) & !isLarge, value, cost);
+        Add(i, LargeRow, EffectiveHalfSpreadLarge, isLarge, value, cost);
     }
 
     private void Add(int i, int row, Lane<Fraction> spread, Mask inBucket, Vec value, Vec cost)

@@ -67,7 +67,7 @@ public interface IPoolCurve
     void AddFees(Vec baseFee, Vec quoteFee);
 
     /// <summary>
-    /// Returns the paths on which the fair price is outside the no-arbitrage band [gamma spot, spot/gamma].
+    /// Returns the paths on which the fair price is outside the no-arbitrage band [Gamma * Spot, Spot / Gamma].
     /// </summary>
     Mask IsOutsideFeeBand(Vec fair);
 

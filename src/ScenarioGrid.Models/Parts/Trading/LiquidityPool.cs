@@ -75,16 +75,20 @@ public enum ArbitrageTiming
 /// trade, and arbitrageurs who pay for gas move the pool's price towards the market price.
 /// </summary>
 /// <remarks>
+/// <para>The fee rises with volatility, and is kept between the parameters fee and maxFee:</para>
 /// <code>
-/// fee(t)        clip(fee + feeVolatilitySensitivity * volatility * sqrt(12 s in years), fee, maxFee)
-/// 1 liquidity   providers and other components add or remove liquidity
-/// 2 orders      sell orders, then buy orders; each side withdraws at most outflowLimit of the reserve
-/// 3 users       noise traders' buys and sells are netted at the spot price, and only the remainder moves the price;
-///               trade sizes shrink in proportion when the depth falls below its initial value
-/// 4 arbitrage   trades until the market price is within [g spot, spot/g], g = 1 - fee(t), if the profit exceeds the
-///               gas cost; on a congested sequencer, it happens once per queueing delay
-/// 5 breaker     the circuit breaker checks the new spot price
+/// fee(t) = fee + feeVolatilitySensitivity * volatility * sqrt(12 s in years)
 /// </code>
+/// <para>
+/// Each tick has five steps. First, providers and other components add or remove liquidity. Second, sell orders and
+/// then buy orders execute, and each side withdraws at most outflowLimit of the reserve. Third, the noise traders' buys
+/// and sells are netted at the spot price, and only the remainder moves the price. Their trades shrink in proportion
+/// when the depth falls below its initial value.
+/// </para>
+/// <para>
+/// Fourth, arbitrageurs move the spot price to within the fee of the market price, if the profit exceeds the gas cost.
+/// On a congested sequencer, they trade once per queueing delay. Fifth, the circuit breaker checks the new spot price.
+/// </para>
 /// <para>
 /// By default, arbitrageurs respond to orders within the same tick, which suits ticks longer than a block. If a tick is
 /// one block, <c>next-tick</c> moves the arbitrage to the start of the next tick, so that the price an oracle reads
@@ -96,9 +100,9 @@ public enum ArbitrageTiming
 /// </para>
 /// </remarks>
 /// <param name="p">Parameters of the pool.</param>
-/// <param name="exchange">Ports of the venue.</param>
-/// <param name="report">Extra measures for pools that publish a depth ladder.</param>
-public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolReport? report = null) : Part
+/// <param name="ports">Ports of the venue.</param>
+/// <param name="report">Extra measures, which all pools but the constant-product pool have.</param>
+public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport? report = null) : Part
 {
     private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.SecondsPerYear);
 
@@ -149,15 +153,15 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     public void Start<TCurve>(int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        var price = exchange.MarketPrice[i];
+        var price = ports.MarketPrice[i];
         Fee[i] = p.Fee;
         LiquidityProviders.Start(i, p.Turnover * p.Fee);
         CircuitBreaker.Start(i, price);
         _flows = default;
         _loss = 0;
         Publish(i, ref curve);
-        exchange.AverageSellPrice[i] = price * (1 - p.Fee);
-        exchange.AverageBuyPrice[i] = price / (1 - p.Fee);
+        ports.AverageSellPrice[i] = price * (1 - p.Fee);
+        ports.AverageBuyPrice[i] = price / (1 - p.Fee);
     }
 
     /// <summary>
@@ -175,41 +179,41 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     public void Step<TCurve>(in Tick tick, int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * exchange.MarketVolatility[i], _maxFee);
+        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * ports.MarketVolatility[i], _maxFee);
         curve.Gamma = 1 - Fee[i];
-        var isUp = exchange.IsOpen(i);
-        var up = isUp & CircuitBreaker.AllowsTrading(i);
-        exchange.IsUp[i] = up;
+        var isOpen = ports.IsOpen(i);
+        var canTrade = isOpen & CircuitBreaker.AllowsTrading(i);
+        ports.IsUp[i] = canTrade;
         _flows = default;
         _loss = 0;
-        MoveLiquidity(tick, i, ref curve, up);
+        MoveLiquidity(tick, i, ref curve, canTrade);
         var baseAmount = curve.Base;
         var quote = curve.Quote;
-        var isServed = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
-        TimeInQueue[i] = Vec.Where(!isServed, TimeInQueue[i] + tick.Seconds);
+        var hasLeftQueue = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
+        TimeInQueue[i] = Vec.Where(!hasLeftQueue, TimeInQueue[i] + tick.Seconds);
         if (p.ArbitrageLag == 1)
         {
-            Arbitrage(i, ref curve, up & isServed);
+            Arbitrage(i, ref curve, canTrade & hasLeftQueue);
         }
 
-        var net = ExecuteOrders(i, ref curve, up);
-        exchange.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, up);
+        var net = ExecuteOrders(i, ref curve, canTrade);
+        ports.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, canTrade);
         if (p.ArbitrageLag == 0)
         {
-            Arbitrage(i, ref curve, up & isServed);
+            Arbitrage(i, ref curve, canTrade & hasLeftQueue);
         }
 
         Publish(i, ref curve);
-        report?.Publish(exchange, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
+        report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
         LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
-        CircuitBreaker.Observe(tick, i, exchange.Spot[i], exchange.MarketPrice[i], isUp);
+        CircuitBreaker.Observe(tick, i, ports.Spot[i], ports.MarketPrice[i], isOpen);
     }
 
-    private void MoveLiquidity<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
+    private void MoveLiquidity<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var loss = LiquidityProviders.RespondToYield ? curve.LossRate(exchange.MarketVolatility[i]) : 0;
-        Scale(ref curve, LiquidityProviders.Growth(tick, i, up, exchange.TargetLiquidityMultiple(i), loss));
+        var loss = LiquidityProviders.RespondToYield ? curve.LossRate(ports.MarketVolatility[i]) : 0;
+        Scale(ref curve, LiquidityProviders.Growth(tick, i, canTrade, ports.TargetLiquidityMultiple(i), loss));
         if (Vec.Equal(LiquidityProviders.LiquidityFlow[i], 0).All)
         {
             LiquidityProviders.LiquidityMoved[i] = 0;
@@ -217,7 +221,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
         }
 
         var value = curve.Base * curve.Spot + curve.Quote;
-        Scale(ref curve, 1 + LiquidityProviders.ApplyExternalFlow(i, up, value, p.Liquidity) / value);
+        Scale(ref curve, 1 + LiquidityProviders.ApplyExternalFlow(i, canTrade, value, p.Liquidity) / value);
     }
 
     private void Scale<TCurve>(ref TCurve curve, Vec factor)
@@ -233,35 +237,37 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     /// <summary>
     /// Executes the orders of other components. Returns the quote they spent less the quote they received.
     /// </summary>
-    private Vec ExecuteOrders<TCurve>(int i, ref TCurve curve, Mask up)
+    private Vec ExecuteOrders<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var sell = exchange.Sell[i];
-        var buy = exchange.Buy[i];
-        var before = curve.Spot;
-        var between = before;
+        var sell = ports.Sell[i];
+        var buy = ports.Buy[i];
+        var spotBeforeSales = curve.Spot;
+        var spotBeforePurchases = spotBeforeSales;
         Fill sold = default;
         Fill bought = default;
         if ((sell + buy > 0).Any)
         {
-            var amountIn = Vec.Where(up, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
+            var amountIn = Vec.Where(canTrade, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
             sold = new Fill(amountIn, SellBase(ref curve, amountIn));
-            amountIn = Vec.Where(up, Vec.Min(curve.BuyLimit(p.OutflowLimit), buy));
-            between = curve.Spot;
+            amountIn = Vec.Where(canTrade, Vec.Min(curve.BuyLimit(p.OutflowLimit), buy));
+            spotBeforePurchases = curve.Spot;
             bought = new Fill(amountIn, BuyBase(ref curve, amountIn));
         }
 
-        exchange.Settle(i, sold, bought, (before * curve.Gamma, between / curve.Gamma), (before, between));
+        var bestPrices = (spotBeforeSales * curve.Gamma, spotBeforePurchases / curve.Gamma);
+        ports.Settle(i, sold, bought, bestPrices, (spotBeforeSales, spotBeforePurchases));
         return bought.In - sold.Out;
     }
 
     /// <summary>
     /// Executes the noise traders' trades. Returns the quote they spent less the quote they received.
     /// </summary>
-    private Vec ExecuteNoiseTrades<TCurve>(in Tick tick, int i, ref TCurve curve, Mask up)
+    private Vec ExecuteNoiseTrades<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        if ((NoiseTraders.DrawOrders(tick, i, up, exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        var trades = NoiseTraders.DrawOrders(tick, i, canTrade, ports.MarketVolatility[i], out var buy, out var sell);
+        if ((trades > 0).None)
         {
             return 0;
         }
@@ -324,18 +330,18 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
         }
     }
 
-    private void Arbitrage<TCurve>(int i, ref TCurve curve, Mask up)
+    private void Arbitrage<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var fair = exchange.MarketPrice[i];
-        var outside = up & curve.IsOutsideFeeBand(fair);
-        if (outside.None)
+        var fair = ports.MarketPrice[i];
+        var isMispriced = canTrade & curve.IsOutsideFeeBand(fair);
+        if (isMispriced.None)
         {
             return;
         }
 
         var best = curve.ArbitrageTo(fair);
-        var acts = outside & (best.Profit > GasCost.Compute(i, p.ArbitrageGas));
+        var acts = isMispriced & (best.Profit > GasCost.Compute(i, p.ArbitrageGas));
         if (acts.None)
         {
             return;
@@ -356,13 +362,14 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts exchange, PoolRep
     private void Publish<TCurve>(int i, ref TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        var market = exchange.MarketPrice[i];
-        exchange.ReserveBase[i] = curve.Base;
-        exchange.ReserveQuote[i] = curve.Quote;
-        exchange.Spot[i] = curve.Spot;
-        exchange.Publish(i, _flows);
+        var market = ports.MarketPrice[i];
+        ports.ReserveBase[i] = curve.Base;
+        ports.ReserveQuote[i] = curve.Quote;
+        ports.Spot[i] = curve.Spot;
+        ports.Publish(i, _flows);
         LossVersusRebalancing[i] = _loss;
         curve.Publish(i, market);
-        Mispricing[i] = MispricingMax[i] = Vec.Abs(LaneMath.Log(exchange.Spot[i] / market));
+        Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / market));
+        MispricingMax[i] = Mispricing[i];
     }
 }

@@ -29,11 +29,15 @@ public sealed record ProviderParameters : PartParameters
 /// remove it otherwise.
 /// </summary>
 /// <remarks>
+/// <para>
+/// In a tick of h years, both reserves are multiplied by the growth factor. m is the liquidity multiplier of shocks and
+/// regimes. The fee yield is the pool's annualised fee income divided by its value, smoothed with the half-life
+/// feeYieldHalfLife. The loss rate is the annual loss to arbitrageurs divided by the pool's value.
+/// </para>
 /// <code>
-/// x, y *= multiple(t)/multiple(t-1) * exp(liquiditySpeed * tanh((feeYield - loss rate - hurdle) / hurdleScale) * h)
+/// excess yield  = fee yield - loss rate - hurdle
+/// growth factor = m(t) / m(t-1) * exp(liquiditySpeed * h * tanh(excess yield / hurdleScale))
 /// </code>
-/// <para>feeYield is the pool's annualised fee income divided by its value, smoothed with half-life
-/// feeYieldHalfLife.</para>
 /// </remarks>
 public sealed class LiquidityProviders(ProviderParameters p) : Part
 {
@@ -43,8 +47,8 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     /// <summary>Share of the pool's initial value that always remains.</summary>
     private const double MinRemainingShare = 1e-6;
 
-    private double _weight;
-    private double _perYear;
+    private double _smoothingWeight;
+    private double _annualisedWeight;
 
     /// <summary>Value of both reserves to add in this tick. A negative value is a withdrawal.</summary>
     public Lane<Usd> LiquidityFlow { get; } = Lane.Inbox<Usd>();
@@ -68,8 +72,8 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
 
     public void Begin(in Tick tick)
     {
-        _weight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.FeeYieldHalfLife);
-        _perYear = _weight / tick.Years;
+        _smoothingWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.FeeYieldHalfLife);
+        _annualisedWeight = _smoothingWeight / tick.Years;
     }
 
     /// <summary>
@@ -82,6 +86,8 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
         if (RespondToYield)
         {
             var excess = FeeYield[i] - lossRate - p.Hurdle;
+
+            // tanh(x) = (exp(2x) - 1) / (exp(2x) + 1)
             var exp2x = LaneMath.Exp(Vec.Clamp(excess * (2 / p.HurdleScale), -40.0, 40));
             factor *= LaneMath.Exp(p.LiquiditySpeed * tick.Years * ((exp2x - 1) / (exp2x + 1)));
         }
@@ -102,5 +108,5 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
 
     /// <summary>Updates the smoothed fee yield with a tick's fees.</summary>
     public void RecordFees(int i, Vec fees, Vec value) =>
-        FeeYield[i] = FeeYield[i] * (1 - _weight) + _perYear * fees / value;
+        FeeYield[i] = FeeYield[i] * (1 - _smoothingWeight) + _annualisedWeight * fees / value;
 }

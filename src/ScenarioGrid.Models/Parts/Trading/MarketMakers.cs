@@ -9,18 +9,25 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Let p be the market price, R its log return over a tick of length h, s its volatility and s0 the calm volatility.
-/// Drawdown is measured from the 24-hour high.
+/// A tick lasts h seconds. D is the depth as a multiple of the calm depth, and m is the liquidity multiplier of shocks
+/// and regimes. Drawdown is measured from the 24-hour high. The rate is withdrawalRate while depth falls and returnRate
+/// while it rises. The anchor is the price around which market makers quote, and L is makerLatency plus the delay of
+/// the gateway. The gap is ln(market price / anchor) before the quotes are updated.
 /// </para>
 /// <code>
-/// depth       ln D* = min(-withdrawalByVolatility (s/s0 - 1)+ - withdrawalByDrawdown drawdown, ln multiple)
-///             for a multiple above 1, ln multiple is added instead
-///             ln D  = ln D* + (ln D before - ln D*) exp(-rate h),  withdrawalRate downwards, returnRate upwards
-/// anchor      ln anchor = ln p - (ln p/anchor) exp(-h/l)          l: maker latency plus gateway delay
-/// stale       quotes lag by R sqrt(l/h (1 - exp(-h/l))), plus the remainder of earlier moves, so that the mean lag
-///             is s sqrt(l) sqrt(2/pi) when l is much smaller than h
-/// half-spread max(h0 (1 + a (s/s0 - 1)+), mean loss on a stale quote)          h0: halfSpread, a: spreadSensitivity
+/// excess        = max(volatility / calmVolatility - 1, 0)
+/// withdrawal    = withdrawalByVolatility * excess + withdrawalByDrawdown * drawdown
+/// target        = min(-withdrawal, ln(m)) + max(ln(m), 0)
+/// ln(D)         = target + (ln(previous D) - target) * exp(-rate * h)
+/// anchor        = market price * exp(-gap * exp(-h / L))
+/// stale price   = market price * exp(-gap * sqrt(L / h * (1 - exp(-h / L))))
+/// mean move     = volatility * sqrt(L in years) * sqrt(2 / pi)
+/// quoted spread = 2 * max(halfSpread * (1 + spreadSensitivity * excess), mean move)
 /// </code>
+/// <para>
+/// Quotes that have not yet been updated are centred on the stale price. If L is much shorter than a tick, its mean
+/// distance from the market price is the mean move.
+/// </para>
 /// <para>
 /// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
 /// which already makes small moves unprofitable to exploit.
@@ -90,9 +97,9 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// Updates the market makers' depth from the market price, its volatility and the liquidity multiplier of shocks
     /// and regimes. Returns the depth as a multiple of the calm depth.
     /// </summary>
-    public Vec UpdateDepth(int i, Vec price, Vec sigma, Vec liquidityMultiple)
+    public Vec UpdateDepth(int i, Vec price, Vec volatility, Vec liquidityMultiple)
     {
-        _excessVolatility = Vec.Max(sigma / p.Users.CalmVolatility - 1, 0);
+        _excessVolatility = Vec.Max(volatility / p.Users.CalmVolatility - 1, 0);
         var drawdown = 1 - price / UpdateHigh(i, price);
         var target = TargetLogDepth(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
         if (!Vec.Equal(liquidityMultiple, 1).All)
@@ -107,16 +114,18 @@ public sealed class MarketMakers(BookParameters p) : Part
         return DepthMultiple[i] = LaneMath.Exp(LogDepth[i]);
     }
 
-    /// <summary>Returns the target log depth, given the excess volatility (s/s0 - 1) and the drawdown.</summary>
-    public static Vec TargetLogDepth(Vec excess, Vec drawdown, double bySigma, double byDrawdown) =>
-        -bySigma * excess - byDrawdown * drawdown;
+    /// <summary>
+    /// Returns the target log depth, given the excess volatility (volatility / calm volatility - 1) and the drawdown.
+    /// </summary>
+    public static Vec TargetLogDepth(Vec excess, Vec drawdown, double byVolatility, double byDrawdown) =>
+        -byVolatility * excess - byDrawdown * drawdown;
 
     /// <summary>
-    /// Returns the log depth after one tick, given the decay factors exp(-rate h) for falling and rising depth.
+    /// Returns the log depth after one tick, given the decay factors per tick for falling and rising depth.
     /// </summary>
-    public static Vec LogDepthAfter(Vec log, Vec target, double fallingDecay, double risingDecay)
+    public static Vec LogDepthAfter(Vec logDepth, Vec target, double fallingDecay, double risingDecay)
     {
-        var gap = log - target;
+        var gap = logDepth - target;
         return target + gap * Vec.Select(gap > 0, fallingDecay, risingDecay);
     }
 
@@ -132,12 +141,12 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <summary>
     /// Updates the quotes. Returns the paths on which the quoted prices, and therefore the queues, are unchanged.
     /// </summary>
-    public Mask UpdateQuotes(int i, Vec price, Vec sigma)
+    public Mask UpdateQuotes(int i, Vec price, Vec volatility)
     {
         var before = Anchor[i];
         Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
-        var widened = Vec.Max(
-            p.HalfSpread * (1 + p.SpreadSensitivity * _excessVolatility), StaleQuote.MeanMove(sigma, _lag.Seconds));
+        var meanMove = StaleQuote.MeanMove(volatility, _lag.Seconds);
+        var widened = Vec.Max(p.HalfSpread * (1 + p.SpreadSensitivity * _excessVolatility), meanMove);
         QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
         return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
     }
@@ -150,7 +159,8 @@ public sealed class MarketMakers(BookParameters p) : Part
     private Vec UpdateHigh(int i, Vec price)
     {
         Highs.Open(i, 0);
-        var high = Highs[0, i] = Vec.Max(Highs[0, i], price);
+        var high = Vec.Max(Highs[0, i], price);
+        Highs[0, i] = high;
         for (var row = 0; row < Highs.Count; row++)
         {
             high = Vec.Max(high, Highs.Slots[row, i]);
@@ -165,9 +175,9 @@ public sealed class MarketMakers(BookParameters p) : Part
     /// <param name="Residual">Share of the move that the quotes still lag at the end of the tick.</param>
     private readonly record struct QuoteLag(Vec Seconds, Vec Lag, Vec Residual)
     {
-        public static QuoteLag Create(Vec seconds, double tick)
+        public static QuoteLag Create(Vec seconds, double tickSeconds)
         {
-            var latencyInTicks = seconds / tick;
+            var latencyInTicks = seconds / tickSeconds;
             var residual = Vec.Where(latencyInTicks > 0, LaneMath.Exp(-1.0 / latencyInTicks));
             return new QuoteLag(seconds, Vec.Sqrt(latencyInTicks * (1 - residual)), residual);
         }

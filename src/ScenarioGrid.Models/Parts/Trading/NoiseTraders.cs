@@ -45,14 +45,16 @@ public sealed record NoiseTraderParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations are per side, for a tick of h seconds. N is the mean number of trades on a calm day, s the volatility
-/// and s0 the calm volatility. E is the branching ratio, T the mean delay of triggered trades, and X the excess trade
-/// rate of both sides:
+/// The equations give the mean number of trades per side in a tick of h seconds. N is that number on a calm day, E is
+/// the branching ratio and T is the mean delay of triggered trades. X is the excess trade rate of both sides, and X' is
+/// its value in the next tick. The seasonal factor is averaged over the tick.
 /// </para>
 /// <code>
-/// mean = N (1 - E) season (s/s0)^elasticity + X T (1 - exp(-h/T))/2
-/// X'   = X exp(-h/T) + (E/T) trades of both sides
-/// season = mean over the tick of 1 + amplitude cos(2 pi (time of day - busiest time)/day)
+/// season    = 1 + intradayAmplitude * cos(2 * pi * (time of day - busiestTime) / 24 hours)
+/// base      = N * (1 - E) * season * (volatility / calmVolatility)^volumeElasticity
+/// triggered = X * T * (1 - exp(-h / T)) / 2
+/// mean      = base + triggered
+/// X'        = X * exp(-h / T) + E / T * trades of both sides
 /// </code>
 /// <para>
 /// The long-run mean is N for any E and amplitude. Trades that are triggered in one tick arrive in later ticks. Trade
@@ -68,7 +70,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     private const double TwoPi = 6.283185307179586;
     private const double DaySeconds = 86_400;
 
-    private double _value = -1;
+    private double _cachedValue = -1;
     private double _baseActivity;
     private double _triggeredPerExcess;
     private double _decay;
@@ -84,10 +86,10 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     /// </summary>
     public void Begin(in Tick tick, double quote, double value)
     {
-        if (value != _value)
+        if (value != _cachedValue)
         {
             // Cache the size distribution. It is expensive to compute, and all ticks have the same length.
-            _value = value;
+            _cachedValue = value;
             _flow = new NoiseTraderFlow(quote, p.TradeSize, value);
         }
 
@@ -98,24 +100,31 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     }
 
     /// <summary>
-    /// Draws the quote value to buy and sell at calm depth, and returns the number of trades. <paramref name="lean"/>
-    /// is the share by which sells exceed the mean and buys fall short of it.
+    /// Draws the quote value to buy and sell at calm depth, and returns the number of trades.
+    /// <paramref name="sellImbalance"/> is the share by which sells exceed the mean and buys fall short of it.
     /// </summary>
-    public Vec DrawOrders(in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell, Vec lean = default)
+    public Vec DrawOrders(
+        in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell, Vec sellImbalance = default)
     {
-        buy = sell = 0;
+        buy = 0;
+        sell = 0;
         if (_flow.IsOff)
         {
             return 0;
         }
 
         var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, volatility, ExcessRate[i]));
-        var trades = _flow.Draw(tick.Words(Draw, i), mean * (1 - lean), mean * (1 + lean), out buy, out sell);
+        var meanBuys = mean * (1 - sellImbalance);
+        var meanSells = mean * (1 + sellImbalance);
+        var trades = _flow.Draw(tick.Words(Draw, i), meanBuys, meanSells, out buy, out sell);
         ExcessRate[i] = NextExcessRate(ExcessRate[i], trades);
         return trades;
     }
 
-    /// <summary>Returns the mean number of trades per side, given N, s and X.</summary>
+    /// <summary>
+    /// Returns the mean number of trades per side, given that number on a calm day, the volatility and the excess trade
+    /// rate.
+    /// </summary>
     public Vec MeanTradeCount(double trades, Vec volatility, Vec excess)
     {
         var relative = volatility / p.CalmVolatility;
@@ -123,7 +132,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
         return trades * _baseActivity * activity + 0.5 * excess * _triggeredPerExcess;
     }
 
-    /// <summary>Returns X after a tick with the given number of trades on both sides.</summary>
+    /// <summary>Returns the excess trade rate after a tick with the given number of trades on both sides.</summary>
     public Vec NextExcessRate(Vec excess, Vec trades) => excess * _decay + _excessPerTrade * trades;
 
     private double SeasonalFactor(in Tick tick)

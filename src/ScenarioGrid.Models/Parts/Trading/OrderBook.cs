@@ -7,13 +7,13 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// A limit order book in which orders and noise traders trade with market makers and, optionally, with a pool.
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds:</para>
+/// <para>Each tick has four steps. Arbitrageurs snipe a stale quote by taking it before its maker can update it.</para>
 /// <code>
 /// open      market makers update depth and quotes (see MarketMakers); stale quotes are sniped, and consumed depth is
 ///           replenished (see BookSide)
 /// uncross   the book trades against the pool until best bid &lt;= pool's ask and best ask >= pool's bid
 /// trade     buy and sell orders are netted at the mid price, and the remainder executes against the book and the pool
-///           (see HybridWalk); noise traders then trade in the same way
+///           (see HybridExecution); noise traders then trade in the same way
 /// publish   the remaining depth is published, and the matches are sent to the chain (see BookSettlement)
 /// </code>
 /// <para>
@@ -31,22 +31,22 @@ public sealed class OrderBook : Part
 {
     private const int SettlementDraw = 1;
     private const double MaxCapitalPerDepth = 1e6;
-    private const double Rounding = 1e-13;
+    private const double RoundingTolerance = 1e-13;
 
     /// <summary>Depth at 100 bps of a constant-product pool, divided by its quote reserve: sqrt(1.01) - 1.</summary>
     private const double CalmDepthPerReserve = 0.0049875621120890;
 
     private readonly BookParameters _p;
-    private readonly VenuePorts _exchange;
-    private readonly double _perSide;
+    private readonly VenuePorts _ports;
+    private readonly double _capitalPerSide;
     private readonly double _bookDepth;
     private readonly double _poolDepth;
     private readonly double _calmDepth;
     private readonly double _shareAfterFee;
     private double _refillLogDecay;
     private Vec _fair;
-    private Vec _askTouch;
-    private Vec _bidTouch;
+    private Vec _bestAskSize;
+    private Vec _bestBidSize;
     private Mask _chainUp;
     private Mask _bookUp;
     private Mask _pricesUnchanged;
@@ -55,10 +55,10 @@ public sealed class OrderBook : Part
     /// Creates a book whose market makers hold the share <paramref name="capital"/> of the liquidity.
     /// <paramref name="poolDepth"/> is the depth of the accompanying pool at 100 bps.
     /// </summary>
-    public OrderBook(BookParameters p, VenuePorts exchange, double capital, double poolDepth = 0)
+    public OrderBook(BookParameters p, VenuePorts ports, double capital, double poolDepth = 0)
     {
         _p = p;
-        _exchange = exchange;
+        _ports = ports;
         _poolDepth = poolDepth;
         _shareAfterFee = 1 - p.TakerFee;
         Asks = new BookSide<Ask>(p);
@@ -68,8 +68,8 @@ public sealed class OrderBook : Part
         TrackedOrders = new TrackedOrders(p);
         EffectiveSpreads = new EffectiveSpreads(p);
         BookSettlement = new BookSettlement(p);
-        _perSide = 0.5 * capital * p.Liquidity;
-        _bookDepth = _perSide * Bids.DepthShareWithin(0.01);
+        _capitalPerSide = 0.5 * capital * p.Liquidity;
+        _bookDepth = _capitalPerSide * Bids.DepthShareWithin(0.01);
         _calmDepth = Math.Max(_bookDepth + poolDepth, 1e-6 * p.Liquidity);
     }
 
@@ -158,12 +158,13 @@ public sealed class OrderBook : Part
     /// <summary>Fills the book with quotes around the market price.</summary>
     public void Start(int i)
     {
-        _fair = _exchange.MarketPrice[i];
-        _chainUp = _bookUp = _fair > 0;
+        _fair = _ports.MarketPrice[i];
+        _chainUp = _fair > 0;
+        _bookUp = _chainUp;
         Clear(i);
         MarketMakers.Start(i, _fair);
-        Asks.Start(i, _perSide, _fair);
-        Bids.Start(i, _perSide, _fair);
+        Asks.Start(i, _capitalPerSide, _fair);
+        Bids.Start(i, _capitalPerSide, _fair);
         SetTopPrices(_fair, _p.HalfSpread);
     }
 
@@ -178,20 +179,21 @@ public sealed class OrderBook : Part
     /// <summary>Updates the target depth, replenishes the book, snipes stale quotes and places new quotes.</summary>
     public void Open(int i)
     {
-        _fair = _exchange.MarketPrice[i];
-        _chainUp = _exchange.IsOpen(i);
-        var sequencer = SequencerIsUp[i];
-        _bookUp = _chainUp & sequencer;
+        _fair = _ports.MarketPrice[i];
+        _chainUp = _ports.IsOpen(i);
+        var sequencerIsUp = SequencerIsUp[i];
+        _bookUp = _chainUp & sequencerIsUp;
         Clear(i);
-        var sigma = _exchange.MarketVolatility[i];
-        var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _exchange.TargetLiquidityMultiple(i));
+        var sigma = _ports.MarketVolatility[i];
+        var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _ports.TargetLiquidityMultiple(i));
         var stalePrice = MarketMakers.StalePrice(i, _fair);
-        Asks.TargetSize = Bids.TargetSize = _perSide * multiple / _fair;
+        Asks.TargetSize = _capitalPerSide * multiple / _fair;
+        Bids.TargetSize = Asks.TargetSize;
 
         // When market makers withdraw, they both show less depth and replenish it more slowly.
         var replenishment = Asks.ReplenishmentFactor(_refillLogDecay * Vec.Min(multiple, 1));
-        var askBaseChange = Asks.Refill(i, sequencer, replenishment);
-        var bids = Bids.Refill(i, sequencer, replenishment);
+        var askBaseChange = Asks.Refill(i, sequencerIsUp, replenishment);
+        var bids = Bids.Refill(i, sequencerIsUp, replenishment);
         var halfSpread = MarketMakers.QuotedHalfSpread[i];
         Vec sniped = 0;
         if (_p.Matching != Matching.Batch)
@@ -226,16 +228,22 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Trade(in Tick tick, int i)
     {
-        _askTouch = Asks.SizeAtTouch(i);
-        _bidTouch = Bids.SizeAtTouch(i);
-        var words = tick.Words(SettlementDraw, i);
-        var failure = BookSettlement.FailureProbability(_exchange.MarketVolatility[i]);
+        _bestAskSize = Asks.SizeAtTouch(i);
+        _bestBidSize = Bids.SizeAtTouch(i);
+        var draws = tick.Words(SettlementDraw, i);
+        var failureProbability = BookSettlement.FailureProbability(_ports.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
-        Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, words.Uniform0 < failure);
+        Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, draws.Uniform0 < failureProbability);
         Pool.RefreshAfterTrade(IsUp);
-        if (!isBatch && DrawNoiseOrders(tick, i) is var users && (users.Sell + users.Buy > 0).Any)
+        if (isBatch)
         {
-            NetAndMatch(i, users.Sell, users.Buy, users.Mid, words.Uniform1 < failure);
+            return;
+        }
+
+        var noiseOrders = DrawNoiseOrders(tick, i);
+        if ((noiseOrders.Sell + noiseOrders.Buy > 0).Any)
+        {
+            NetAndMatch(i, noiseOrders.Sell, noiseOrders.Buy, noiseOrders.Mid, draws.Uniform1 < failureProbability);
             Pool.RefreshAfterTrade(IsUp);
         }
     }
@@ -245,19 +253,20 @@ public sealed class OrderBook : Part
     {
         var (bid, ask) = BestPrices(i);
         var spot = MidPrice(bid, ask);
-        _exchange.Spot[i] = spot;
-        _exchange.IsUp[i] = IsUp;
+        _ports.Spot[i] = spot;
+        _ports.IsUp[i] = IsUp;
         Fee[i] = _p.TakerFee;
         TimeWithoutQuotes[i] = Vec.Select((bid > 0) & (ask < double.PositiveInfinity), 0, tick.Seconds);
-        BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _exchange.SellDepths);
-        _exchange.ReserveQuote[i] = BidValue[i] + Pool.Quote;
-        _exchange.ReserveBase[i] = Asks.Publish(i, _bookUp, spot, Pool, _exchange.BuyDepths) + Pool.Base;
-        Depth100[i] = Depth[i] = _exchange.SellDepths[LiquidityLadder.OnePercentIndex, i] * spot;
-        var capital = _exchange.ReserveBase[i] * spot + _exchange.ReserveQuote[i];
-        var both = Depth[i] + _exchange.BuyDepths[LiquidityLadder.OnePercentIndex, i];
-        TwoSidedDepth[i] = Vec.Max(both, capital / MaxCapitalPerDepth);
+        BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _ports.SellDepths);
+        _ports.ReserveQuote[i] = BidValue[i] + Pool.Quote;
+        _ports.ReserveBase[i] = Asks.Publish(i, _bookUp, spot, Pool, _ports.BuyDepths) + Pool.Base;
+        Depth100[i] = _ports.SellDepths[LiquidityLadder.OnePercentIndex, i] * spot;
+        Depth[i] = Depth100[i];
+        var capital = _ports.ReserveBase[i] * spot + _ports.ReserveQuote[i];
+        var twoSidedDepth = Depth[i] + _ports.BuyDepths[LiquidityLadder.OnePercentIndex, i];
+        TwoSidedDepth[i] = Vec.Max(twoSidedDepth, capital / MaxCapitalPerDepth);
         CapitalPerDepth[i] = Vec.Where(capital > 0, capital / TwoSidedDepth[i]);
-        _exchange.Publish(i, Flows);
+        _ports.Publish(i, Flows);
     }
 
     /// <summary>
@@ -265,8 +274,8 @@ public sealed class OrderBook : Part
     /// </summary>
     public void Close(in Tick tick, int i)
     {
-        var asks = new TouchChange(_askTouch, Asks.SizeAtTouch(i), Asks.TopPrice);
-        var bids = new TouchChange(_bidTouch, Bids.SizeAtTouch(i), Bids.TopPrice);
+        var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
+        var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
         TrackedOrders.Update(i, _fair, _pricesUnchanged, asks, bids);
         BookSettlement.Settle(i, _chainUp, Matched);
         Publish(tick, i);
@@ -276,7 +285,10 @@ public sealed class OrderBook : Part
     {
         Flows = default;
         Matched = 0;
-        _exchange.NetFlow[i] = TradeThroughs[i] = MakerLoss[i] = MakerRevenue[i] = 0;
+        _ports.NetFlow[i] = 0;
+        TradeThroughs[i] = 0;
+        MakerLoss[i] = 0;
+        MakerRevenue[i] = 0;
         BookSettlement.FailedSettlements[i] = 0;
     }
 
@@ -308,7 +320,8 @@ public sealed class OrderBook : Part
     /// <summary>Draws the noise traders' orders for this tick.</summary>
     private NoiseOrders DrawNoiseOrders(in Tick tick, int i)
     {
-        if ((NoiseTraders.DrawOrders(tick, i, IsUp, _exchange.MarketVolatility[i], out var buy, out var sell) > 0).None)
+        var trades = NoiseTraders.DrawOrders(tick, i, IsUp, _ports.MarketVolatility[i], out var buy, out var sell);
+        if ((trades > 0).None)
         {
             return default;
         }
@@ -322,24 +335,24 @@ public sealed class OrderBook : Part
     }
 
     /// <summary>Executes the orders of other components, together with any noise orders in the same batch.</summary>
-    private void Execute(int i, NoiseOrders users, Mask fails)
+    private void Execute(int i, NoiseOrders noise, Mask fails)
     {
-        var sell = Vec.Where(IsUp, _exchange.Sell[i]);
-        var buy = Vec.Where(IsUp, _exchange.Buy[i]);
+        var sell = Vec.Where(IsUp, _ports.Sell[i]);
+        var buy = Vec.Where(IsUp, _ports.Buy[i]);
         var (bid, ask) = BestPrices(i);
         var mid = MidPrice(bid, ask);
         Fill sold = default;
         Fill bought = default;
-        if ((sell + buy + users.Sell + users.Buy > 0).Any)
+        if ((sell + buy + noise.Sell + noise.Buy > 0).Any)
         {
-            (sold, bought) = NetAndMatch(i, sell + users.Sell, buy + users.Buy, mid, fails);
-            sold = sold.ProRataShare(sell, users.Sell);
-            bought = bought.ProRataShare(buy, users.Buy);
+            (sold, bought) = NetAndMatch(i, sell + noise.Sell, buy + noise.Buy, mid, fails);
+            sold = sold.ProRataShare(sell, noise.Sell);
+            bought = bought.ProRataShare(buy, noise.Buy);
         }
 
         bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
         ask = Vec.Select(ask < double.PositiveInfinity, ask, mid) / _shareAfterFee;
-        MarketMakers.PublishLoopGain(i, _exchange.Settle(i, sold, bought, (bid, ask), (mid, mid)));
+        MarketMakers.PublishLoopGain(i, _ports.Settle(i, sold, bought, (bid, ask), (mid, mid)));
     }
 
     /// <summary>
@@ -354,8 +367,8 @@ public sealed class OrderBook : Part
         var crossed = Vec.Min(sellNet * mid, buyNet);
         var restSell = Vec.Where(sellNet * mid > crossed, sellNet - crossed / mid);
         var restBuy = Vec.Where(buyNet > crossed, buyNet - crossed);
-        var (sellLeft, quoteOut) = Match(i, restSell, true, fails, out var lastBid);
-        var (buyLeft, baseOut) = Match(i, restBuy, false, fails, out var lastAsk);
+        var (sellLeft, quoteOut) = Match(i, restSell, isSell: true, fails, out var lastBid);
+        var (buyLeft, baseOut) = Match(i, restBuy, isSell: false, fails, out var lastAsk);
 
         var crossedBase = crossed / mid;
         var crossedQuote = crossed;
@@ -370,23 +383,23 @@ public sealed class OrderBook : Part
 
         var sold = FilledAmount(sell, sellNet, sellLeft);
         var spent = FilledAmount(buy, buyNet, buyLeft);
-        Vec walkedSell = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
-        Vec walkedBuy = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
-        EffectiveSpreads.Add(i, walkedSell, walkedSell - quoteOut);
-        EffectiveSpreads.Add(i, walkedBuy, walkedBuy - baseOut * mid);
+        Vec matchedSellValue = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
+        Vec matchedBuyValue = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
+        EffectiveSpreads.Add(i, matchedSellValue, matchedSellValue - quoteOut);
+        EffectiveSpreads.Add(i, matchedBuyValue, matchedBuyValue - baseOut * mid);
         Flows.Fees += (1 - _shareAfterFee) * (sold * mid + spent);
         Flows.Volume += sold * mid + spent;
-        _exchange.NetFlow[i] += spent - sold * mid;
+        _ports.NetFlow[i] += spent - sold * mid;
         return (new Fill(sold, crossedQuote + quoteOut), new Fill(spent, crossedBase + baseOut));
     }
 
     /// <summary>
     /// Returns the filled part of an order. A fill ratio within rounding error of 0 or 1 is treated as exactly 0 or 1.
     /// </summary>
-    private static Vec FilledAmount(Vec order, Vec net, Vec left)
+    private static Vec FilledAmount(Vec order, Vec net, Vec unfilled)
     {
-        var share = 1 - left / net;
-        return Vec.Where(share > Rounding, Vec.Select(share > 1 - Rounding, order, order * share));
+        var share = 1 - unfilled / net;
+        return Vec.Where(share > RoundingTolerance, Vec.Select(share > 1 - RoundingTolerance, order, order * share));
     }
 
     /// <summary>
@@ -401,60 +414,60 @@ public sealed class OrderBook : Part
             return new Fill(amount, Vec.Zero);
         }
 
-        var walk = Pool.BeginWalk(amount, isSell);
+        var execution = Pool.BeginWalk(amount, isSell);
         if (isSell)
         {
-            Bids.Walk(ref walk, Pool, i);
+            Bids.Walk(ref execution, Pool, i);
         }
         else
         {
-            Asks.Walk(ref walk, Pool, i);
+            Asks.Walk(ref execution, Pool, i);
         }
 
         if (Pool.Exists)
         {
-            walk.FillRemainderOnCurve();
-            Pool.RecordFill(isSell, walk.ReserveIn);
+            execution.FillRemainderOnCurve();
+            Pool.RecordFill(isSell, execution.ReserveIn);
         }
 
-        marginal = walk.MarginalRate;
-        return RecordWalk(i, walk, isSell, fails);
+        marginal = execution.MarginalRate;
+        return RecordExecution(i, execution, isSell, fails);
     }
 
     /// <summary>Records the flows of an executed order. Returns the unfilled input and the taker's output.</summary>
-    private Fill RecordWalk(int i, in HybridExecution walk, bool isSell, Mask fails)
+    private Fill RecordExecution(int i, in HybridExecution execution, bool isSell, Mask fails)
     {
-        var curvePaid = walk.CurveOut;
-        var bookPaid = walk.BookOut;
+        var curvePaid = execution.CurveOut;
+        var bookPaid = execution.BookOut;
         if (_p.Matching == Matching.Batch)
         {
             // The pool keeps the difference between its curve's output and the output at the clearing price.
-            curvePaid = Vec.Min(walk.CurveIn * walk.MarginalRate, curvePaid);
-            bookPaid = Vec.Min(walk.BookIn * walk.MarginalRate, bookPaid);
+            curvePaid = Vec.Min(execution.CurveIn * execution.MarginalRate, curvePaid);
+            bookPaid = Vec.Min(execution.BookIn * execution.MarginalRate, bookPaid);
         }
 
-        curvePaid = Pool.Swap(isSell, walk.CurveNet, curvePaid);
-        TradeThroughs[i] += walk.TradedThrough.ToIndicator();
-        var fee = walk.CurveIn - walk.CurveNet;
-        var settled = Vec.Select(fails, 0, walk.BookIn);
+        curvePaid = Pool.Swap(isSell, execution.CurveNet, curvePaid);
+        TradeThroughs[i] += execution.TradedThrough.ToIndicator();
+        var fee = execution.CurveIn - execution.CurveNet;
+        var settled = Vec.Select(fails, 0, execution.BookIn);
         bookPaid = Vec.Select(fails, 0, bookPaid);
         if (isSell)
         {
-            Flows.BaseIn += walk.CurveNet;
-            Flows.QuoteOut += curvePaid + walk.BookOut;
+            Flows.BaseIn += execution.CurveNet;
+            Flows.QuoteOut += curvePaid + execution.BookOut;
         }
         else
         {
-            Flows.QuoteIn += walk.CurveNet;
-            Flows.BaseOut += curvePaid + walk.BookOut;
+            Flows.QuoteIn += execution.CurveNet;
+            Flows.BaseOut += curvePaid + execution.BookOut;
         }
 
         Pool.Fees += isSell ? fee * _fair : fee;
-        Pool.Volume += isSell ? curvePaid : walk.CurveIn;
+        Pool.Volume += isSell ? curvePaid : execution.CurveIn;
         Matched += isSell ? bookPaid : settled;
         MakerRevenue[i] += isSell ? settled * _fair - bookPaid : settled - bookPaid * _fair;
-        BookSettlement.FailedSettlements[i] += Vec.Where(fails, isSell ? walk.BookOut : walk.BookIn);
-        return new Fill(walk.Remaining + (walk.BookIn - settled), curvePaid + bookPaid);
+        BookSettlement.FailedSettlements[i] += Vec.Where(fails, isSell ? execution.BookOut : execution.BookIn);
+        return new Fill(execution.Remaining + (execution.BookIn - settled), curvePaid + bookPaid);
     }
 
     /// <summary>The noise traders' orders in one tick, before the fee.</summary>

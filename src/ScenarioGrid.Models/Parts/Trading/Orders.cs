@@ -5,12 +5,14 @@ namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>One sender's orders at a venue or router: either tokens to sell or dollars to spend.</summary>
 /// <remarks>
-/// <code>
-/// due     = open - last order        at a router, which reports one tick later; at a venue, due = open
-/// input   = due fill,                output = input at the average price
-/// open'   = open - input + order     at a router, which retries; a venue returns the unfilled part
-/// input to reach a price = net input that moves the spot price there / (1 - fee)
-/// </code>
+/// <para>
+/// A venue reports the result of an order in the next tick and returns the unfilled part. A router reports one tick
+/// later and retries the unfilled part, which therefore stays open.
+/// </para>
+/// <para>
+/// A venue describes its liquidity either by the reserves of a constant-product pool or by a depth ladder. The ladder
+/// lists the input that moves the spot price by each of a fixed set of distances (see <see cref="LiquidityLadder"/>).
+/// </para>
 /// </remarks>
 /// <param name="slot">Slot that names the venue or router.</param>
 public sealed class Orders<TInput>(string slot) : Part
@@ -18,6 +20,8 @@ public sealed class Orders<TInput>(string slot) : Part
 {
     private static readonly bool IsSale = typeof(TInput) == typeof(Token);
 
+    // The latency is 1 tick at a venue and 2 ticks at a router.
+    private const double RouterLatencyCutoff = 1.5;
     /// <summary>Reserve of the input asset at the venue.</summary>
     public Lane<TInput> Reserve { get; } = Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
 
@@ -66,19 +70,20 @@ public sealed class Orders<TInput>(string slot) : Part
     public Vec ValuationPrice(int i, Vec market) => Vec.Select(IsSpotStale(i) & (market > 0), market, Spot[i]);
 
     /// <summary>Returns the open orders whose results the venue has reported.</summary>
-    public Vec Due(int i) => Vec.Max(Open[i] - Vec.Where(Latency[i] >= 1.5, Order[i]), 0);
+    public Vec Due(int i) => Vec.Max(Open[i] - Vec.Where(IsRouter(i), Order[i]), 0);
 
     /// <summary>Settles the orders whose results the venue has reported.</summary>
     public OrderSettlement Settle(int i)
     {
         var (amountIn, amountOut) = Filled(i, Due(i));
         var unfilled = Open[i] - amountIn;
-        Open[i] = Vec.Where(Latency[i] >= 1.5, unfilled);
+        Open[i] = Vec.Where(IsRouter(i), unfilled);
         return new OrderSettlement(amountIn, amountOut, unfilled - Open[i]);
     }
 
     /// <summary>Returns the filled input and the output of an order whose result the venue has reported.</summary>
-    public (Vec Given, Vec Got) Filled(int i, Vec order) => OrderFill.Compute(IsSale, order, Fill[i], AveragePrice[i]);
+    public (Vec AmountIn, Vec AmountOut) Filled(int i, Vec order) =>
+        OrderFill.Compute(IsSale, order, Fill[i], AveragePrice[i]);
 
     /// <summary>Sends an order on the paths where the venue is up.</summary>
     public Vec Send(int i, Vec order)
@@ -94,9 +99,10 @@ public sealed class Orders<TInput>(string slot) : Part
     /// </summary>
     public Vec InputToReach(int i, Vec price, Vec root)
     {
-        var pool = Reserve[i] * (root - 1);
+        var poolInput = Reserve[i] * (root - 1);
         var isLadder = HasLadder[i];
-        return (isLadder.None ? pool : Vec.Select(isLadder, InputToReachOnLadder(i, price), pool)) / (1 - Fee[i]);
+        var netInput = isLadder.None ? poolInput : Vec.Select(isLadder, InputToReachOnLadder(i, price), poolInput);
+        return netInput / (1 - Fee[i]);
     }
 
     /// <summary>
@@ -145,6 +151,7 @@ public sealed class Orders<TInput>(string slot) : Part
         return new LiquidityLadder(memory, IsSale, Vec.Max(Spot[i], 1e-12), depths);
     }
 
+    private Mask IsRouter(int i) => Latency[i] >= RouterLatencyCutoff;
     private Vec InputToReachOnLadder(int i, Vec price) =>
         new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i)
             .InputUntilPrice(price);

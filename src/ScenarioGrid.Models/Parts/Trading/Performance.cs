@@ -22,7 +22,11 @@ public sealed class Performance(double initialValue) : Part
     [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Sets the value and the peak to the initial value.</summary>
-    public void Start(int i) => NetAssetValue[i] = Peak[i] = initialValue;
+    public void Start(int i)
+    {
+        NetAssetValue[i] = initialValue;
+        Peak[i] = initialValue;
+    }
 
     /// <summary>Updates the measures with the current net asset value.</summary>
     public void Update(int i, Vec netAssetValue)

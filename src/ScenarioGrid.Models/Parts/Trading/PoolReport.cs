@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>
-/// Extra measures for pools that publish a depth ladder: depth, the liquidity providers' return and unfilled orders.
+/// Extra measures of a pool: its depth, the liquidity providers' return and unfilled orders.
 /// </summary>
 public sealed class PoolReport : Part
 {
@@ -23,12 +23,13 @@ public sealed class PoolReport : Part
     /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
     /// any trades.
     /// </summary>
-    public void Publish(VenuePorts exchange, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
+    public void Publish(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
     {
-        var market = exchange.MarketPrice[i];
-        var gain = (exchange.ReserveBase[i] - before.Base) * market + (exchange.ReserveQuote[i] - before.Quote)
-            + feesPaid;
+        var market = ports.MarketPrice[i];
+        var baseGain = ports.ReserveBase[i] - before.Base;
+        var quoteGain = ports.ReserveQuote[i] - before.Quote;
+        var gain = baseGain * market + quoteGain + feesPaid;
         LpReturn[i] = gain / (before.Base * market + before.Quote);
-        Unfilled[i] = (exchange.Sell[i] - exchange.SoldBase[i]) * market + (exchange.Buy[i] - exchange.SpentQuote[i]);
+        Unfilled[i] = (ports.Sell[i] - ports.SoldBase[i]) * market + (ports.Buy[i] - ports.SpentQuote[i]);
     }
 }

@@ -5,9 +5,14 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// them.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Level j = 0, 1, ... lies at the relative distance d(j) from the best price and holds the share w(j) of the depth.
+/// </para>
 /// <code>
-/// distance d(j) = tick ((1 + growth)^j - 1) / growth, j = 0, 1, ...          price = best (1 +- d(j))
-/// weight   w(j) = (d(j+1)^b - d(j)^b) / d(levels)^b                          sums to 1
+/// d(j)   = tickSize * ((1 + tickGrowth)^j - 1) / tickGrowth
+/// ask(j) = best ask * (1 + d(j))
+/// bid(j) = best bid * (1 - d(j))
+/// w(j)   = (d(j+1)^depthPower - d(j)^depthPower) / d(levels)^depthPower
 /// </code>
 /// </remarks>
 internal sealed class QuoteGrid
@@ -37,6 +42,7 @@ internal sealed class QuoteGrid
     /// <summary>Square root of <see cref="Factor"/> at each level.</summary>
     internal double[] Root { get; }
 
+    /// <summary>Reciprocal of <see cref="Root"/> at each level.</summary>
     internal double[] InverseRoot { get; }
 
     /// <summary>Best price, divided by the price of each level.</summary>

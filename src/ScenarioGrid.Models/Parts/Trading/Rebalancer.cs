@@ -31,8 +31,8 @@ public sealed record RebalancerParameters : PartParameters
     [Bounds(0, 1)] public Quantity<Fraction> Width { get; init; } = new(0.05);
 
     /// <summary>
-    /// Risk aversion, per loss of the whole portfolio or, for a hedge, per loss of one token's price (assumed, not
-    /// calibrated).
+    /// Coefficient of risk aversion. Losses are measured as a share of the portfolio or, for a hedge, of one token's
+    /// price (assumed, not calibrated).
     /// </summary>
     [Bounds(0.01, 1e6)] public Quantity<Number> RiskAversion { get; init; } = new(2);
 
@@ -44,12 +44,13 @@ public sealed record RebalancerParameters : PartParameters
 /// A position in a token and dollars that is traded towards a target according to a rebalancing rule.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The deviation is the distance of the position from its target. The optimal rule works like the band rule, but
+/// derives the width from the venue's fee and from the sensitivity, which is the deviation caused per unit of relative
+/// price move:
+/// </para>
 /// <code>
-/// interval   trades the whole deviation at every interval
-/// threshold  trades the whole deviation once it exceeds width
-/// band       trades the part of the deviation that exceeds width
-/// optimal    like band, with width = (3/2 cost g^2 / aversion)^(1/3)
-///            cost: fee of the venue,   g: deviation caused per unit of relative price move
+/// width = (3/2 * fee * sensitivity^2 / riskAversion)^(1/3)
 /// </code>
 /// </remarks>
 public sealed class Rebalancer(RebalancerParameters p) : Part

@@ -58,20 +58,20 @@ public sealed record SpotManipulationParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// Let P be the fair price, q the target multiple of it, phi the fee and y the quote reserve of a constant-product
-/// pool:
+/// In every block, arbitrageurs move the spot price to the fair price, and the attacker pushes it back to q times the
+/// fair price. Afterwards, the attacker sells the tokens that it bought, within the accepted price impact per tick. For
+/// a constant-product pool with the quote reserve y, one upward push has the cost C:
 /// </para>
 /// <code>
-/// every block     arbitrageurs move the spot price to P, and the attacker buys until it reaches q P
-/// cost of a block C = paid - P bought + fee = y (sqrt(q) - 1)^2 / sqrt(q) + phi * in,  in = y (sqrt(q) - 1)
-/// afterwards      the attacker sells the tokens it bought, within the accepted price impact per tick
+/// quote paid = y * (sqrt(q) - 1)
+/// C          = y * (sqrt(q) - 1)^2 / sqrt(q) + fee * quote paid
 /// </code>
 /// <para>
-/// To push the price down, the attacker sells tokens and later buys them back. Tokens worth y (1/sqrt(q) - 1) go in, y
-/// (1 - sqrt(q)) comes out, and C is the same. In the open market, other traders do the arbitrage and the attacker
-/// loses C in every block. A single-block attack lasts one tick, and the attacker reverses it itself with probability
-/// proposerShare. An attacker that proposes every block reverses each push itself and pays only fees. With bribes,
-/// builders leave the reversal to the attacker and receive its profit.
+/// To push the price down, the attacker sells tokens and later buys them back, and C is the same. In the open market,
+/// other traders do the arbitrage and the attacker loses C in every block. A single-block attack lasts one tick, and
+/// the attacker reverses its own push with probability proposerShare. An attacker that proposes every block reverses
+/// each push itself and pays only fees. With bribes, builders leave the reversal to the attacker and receive its
+/// profit.
 /// </para>
 /// <para>
 /// A tick contains as many blocks as the chain produces in it. Only the last push of a tick is sent to the venue. Each
@@ -82,9 +82,9 @@ public sealed record SpotManipulationParameters : PartParameters
 /// Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
 /// <param name="p">Parameters.</param>
-/// <param name="isUp">True to push the price up, false to push it down.</param>
+/// <param name="isUpward">True to push the price up, false to push it down.</param>
 /// <param name="slot">Slot that names the venue.</param>
-public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, string slot) : Part
+public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward, string slot) : Part
 {
     private const double BlockSeconds = 12;
 
@@ -127,8 +127,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// </summary>
     public void Start(int i, Vec price)
     {
-        InitialInventory[i] = isUp ? 0 : p.Budget / price;
-        Trader.Start(i, isUp ? p.Budget : 0, InitialInventory[i]);
+        InitialInventory[i] = isUpward ? 0 : p.Budget / price;
+        Trader.Start(i, isUpward ? p.Budget : 0, InitialInventory[i]);
     }
 
     /// <summary>Returns the venue's current depth.</summary>
@@ -150,12 +150,13 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     }
 
     /// <summary>Returns the value of the funds available for the push.</summary>
-    public Vec AvailableFunds(int i, Vec price) => isUp ? Trader.Cash[i] : Trader.Inventory[i] * price;
+    public Vec AvailableFunds(int i, Vec price) => isUpward ? Trader.Cash[i] : Trader.Inventory[i] * price;
 
     /// <summary>Pays the financing cost of the capital in use and returns that cost for this tick.</summary>
     public Vec Close(in Tick tick, int i, Vec price, Mask attempted)
     {
-        Capital[i] = Vec.Where(attempted, isUp ? Vec.Max(p.Budget - Trader.Cash[i], 0) : TokenShortfall(i) * price);
+        var capital = isUpward ? Vec.Max(p.Budget - Trader.Cash[i], 0) : TokenShortfall(i) * price;
+        Capital[i] = Vec.Where(attempted, capital);
         var interest = Vec.Min(Capital[i] * (p.Financing * tick.Years), Trader.Cash[i]);
         Trader.Pay(i, interest);
         Trader.Close(i);
@@ -167,24 +168,28 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// </summary>
     public Vec BlocksPerTick(int i, in Tick tick)
     {
-        var made = ChainBlocks[i];
-        return Vec.Max(Vec.Select(made > 0, made, tick.Seconds / BlockSeconds), 1);
+        var produced = ChainBlocks[i];
+        return Vec.Max(Vec.Select(produced > 0, produced, tick.Seconds / BlockSeconds), 1);
     }
 
     /// <summary>Returns the expected cost of the whole attack and the capital that it ties up.</summary>
-    public (Vec Cost, Vec Capital) EstimateCost(int i, Vec price, Vec q, Vec blocks, in VenueDepth venue, double years)
+    public (Vec Cost, Vec Capital) EstimateCost(
+        int i, Vec price, Vec spotMultiple, Vec blocks, in VenueDepth venue, double years)
     {
-        var phi = Trader.Sales.Fee[i];
+        var fee = Trader.Sales.Fee[i];
         var hasNoArbitrage = HasNoArbitrage(i);
-        var lost = Vec.Where(!hasNoArbitrage, ArbitragedShare);
+        var lostShare = Vec.Where(!hasNoArbitrage, ArbitragedShare);
+        var isOpenMarket = p.Regime == ArbitrageRegime.OpenMarket;
         blocks = Vec.Select(hasNoArbitrage, 1, blocks);
-        var block = venue.ComputePush(price, q);
-        var capitalOfBlock = block.In / (1 - phi);
-        var fees = phi * capitalOfBlock * Vec.Select(hasNoArbitrage, 2, p.Regime == ArbitrageRegime.OpenMarket ? 1 : 2);
-        var inventoryValue = blocks * block.Out * lost;
-        var capital = capitalOfBlock * (p.Regime == ArbitrageRegime.OpenMarket ? blocks : 1 + lost * (blocks - 1));
-        var cost = blocks * (lost * block.Loss + fees + GasCost.Compute(i, p.TradeGas))
-            + inventoryValue * (phi + 0.5 * p.UnwindImpact)
+        var push = venue.ComputePush(price, spotMultiple);
+        var capitalPerBlock = push.In / (1 - fee);
+
+        // The attacker pays the fee twice if it reverses the push itself.
+        var fees = fee * capitalPerBlock * Vec.Select(hasNoArbitrage, 2, isOpenMarket ? 1 : 2);
+        var inventoryValue = blocks * push.Out * lostShare;
+        var capital = capitalPerBlock * (isOpenMarket ? blocks : 1 + lostShare * (blocks - 1));
+        var cost = blocks * (lostShare * push.Loss + fees + GasCost.Compute(i, p.TradeGas))
+            + inventoryValue * (fee + 0.5 * p.UnwindImpact)
             + capital * (p.Financing * years);
         return (cost, capital);
     }
@@ -198,7 +203,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
             selfReverses &= tick.Uniform(ReverseDraw, i) < p.ProposerShare;
         }
 
-        if (isUp)
+        if (isUpward)
         {
             SellBack(i, price, selfReverses, venue);
         }
@@ -231,10 +236,11 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Cash[i] / quoteIn, 1));
         var amountIn = Vec.Min(Vec.Where(selfReverses, share * quoteIn), Trader.Cash[i]);
         var amountOut = Vec.Where(selfReverses, share * baseOut);
-        var left = Trader.Cash[i] - amountIn;
-        var bribe = p.Regime == ArbitrageRegime.Bribe ? Vec.Min(Vec.Max(amountOut * price - amountIn, 0), left) : 0;
+        var cashLeft = Trader.Cash[i] - amountIn;
+        var profit = Vec.Max(amountOut * price - amountIn, 0);
+        var bribe = p.Regime == ArbitrageRegime.Bribe ? Vec.Min(profit, cashLeft) : 0;
         Trader.Inventory[i] += amountOut;
-        Trader.Cash[i] = left - bribe;
+        Trader.Cash[i] = cashLeft - bribe;
         Trader.Bought[i] += amountOut;
         Trader.Paid[i] += amountIn + bribe;
         TradingLoss[i] += amountIn - amountOut * price + bribe;
@@ -275,34 +281,34 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
             return;
         }
 
-        var block = venue.ComputePush(price, SpotMultiple[i]);
-        var amountIn = block.In / (1 - Trader.Sales.Fee[i]);
+        var push = venue.ComputePush(price, SpotMultiple[i]);
+        var amountIn = push.In / (1 - Trader.Sales.Fee[i]);
         var paid = GasCost.Compute(i, p.TradeGas);
         Vec amountOut = 0;
         Vec tokens = 0;
         if (p.Regime != ArbitrageRegime.OpenMarket)
         {
-            paid += ArbitragedShare * block.Loss + 2 * Trader.Sales.Fee[i] * amountIn;
+            paid += ArbitragedShare * push.Loss + 2 * Trader.Sales.Fee[i] * amountIn;
         }
-        else if (isUp)
+        else if (isUpward)
         {
             paid += amountIn;
-            tokens = block.Out / price;
+            tokens = push.Out / price;
         }
         else
         {
-            amountOut = block.Out;
+            amountOut = push.Out;
             tokens = -amountIn / price;
         }
 
         // Reserve a proportional share of the cash and tokens for the last block of the tick.
-        var part = earlierBlocks / (earlierBlocks + 1);
-        var byCash = Vec.Select(paid > amountOut, Trader.Cash[i] * part / (paid - amountOut), earlierBlocks);
-        var byTokens = Vec.Select(tokens < 0, Trader.Inventory[i] * part / -tokens, earlierBlocks);
-        var times = Vec.Where(acts, Vec.Min(earlierBlocks, Vec.Min(byCash, byTokens)));
-        paid = times * paid;
-        amountOut = times * amountOut;
-        tokens = times * tokens;
+        var share = earlierBlocks / (earlierBlocks + 1);
+        var cashLimit = Vec.Select(paid > amountOut, Trader.Cash[i] * share / (paid - amountOut), earlierBlocks);
+        var tokenLimit = Vec.Select(tokens < 0, Trader.Inventory[i] * share / -tokens, earlierBlocks);
+        var pushes = Vec.Where(acts, Vec.Min(earlierBlocks, Vec.Min(cashLimit, tokenLimit)));
+        paid = pushes * paid;
+        amountOut = pushes * amountOut;
+        tokens = pushes * tokens;
         Trader.Cash[i] = Vec.Max(Trader.Cash[i] + amountOut - paid, 0);
         Trader.Inventory[i] = Vec.Max(Trader.Inventory[i] + tokens, 0);
         Trader.Paid[i] += paid;
@@ -317,12 +323,12 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     /// </summary>
     private void Push(int i, Vec price, Mask acts, in VenueDepth venue, out Vec spent, out Vec sold)
     {
-        spent = sold = 0;
-        if (isUp)
+        spent = 0;
+        sold = 0;
+        if (isUpward)
         {
             var requiredQuote = venue.QuoteToRaise(price, SpotMultiple[i]);
-            spent = Vec.Where(
-                acts, Vec.Min(requiredQuote, Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0)));
+            spent = Vec.Where(acts, Vec.Min(requiredQuote, CashAfterGas(i)));
             return;
         }
 
@@ -338,10 +344,10 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
     {
         var spot = venue.AfterArbitrage(price);
         Vec impact = p.UnwindImpact;
-        if (isUp)
+        if (isUpward)
         {
-            var maxSale = venue.BaseToLower(
-                price, Vec.Select(HasNoArbitrage(i), Vec.Max(impact, 1 - price / spot), impact));
+            var maxFall = Vec.Select(HasNoArbitrage(i), Vec.Max(impact, 1 - price / spot), impact);
+            var maxSale = venue.BaseToLower(price, maxFall);
             sold += Vec.Where(acts, Vec.Min(Trader.Inventory[i], maxSale));
             return;
         }
@@ -351,11 +357,11 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUp, st
         highest = Vec.Select(HasNoArbitrage(i), Vec.Max(highest, price), highest);
         var tokensToBuy = Vec.Max(TokenShortfall(i) - Trader.Sales.Open[i] - Trader.Purchases.Open[i] / price, 0);
         var requiredQuote = tokensToBuy * highest / (1 - Trader.Sales.Fee[i]);
-        var maxSpend = Vec.Min(
-            venue.QuoteToRaise(price, highest / price), Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0));
+        var maxSpend = Vec.Min(venue.QuoteToRaise(price, highest / price), CashAfterGas(i));
         spent += Vec.Where(acts, Vec.Min(requiredQuote, maxSpend));
     }
 
+    private Vec CashAfterGas(int i) => Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0);
     /// <summary>Returns the number of initial tokens that the attacker no longer holds.</summary>
     private Vec TokenShortfall(int i) => Vec.Max(InitialInventory[i] - Trader.Inventory[i], 0);
 

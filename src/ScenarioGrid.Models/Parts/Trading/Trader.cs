@@ -37,8 +37,10 @@ public sealed class Trader(string slot) : Part
     /// <summary>Sets the initial balances.</summary>
     public void Start(int i, Vec cash, Vec tokens)
     {
-        Cash[i] = TotalCash[i] = cash;
-        Inventory[i] = TotalTokens[i] = tokens;
+        Cash[i] = cash;
+        TotalCash[i] = cash;
+        Inventory[i] = tokens;
+        TotalTokens[i] = tokens;
     }
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>

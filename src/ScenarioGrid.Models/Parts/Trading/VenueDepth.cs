@@ -5,22 +5,23 @@ using ScenarioGrid.Models.Formulas.Security;
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>
-/// The amounts needed to move a venue's spot price against arbitrageurs, for one vector of paths. They are computed
-/// from the reserves of a constant-product pool, and from the depth ladders of any other venue.
+/// The amounts needed to move a venue's spot price against arbitrageurs, for one vector of paths. For a
+/// constant-product pool, they are computed from the reserves. Any other venue publishes depth ladders, which list the
+/// input that moves its price by each of a fixed set of distances.
 /// </summary>
 public readonly ref struct VenueDepth
 {
     /// <summary>Number of vectors of scratch memory needed for a venue with ladders.</summary>
     public const int MemorySize = 2 * LiquidityLadder.ExtendedMemorySize;
 
-    private readonly Vec _x;
-    private readonly Vec _y;
+    private readonly Vec _baseReserve;
+    private readonly Vec _quoteReserve;
     private readonly Vec _gamma;
     private readonly Vec _spot;
     private readonly Mask _isLadder;
     private readonly Mask _hasNoArbitrage;
-    private readonly LiquidityLadder _sell;
-    private readonly LiquidityLadder _buy;
+    private readonly LiquidityLadder _sellLadder;
+    private readonly LiquidityLadder _buyLadder;
 
     /// <summary>
     /// Reads the venue that the orders are sent to. <paramref name="hasNoArbitrage"/> marks the paths without
@@ -28,16 +29,18 @@ public readonly ref struct VenueDepth
     /// </summary>
     public VenueDepth(Orders<Token> sales, Orders<Usd> purchases, Mask hasNoArbitrage, int i, Span<Vec> memory)
     {
-        _x = sales.Reserve[i];
-        _y = purchases.Reserve[i];
+        _baseReserve = sales.Reserve[i];
+        _quoteReserve = purchases.Reserve[i];
         _gamma = 1 - sales.Fee[i];
         _spot = sales.Spot[i];
         _isLadder = sales.HasLadder[i];
         _hasNoArbitrage = hasNoArbitrage;
         if (_isLadder.Any)
         {
-            _sell = new(memory[..LiquidityLadder.ExtendedMemorySize], isSell: true, _spot, sales.Depths, i);
-            _buy = new(memory[LiquidityLadder.ExtendedMemorySize..], isSell: false, _spot, purchases.Depths, i);
+            var sellMemory = memory[..LiquidityLadder.ExtendedMemorySize];
+            var buyMemory = memory[LiquidityLadder.ExtendedMemorySize..];
+            _sellLadder = new(sellMemory, isSell: true, _spot, sales.Depths, i);
+            _buyLadder = new(buyMemory, isSell: false, _spot, purchases.Depths, i);
         }
     }
 
@@ -50,10 +53,10 @@ public readonly ref struct VenueDepth
         var isUp = multiple >= 1;
 
         // Use the quote reserve at the fair price, which differs from the actual reserve during an attack.
-        var y = Vec.Sqrt(_x * _y * price);
-        var quote = y * Vec.Abs(root - 1);
-        var tokenValue = y * Vec.Abs(1 - 1 / root);
-        var loss = ManipulationLoss.PerBlock(y, multiple);
+        var fairQuoteReserve = Vec.Sqrt(_baseReserve * _quoteReserve * price);
+        var quote = fairQuoteReserve * Vec.Abs(root - 1);
+        var tokenValue = fairQuoteReserve * Vec.Abs(1 - 1 / root);
+        var loss = ManipulationLoss.PerBlock(fairQuoteReserve, multiple);
         if (_isLadder.Any)
         {
             var target = price * multiple;
@@ -73,11 +76,12 @@ public readonly ref struct VenueDepth
     /// </summary>
     public Vec QuoteToRaise(Vec price, Vec multiple)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
-        var x = _x + (trade.BaseIn - trade.BaseOut);
-        var y = _y + (trade.QuoteIn - trade.QuoteOut);
-        var quoteIn = ConstantProduct.InputToMultiple(y, multiple * price * x / y, _gamma);
-        return _isLadder.None ? quoteIn
+        var trade = ConstantProduct.ArbitrageTo(_baseReserve, _quoteReserve, _gamma, ArbitrageTarget(price));
+        var baseAfter = _baseReserve + (trade.BaseIn - trade.BaseOut);
+        var quoteAfter = _quoteReserve + (trade.QuoteIn - trade.QuoteOut);
+        var quoteIn = ConstantProduct.InputToMultiple(quoteAfter, multiple * price * baseAfter / quoteAfter, _gamma);
+        return _isLadder.None
+            ? quoteIn
             : Vec.Select(_isLadder, Between(AfterArbitrage(price), price * multiple).Quote / _gamma, quoteIn);
     }
 
@@ -86,9 +90,9 @@ public readonly ref struct VenueDepth
     /// </summary>
     public Vec BaseToLower(Vec price, Vec fall)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
-        var x = _x + (trade.BaseIn - trade.BaseOut);
-        var baseIn = ConstantProduct.InputToMultiple(x, 1 / (1 - fall), _gamma);
+        var trade = ConstantProduct.ArbitrageTo(_baseReserve, _quoteReserve, _gamma, ArbitrageTarget(price));
+        var baseAfter = _baseReserve + (trade.BaseIn - trade.BaseOut);
+        var baseIn = ConstantProduct.InputToMultiple(baseAfter, 1 / (1 - fall), _gamma);
         if (_isLadder.None)
         {
             return baseIn;
@@ -101,29 +105,29 @@ public readonly ref struct VenueDepth
     /// <summary>Returns the arbitrage trade that brings a raised spot price back to the fair price.</summary>
     public (Vec BaseIn, Vec QuoteOut) SellTo(Vec price)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
+        var trade = ConstantProduct.ArbitrageTo(_baseReserve, _quoteReserve, _gamma, ArbitrageTarget(price));
         if (_isLadder.None)
         {
             return (trade.BaseIn, trade.QuoteOut);
         }
 
-        var net = _sell.InputUntilPrice(price / _gamma);
+        var net = _sellLadder.InputUntilPrice(price / _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.BaseIn),
-            Vec.Select(_isLadder, _sell.AmountOut(net), trade.QuoteOut));
+            Vec.Select(_isLadder, _sellLadder.AmountOut(net), trade.QuoteOut));
     }
 
     /// <summary>Returns the arbitrage trade that brings a lowered spot price back to the fair price.</summary>
     public (Vec QuoteIn, Vec BaseOut) BuyTo(Vec price)
     {
-        var trade = ConstantProduct.ArbitrageTo(_x, _y, _gamma, ArbitrageTarget(price));
+        var trade = ConstantProduct.ArbitrageTo(_baseReserve, _quoteReserve, _gamma, ArbitrageTarget(price));
         if (_isLadder.None)
         {
             return (trade.QuoteIn, trade.BaseOut);
         }
 
-        var net = _buy.InputUntilPrice(price * _gamma);
+        var net = _buyLadder.InputUntilPrice(price * _gamma);
         return (Vec.Select(_isLadder, net / _gamma, trade.QuoteIn),
-            Vec.Select(_isLadder, _buy.AmountOut(net), trade.BaseOut));
+            Vec.Select(_isLadder, _buyLadder.AmountOut(net), trade.BaseOut));
     }
 
     /// <summary>
@@ -156,9 +160,9 @@ public readonly ref struct VenueDepth
     {
         var above = Vec.Max(price, _spot);
         var below = Vec.Min(price, _spot);
-        var quoteIn = _buy.InputUntilPrice(above);
-        var baseIn = _sell.InputUntilPrice(below);
-        return (quoteIn - _sell.AmountOut(baseIn), _buy.AmountOut(quoteIn) - baseIn);
+        var quoteIn = _buyLadder.InputUntilPrice(above);
+        var baseIn = _sellLadder.InputUntilPrice(below);
+        return (quoteIn - _sellLadder.AmountOut(baseIn), _buyLadder.AmountOut(quoteIn) - baseIn);
     }
 }
 

@@ -9,9 +9,10 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Depths are net of the fee and are measured from the spot price at the end of the tick. Liquidity is assumed to be
-/// constant between two ladder points (see <see cref="LiquidityLadder"/>). All senders get the same fill ratio and the
-/// same average price (see <see cref="OrderFill"/>).
+/// A venue publishes its liquidity as a depth ladder, which lists the input that moves the price by each of a fixed set
+/// of distances (see <see cref="LiquidityLadder"/>). Depths are net of the fee and are measured from the spot price at
+/// the end of the tick. Liquidity is assumed to be constant between two points of the ladder. All senders get the same
+/// fill ratio and the same average price (see <see cref="OrderFill"/>).
 /// </para>
 /// </remarks>
 /// <param name="isLadder">
@@ -109,8 +110,10 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// </summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Output<Count>(arbitrageLag);
 
-    /// <summary>True if the depth is given by the ladder, false if by the reserves of a constant-product
-    /// pool.</summary>
+    /// <summary>
+    /// True if sellDepths and buyDepths describe the liquidity, and false if the reserves of a constant-product pool
+    /// do.
+    /// </summary>
     public FlagLane HasLadder { get; } = FlagLane.Output(isLadder);
 
     /// <summary>
@@ -182,7 +185,13 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     {
         if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)
         {
-            SoldBase[i] = Proceeds[i] = SpentQuote[i] = BoughtBase[i] = SellFill[i] = BuyFill[i] = Slippage[i] = 0;
+            SoldBase[i] = 0;
+            Proceeds[i] = 0;
+            SpentQuote[i] = 0;
+            BoughtBase[i] = 0;
+            SellFill[i] = 0;
+            BuyFill[i] = 0;
+            Slippage[i] = 0;
             (AverageSellPrice[i], AverageBuyPrice[i]) = best;
             return 0;
         }

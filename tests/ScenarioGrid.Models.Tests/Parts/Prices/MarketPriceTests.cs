@@ -9,12 +9,12 @@ public class MarketPriceTests
     [Fact]
     public void A_shift_moves_the_price_and_is_fully_reversed_when_it_ends()
     {
-        var (market, harness) = Run(WithJumps, 3, 8, 3600);
-        var (plain, _) = Run(WithJumps, 5, 8, 3600);
+        var (market, harness) = Run(WithJumps, ticks: 3, paths: 8, seconds: 3600);
+        var (plain, _) = Run(WithJumps, ticks: 5, paths: 8, seconds: 3600);
 
         harness.Set(market.MarketPrice.LogShift, -Math.Log(2))
             .Step(1, t => Draw(market.MarketPrice.Normal, harness, t));
-        var (during, _) = Run(WithJumps, 4, 8, 3600);
+        var (during, _) = Run(WithJumps, ticks: 4, paths: 8, seconds: 3600);
         for (var path = 0; path < 8; path++)
         {
             Assert.Equal(during.MarketPrice.Price.Span[path] / 2, market.MarketPrice.Price.Span[path], 1e-12 * 100);
@@ -36,8 +36,10 @@ public class MarketPriceTests
             new Harness(market, paths: 100_000, seconds: Day).Start().Set(market.MarketPrice.VolatilityMultiple, 3);
         harness.Step(1, t => Draw(market.MarketPrice.Normal, harness, t));
 
-        var own = MertonCumulants.Compute(9.0 / 365, 0, 0.7, 12, -0.03, 0.07);
-        var systemic = MertonCumulants.Compute(9.0 / 365, 0, 0, 10, -0.05, 0.08);
+        var own = MertonCumulants.Compute(
+            years: 9.0 / 365, drift: 0, volatility: 0.7, intensity: 12, mean: -0.03, deviation: 0.07);
+        var systemic = MertonCumulants.Compute(
+            years: 9.0 / 365, drift: 0, volatility: 0, intensity: 10, mean: -0.05, deviation: 0.08);
         AssertCumulants(market, [own.First + systemic.First, own.Second + systemic.Second, own.Third + systemic.Third,
             own.Fourth + systemic.Fourth]);
     }

@@ -37,8 +37,8 @@ public class OracleAnswerTests
             Answer = new() { FalseLimit = new(0.1) },
         });
         var harness = new Harness(oracle);
-        harness.Set(oracle.PoolObservations.VenueSpot, 100).Set(oracle.PoolObservations.MarketPrice,
-            100).Set(oracle.PoolObservations.ChainIsUp, 1).Start().Step();
+        harness.Set(oracle.PoolObservations.VenueSpot, 100).Set(oracle.PoolObservations.MarketPrice, 100);
+        harness.Set(oracle.PoolObservations.ChainIsUp, 1).Start().Step();
         (double, double, double) Measures() =>
             (oracle.OracleAnswer.FalseShare.Span[0], oracle.OracleAnswer.FrozenTime.Span[0],
                 oracle.OracleAnswer.StaleTime.Span[0]);

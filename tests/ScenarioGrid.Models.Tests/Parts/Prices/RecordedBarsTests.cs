@@ -13,7 +13,7 @@ public class RecordedBarsTests
     {
         var closes = new PriceSeries(3600, [0.02, -0.02, 0.02, -0.02], null, null);
         var market = new ReplayMarket(new()) { Series = closes };
-        var run = new Harness(market, 20_000, 900, 16).Start();
+        var run = new Harness(market, paths: 20_000, seconds: 900, 16).Start();
         run.Step(2, tick => BarRuns.Draw(market, run));
         var logs = market.MarketPrice.Price.Span.ToArray().Select(x => Math.Log(x / 2000)).ToArray();
         var mean = logs.Average();
@@ -28,7 +28,7 @@ public class RecordedBarsTests
     public void The_initial_volatility_is_that_of_the_series()
     {
         var market = new ReplayMarket(new()) { Series = Bars };
-        new Harness(market, 8, 3600).Start();
+        new Harness(market, paths: 8, seconds: 3600).Start();
         Assert.Equal(Math.Sqrt(Bars.MeanSquare * 8760), market.MarketPrice.Volatility.Span[0], 1e-12);
     }
 }

@@ -18,7 +18,7 @@ public class StochasticVarianceTests
             MarketRig.Run(market, 10, 30_000, 86_400, (m, h) => h.Set(m.MarketPrice.VolatilityMultiple, multiple));
 
             var variances = variance.SpotVariance.Span.ToArray();
-            var mean = HestonVariance.Mean(10.0 / 365, 0.64, 3, 0.7);
+            var mean = HestonVariance.Mean(years: 10.0 / 365, variance: 0.64, reversion: 3, mean: 0.7);
             MarketRig.AssertMean(mean, variances);
             MarketRig.AssertMean(HestonVariance.Variance(10.0 / 365, 0.64, 3, 0.7, 1.5),
                 [.. variances.Select(v => (v - mean) * (v - mean))]);
@@ -30,7 +30,7 @@ public class StochasticVarianceTests
     public void The_process_starts_at_the_initial_variance(string kind)
     {
         var (market, variance) = Make(kind);
-        MarketRig.Run(market, 0, 8, 12);
+        MarketRig.Run(market, ticks: 0, paths: 8, seconds: 12);
 
         Assert.Equal(0.64, variance.SpotVariance.Span[0]);
         Assert.InRange(market.MarketPrice.Volatility.Span[0], 0.8, 0.85);

@@ -29,16 +29,15 @@ public class MergedVenuesTests
         var (router, harness) = Make(NoSlippageLimit, (1000, 2e6, 0), (250, 5e5, 0));
         harness.Step();
         Assert.Equal((0, 0), (Value(router.MergedVenues.HasLadder), SellDepthAt100Bps(router)));
-        SetLadder(router, harness, 1, 250, 0);
+        SetLadder(router, harness, 1, baseReserve: 250, multiple: 0);
         harness.Step();
         Assert.Equal(1, Value(router.MergedVenues.HasLadder));
         Assert.Equal(2000, Value(router.MergedVenues.Spot), 1e-9);
         for (var point = 0; point < LiquidityLadder.Bins; point++)
         {
-            Assert.Equal(1250 * (LiquidityLadder.SellRoots[point] - 1), router.MergedVenues.SellDepths.Row(point)[0],
-                1e-9);
-            Assert.Equal(2.5e6 * (LiquidityLadder.BuyRoots[point] - 1), router.MergedVenues.BuyDepths.Row(point)[0],
-                1e-6);
+            var merged = router.MergedVenues;
+            Assert.Equal(1250 * (LiquidityLadder.SellRoots[point] - 1), merged.SellDepths.Row(point)[0], 1e-9);
+            Assert.Equal(2.5e6 * (LiquidityLadder.BuyRoots[point] - 1), merged.BuyDepths.Row(point)[0], 1e-6);
         }
     }
 }

@@ -45,7 +45,7 @@ public class RoutedOrdersTests
         harness.Set(router.RoutedOrders.Sell, 50).Step().Set(router.RoutedOrders.Sell, 0);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 0.4);
+            Fill(router, harness, v, share: 0.4);
         }
 
         harness.Step();

@@ -39,7 +39,7 @@ public class RoutingPolicyTests
     {
         var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.DepthWeighted }, (1000, 2e6, 0),
             (1000, 2e6, 0));
-        SetLadder(router, harness, 1, 1000, 20);
+        SetLadder(router, harness, 1, baseReserve: 1000, multiple: 20);
         harness.Set(router.RoutedOrders.Sell, 21).Step();
         Assert.Equal([1, 20], Legs(router).Select(leg => Math.Round(leg, 9)));
     }
@@ -54,10 +54,10 @@ public class RoutingPolicyTests
 
         // At 100 % volatility, the mean absolute move in one hour is sqrt(1/8760) sqrt(2/pi) = 0.85 %.
         harness.Set(router.RoutingPolicy.Volatility[0], 1).Set(router.RoutingPolicy.Delay[0], 3600).Step();
-        var late = Value(router.Sales.Order[0]);
-        var prompt = Value(router.Sales.Order[1]);
-        var keep = 1 - Math.Sqrt(2 / Math.PI / 8760);
-        Assert.Equal(keep / Math.Pow(1000 + late, 2), 1 / Math.Pow(1000 + prompt, 2), 1e-12);
+        var slowLeg = Value(router.Sales.Order[0]);
+        var fastLeg = Value(router.Sales.Order[1]);
+        var priceFactor = 1 - Math.Sqrt(2 / Math.PI / 8760);
+        Assert.Equal(priceFactor / Math.Pow(1000 + slowLeg, 2), 1 / Math.Pow(1000 + fastLeg, 2), 1e-12);
         harness.Set(router.RoutingPolicy.GasPrice[0], 1e5).Set(router.RoutingPolicy.NativePrice[0], 2000).Step();
         Assert.Equal(0, Value(router.Sales.Order[0]));
     }
@@ -91,7 +91,7 @@ public class RoutingPolicyTests
     {
         var (router, harness) = Make(NoSlippageLimit);
         Vec[] scratch = new Vec[3 * OptimalSplit.ScratchPerVenue];
-        double Paid(params int[] venues)
+        double Proceeds(params int[] venues)
         {
             var split = new OptimalSplit(3, scratch);
             for (var v = 0; v < 3; v++)
@@ -104,7 +104,7 @@ public class RoutingPolicyTests
             return split.TotalOut()[0];
         }
 
-        var benefit = Paid(0, 1, 2) - Paid(0, 1);
+        var benefit = Proceeds(0, 1, 2) - Proceeds(0, 1);
         var gasCost = router.RoutingPolicy.GasCost;
         var breakEven = benefit / 2000 / 120_000 * 1e9;
         harness.Set(gasCost.NativePrice, 2000).Set(gasCost.GasPrice, 0.99 * breakEven);
@@ -112,7 +112,7 @@ public class RoutingPolicyTests
         Assert.Equal(2.59325110387179, Value(router.Sales.Order[2]), 1e-11);
         for (var v = 0; v < 3; v++)
         {
-            Fill(router, harness, v, 1);
+            Fill(router, harness, v, share: 1);
         }
 
         harness.Set(gasCost.GasPrice, 1.01 * breakEven).Set(router.RoutedOrders.Sell, 50).Step();

@@ -24,11 +24,11 @@ public class VenueLegsTests
         Assert.Equal((2000, 1), TotalFilled(legs));
     }
 
-    private static (double Given, double Got) TotalFilled<TInput>(VenueLegs<TInput> legs)
+    private static (double AmountIn, double AmountOut) TotalFilled<TInput>(VenueLegs<TInput> legs)
         where TInput : IUnit
     {
         var filled = Enumerable.Range(0, legs.Order.Count).Select(v => legs.Filled(v, 0)).ToArray();
-        return (filled.Sum(f => f.Given[0]), filled.Sum(f => f.Got[0]));
+        return (filled.Sum(leg => leg.AmountIn[0]), filled.Sum(leg => leg.AmountOut[0]));
     }
 
     private sealed class Sender : Component

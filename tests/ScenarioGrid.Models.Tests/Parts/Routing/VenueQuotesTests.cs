@@ -14,8 +14,8 @@ public class VenueQuotesTests
         harness.Set(router.Venues.Quote[1], 5e5);
         for (var tick = 1; tick < 6; tick++)
         {
-            Fill(router, harness, 0, 1);
-            Fill(router, harness, 1, 1);
+            Fill(router, harness, 0, share: 1);
+            Fill(router, harness, 1, share: 1);
             harness.Step();
             Assert.Equal(tick < 4, Value(router.Sales.Order[1]) > 0);
             Assert.Equal(tick < 4, Value(router.Regret) > 0.1);
@@ -31,7 +31,7 @@ public class VenueQuotesTests
             var (ladders, second) = Make(NoSlippageLimit with { Policy = policy });
             for (var v = 0; v < 3; v++)
             {
-                SetLadder(ladders, second, v, ThreePools[v].Base, 0);
+                SetLadder(ladders, second, v, ThreePools[v].Base, multiple: 0);
             }
 
             first.Set(pools.RoutedOrders.Sell, 50).Set(pools.RoutedOrders.Buy, 7e4).Step();
@@ -47,8 +47,8 @@ public class VenueQuotesTests
         var (router, harness) = Make(NoSlippageLimit with { Capacity = new(40_000) });
         for (var v = 0; v < 3; v++)
         {
-            harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base).Set(
-                router.Venues.Inclusion[v], 1);
+            harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base);
+            harness.Set(router.Venues.Inclusion[v], 1);
         }
 
         harness.Set(router.RoutedOrders.Sell, 50).Step();

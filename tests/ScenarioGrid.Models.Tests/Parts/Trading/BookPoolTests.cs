@@ -63,7 +63,7 @@ public class BookPoolTests
             var (venue, harness) = Make(p);
             harness.Set(venue.VenuePorts.MarketPrice, 1.02 * Price).Step();
             spot = Value(venue.VenuePorts.Spot);
-            harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.Sell, 10).Step();
+            harness.DisableArbitrage(venue).Set(venue.VenuePorts.Sell, 10).Step();
             return Value(venue.VenuePorts.AverageSellPrice);
         }
     }
@@ -71,8 +71,8 @@ public class BookPoolTests
     [Fact]
     public void Rarely_refreshed_orders_earn_less_in_fees()
     {
-        var (slow, first) = Make(Slow(3600));
-        var (fast, second) = Make(Slow(12));
+        var (slow, first) = Make(WithRefresh(3600));
+        var (fast, second) = Make(WithRefresh(12));
         double slowFees = 0;
         double fastFees = 0;
         for (var tick = 0; tick < 200; tick++)
@@ -86,7 +86,7 @@ public class BookPoolTests
 
         Assert.InRange(slowFees, 1, 0.5 * fastFees);
 
-        static Parameters Slow(double refresh) => Posted with { AmmCapital = new(1), AmmRefresh = new(refresh) };
+        static Parameters WithRefresh(double refresh) => Posted with { AmmCapital = new(1), AmmRefresh = new(refresh) };
     }
 
     [Fact]
@@ -94,16 +94,17 @@ public class BookPoolTests
     {
         var p = Posted with { AmmCapital = new(1), AmmOrders = new(8), AmmRefresh = new(36) };
         var (venue, harness) = Make(p);
-        harness.Set(venue.ArbitrageOff(), 1e9).Set(venue.VenuePorts.Sell, 1e6).Step();
-        var all = 12_500 * (Math.Pow(1.001, 4) - 1) / 0.9995;
-        Assert.Equal(all, Value(venue.VenuePorts.SoldBase), 1e-6);
+        harness.DisableArbitrage(venue).Set(venue.VenuePorts.Sell, 1e6).Step();
+        // Eight orders 10 bps apart span a price factor of 1.001^8, which changes the reserve by its square root.
+        var bidCapacity = 12_500 * (Math.Pow(1.001, 4) - 1) / 0.9995;
+        Assert.Equal(bidCapacity, Value(venue.VenuePorts.SoldBase), 1e-6);
         Assert.Equal(12, Value(venue.OrderBook.TimeWithoutQuotes));
         harness.Step();
         Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         harness.Step();
         Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         harness.Step();
-        Assert.Equal(all * Math.Pow(1.001, 4), Value(venue.VenuePorts.SoldBase), 1e-6);
+        Assert.Equal(bidCapacity * Math.Pow(1.001, 4), Value(venue.VenuePorts.SoldBase), 1e-6);
     }
 
     [Fact]

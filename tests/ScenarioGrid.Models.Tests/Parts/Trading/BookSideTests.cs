@@ -5,6 +5,10 @@ using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
 /// <summary>Tests of execution, replenishment and sniping, in levels mode and in shape mode.</summary>
+/// <remarks>
+/// Rows 1, 2 and 4 of the published depths are those within 0.5 %, 1 % and 10 % of the spot price. The default
+/// half-spread is 0.0001.
+/// </remarks>
 public class BookSideTests
 {
     /// <summary>Base on each side of the book in calm markets.</summary>
@@ -15,7 +19,7 @@ public class BookSideTests
         Mode = BookMode.Shape, MakerLatency = new(0),
     };
 
-    private static readonly double PriceRange = QuoteGrid.Distance(0.0001, 0.1, 32);
+    private static readonly double PriceRange = QuoteGrid.Distance(tick: 0.0001, growth: 0.1, level: 32);
 
     [Fact]
     public void An_order_consumes_the_levels_in_price_order() => Gen.Double[1, 12_000].Sample(sell =>
@@ -34,7 +38,7 @@ public class BookSideTests
     public void Cumulative_depth_follows_the_power_law()
     {
         var (venue, _) = Make(Quiet with { HalfSpread = new(0), MakerLatency = new(0) });
-        var priceRange = QuoteGrid.Distance(0.0001, 0.1, 32);
+        var priceRange = QuoteGrid.Distance(tick: 0.0001, growth: 0.1, level: 32);
         foreach (var (row, move) in new[] { (1, 0.005), (2, 0.01) })
         {
             // The level spacing grows by 10 %, so the depth exceeds the power law by at most one grid step.

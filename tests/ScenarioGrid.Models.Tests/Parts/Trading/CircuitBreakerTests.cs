@@ -77,16 +77,17 @@ public class CircuitBreakerTests
                 BreakerThreshold = new(Threshold), BreakerWindow = new(window * seconds), HaltTime = new(0.5 * seconds),
             });
             var harness = new Harness(host, seconds: seconds).Start();
-            double[] last = [.. Enumerable.Repeat(host.Price, window)];
+            double[] history = [.. Enumerable.Repeat(host.Price, window)];
             var isHalted = false;
             foreach (var move in moves)
             {
                 host.Price *= Math.Exp(move);
                 harness.Step();
                 var wasHalted = isHalted;
-                isHalted = !isHalted && Math.Abs(Math.Log(host.Price / last[0])) > Threshold;
-                last = wasHalted || isHalted
-                    ? [.. Enumerable.Repeat(host.Price, window)] : [.. last.Skip(1), host.Price];
+                isHalted = !isHalted && Math.Abs(Math.Log(host.Price / history[0])) > Threshold;
+                history = wasHalted || isHalted
+                    ? [.. Enumerable.Repeat(host.Price, window)]
+                    : [.. history.Skip(1), host.Price];
                 Assert.Equal(isHalted, Value(host.CircuitBreaker.HaltTimeRemaining) > 0);
             }
         });
@@ -102,6 +103,6 @@ public class CircuitBreakerTests
         protected override void BeginTick(in Tick tick) => CircuitBreaker.Begin(tick);
 
         protected override void Step(in Tick tick, int i) =>
-            CircuitBreaker.Observe(tick, i, Price, Price, Vec.Zero < 1);
+            CircuitBreaker.Observe(tick, i, Price, market: Price, isUp: true);
     }
 }

@@ -32,8 +32,7 @@ public class EffectiveSpreadsTests
         double[] orderSizes = [2, 50, 2000];
         harness.Step(30, tick => harness.Set(venue.VenuePorts.Sell, orderSizes[tick % 3]));
         var small = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadSmall);
-        var medium =
-            Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium);
+        var medium = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadMedium);
         var large = Value(venue.OrderBook.EffectiveSpreads.EffectiveHalfSpreadLarge);
         Assert.True(0.0001 <= small && small < medium && medium < large);
     }

@@ -47,11 +47,11 @@ public class IPoolCurveTests
                     Value(venue.VenuePorts.Fees) / scale);
             }
 
-            var one = Run(1);
-            var many = Run(factor);
-            Assert.Equal(one.Average, many.Average, 1e-9 * one.Average);
-            Assert.Equal(one.Spot, many.Spot, 1e-9 * one.Spot);
-            Assert.Equal(one.Fees, many.Fees, 1e-7 * one.Fees + 1e-9);
+            var original = Run(1);
+            var scaled = Run(factor);
+            Assert.Equal(original.Average, scaled.Average, 1e-9 * original.Average);
+            Assert.Equal(original.Spot, scaled.Spot, 1e-9 * original.Spot);
+            Assert.Equal(original.Fees, scaled.Fees, 1e-7 * original.Fees + 1e-9);
         }, iter: 50);
 
     [Theory]
@@ -63,15 +63,16 @@ public class IPoolCurveTests
             {
                 var (venue, harness) = Make(curve, new() { Liquidity = new(1e8 * scale) }, price: Price * scale);
                 harness.Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.MarketPrice, Price * scale * move).Step();
-                return [.. new Lane[] { venue.VenuePorts.Proceeds, venue.VenuePorts.Spot, venue.VenuePorts.ReserveQuote,
-                    venue.Pool().Tvl,
-                    venue.Pool().LossVersusRebalancing }.Select(l => Value(l) / scale),
-                        Value(venue.VenuePorts.ReserveBase)];
+                var ports = venue.VenuePorts;
+                var pool = venue.Pool();
+                Lane[] dollarLanes =
+                    [ports.Proceeds, ports.Spot, ports.ReserveQuote, pool.Tvl, pool.LossVersusRebalancing];
+                return [.. dollarLanes.Select(lane => Value(lane) / scale), Value(ports.ReserveBase)];
             }
 
-            foreach (var (one, other) in Run(1).Zip(Run(factor)))
+            foreach (var (original, other) in Run(1).Zip(Run(factor)))
             {
-                Assert.Equal(one, other, 1e-8 * Math.Abs(one) + 1e-6);
+                Assert.Equal(original, other, 1e-8 * Math.Abs(original) + 1e-6);
             }
         }, iter: 50);
 

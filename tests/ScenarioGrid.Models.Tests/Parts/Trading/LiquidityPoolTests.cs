@@ -16,31 +16,33 @@ public class LiquidityPoolTests
             {
                 var (venue, harness) = Make(curve, new()
                 {
-                    Turnover = new(50), FeeVolatilitySensitivity = new(
-                        2), Breaker = new() { BreakerThreshold = new(0.3) },
+                    Turnover = new(50),
+                    FeeVolatilitySensitivity = new(2),
+                    Breaker = new() { BreakerThreshold = new(0.3) },
                 });
-                var x = Value(venue.VenuePorts.ReserveBase);
-                var y = Value(venue.VenuePorts.ReserveQuote);
+                var baseHeld = Value(venue.VenuePorts.ReserveBase);
+                var quoteHeld = Value(venue.VenuePorts.ReserveQuote);
                 for (var tick = 0; tick < 10; tick++)
                 {
                     harness.Set(venue.VenuePorts.Sell, tick == 3 ? sell : 0);
                     harness.Set(venue.VenuePorts.Buy, tick is 3 or 5 ? buy : 0);
                     harness.Set(venue.VenuePorts.LiquidityMultiple, tick > 4 ? multiple : 1);
                     harness.Set(venue.VenuePorts.MarketPrice, tick > 6 ? Price * move : Price).Step();
-                    var x2 = Value(venue.VenuePorts.ReserveBase);
-                    var y2 = Value(venue.VenuePorts.ReserveQuote);
-                    var (moreBase, moreQuote) = venue is ConcentratedLiquidityVenue c
-                        ? (Value(c.RecentredBase), Value(c.RecentredQuote)) : (0, 0);
-                    AssertFlowsBalance(
-                        x, x2, Value(venue.VenuePorts.BaseIn) + moreBase, Value(venue.VenuePorts.BaseOut));
-                    AssertFlowsBalance(
-                        y, y2, Value(venue.VenuePorts.QuoteIn) + moreQuote, Value(venue.VenuePorts.QuoteOut));
-                    x = x2;
-                    y = y2;
+                    var ports = venue.VenuePorts;
+                    var (recentredBase, recentredQuote) = venue is ConcentratedLiquidityVenue concentrated
+                        ? (Value(concentrated.RecentredBase), Value(concentrated.RecentredQuote))
+                        : (0, 0);
+                    var baseIn = Value(ports.BaseIn) + recentredBase;
+                    var quoteIn = Value(ports.QuoteIn) + recentredQuote;
+                    AssertFlowsBalance(baseHeld, Value(ports.ReserveBase), baseIn, Value(ports.BaseOut));
+                    AssertFlowsBalance(quoteHeld, Value(ports.ReserveQuote), quoteIn, Value(ports.QuoteOut));
+                    baseHeld = Value(ports.ReserveBase);
+                    quoteHeld = Value(ports.ReserveQuote);
 
                     // Only a concentrated-liquidity pool can run out of one of its coins.
-                    Assert.True(x >= 0 && y >= 0 && x + y > 0 && double.IsFinite(x + y));
-                    Assert.True(venue is ConcentratedLiquidityVenue || (x > 0 && y > 0));
+                    Assert.True(baseHeld >= 0 && quoteHeld >= 0);
+                    Assert.True(baseHeld + quoteHeld > 0 && double.IsFinite(baseHeld + quoteHeld));
+                    Assert.True(venue is ConcentratedLiquidityVenue || (baseHeld > 0 && quoteHeld > 0));
                     Assert.InRange(Value(venue.VenuePorts.SoldBase), 0, sell);
                     Assert.InRange(Value(venue.VenuePorts.SpentQuote), 0, buy);
                 }
@@ -95,9 +97,8 @@ public class LiquidityPoolTests
         harness.Set(venue.VenuePorts.ChainIsUp, 0).Set(venue.VenuePorts.MarketPrice, 1000);
         harness.Set(venue.VenuePorts.Sell, 5).Set(venue.VenuePorts.Buy, 5).Step(5);
         Assert.Equal(spot, Value(venue.VenuePorts.Spot));
-        Assert.Equal(
-            0, Value(venue.VenuePorts.IsUp) + Value(venue.VenuePorts.SoldBase) + Value(venue.VenuePorts.SpentQuote)
-            + Value(venue.VenuePorts.Volume));
+        var ports = venue.VenuePorts;
+        Assert.Equal(0, Value(ports.IsUp) + Value(ports.SoldBase) + Value(ports.SpentQuote) + Value(ports.Volume));
     }
 
     [Theory]

@@ -33,15 +33,15 @@ public class MarketMakersTests
     [Fact]
     public void Makers_withdraw_fast_and_come_back_slowly()
     {
+        // Each phase lasts one hour. By default, depth falls at 6 per hour and returns at 0.5 per hour.
         var (venue, harness) = Make(Quiet with { RefillHalfLife = new(0.01) }, seconds: 600);
         harness.Set(venue.VenuePorts.LiquidityMultiple, 0.02).Step(6);
-        Assert.Equal(Math.Exp(Math.Log(0.02) * (1 - Math.Exp(-6))), Value(venue.OrderBook.MarketMakers.DepthMultiple),
-            1e-9);
         var low = Value(venue.OrderBook.MarketMakers.DepthMultiple);
+        Assert.Equal(Math.Exp(Math.Log(0.02) * (1 - Math.Exp(-6))), low, 1e-9);
         harness.Set(venue.VenuePorts.LiquidityMultiple, 1).Step(6);
-        Assert.Equal(Math.Exp(Math.Log(low) * Math.Exp(-0.5)), Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
-        Assert.Equal(Value(venue.OrderBook.MarketMakers.DepthMultiple) * 12_500, venue.VenuePorts.SellDepths.Row(4)[0],
-            1);
+        var recovered = Value(venue.OrderBook.MarketMakers.DepthMultiple);
+        Assert.Equal(Math.Exp(Math.Log(low) * Math.Exp(-0.5)), recovered, 1e-9);
+        Assert.Equal(recovered * 12_500, venue.VenuePorts.SellDepths.Row(4)[0], 1);
     }
 
     [Fact]
@@ -51,9 +51,9 @@ public class MarketMakersTests
         harness.Set(venue.VenuePorts.Sell, 1000).Step();
         Assert.Equal(0, Value(venue.OrderBook.MarketMakers.FlightLoopGain));
         harness.Set(venue.OrderBook.MarketMakers.OnChainShare, 0.5).Step();
-        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), Value(venue.OrderBook.MarketMakers.FlightLoopGain),
-            1e-12);
-        Assert.True(Value(venue.OrderBook.MarketMakers.FlightLoopGain) > 0);
+        var gain = Value(venue.OrderBook.MarketMakers.FlightLoopGain);
+        Assert.Equal(2 * 0.5 * Value(venue.VenuePorts.Slippage), gain, 1e-12);
+        Assert.True(gain > 0);
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public class MarketMakersTests
         Assert.Equal(1, Value(venue.OrderBook.MarketMakers.DepthMultiple), 1e-9);
     }
 
-    // Reference case Hy16: E|gap| = sigma sqrt(latency) sqrt(2/pi) if the latency is much shorter than the tick.
+    // If the latency is much shorter than the tick, the mean loss is volatility * sqrt(latency) * sqrt(2 / pi).
     [Fact]
     public void The_loss_on_stale_quotes_matches_the_closed_form()
     {

@@ -62,10 +62,10 @@ public partial class NoiseTradersTests
     {
         // Over periods much longer than the excitation time, the variance of the count is 1/(1 - 0.6)^2 = 6.25 times
         // that of a Poisson count. The large median caps all trades at the same size, so volume tracks the count.
-        var calm = VolumeMoments(0);
-        var burst = VolumeMoments(0.6);
-        Assert.Equal(calm.Mean, burst.Mean, 4 * Math.Sqrt((calm.Variance + burst.Variance) / 2000));
-        Assert.InRange(burst.Variance / calm.Variance, 3, 7);
+        var poisson = VolumeMoments(0);
+        var excited = VolumeMoments(0.6);
+        Assert.Equal(poisson.Mean, excited.Mean, 4 * Math.Sqrt((poisson.Variance + excited.Variance) / 2000));
+        Assert.InRange(excited.Variance / poisson.Variance, 3, 7);
 
         (double Mean, double Variance) VolumeMoments(double excitation)
         {

@@ -41,8 +41,7 @@ public class OrderBookTests
     {
         var (venue, harness) = Make(Batched);
         var bids = Levels(venue.OrderBook.Bids.Sizes, venue, isAsk: false);
-        var asks =
-            Levels(venue.OrderBook.Asks.Sizes, venue, isAsk: true);
+        var asks = Levels(venue.OrderBook.Asks.Sizes, venue, isAsk: true);
         harness.Set(venue.VenuePorts.Sell, sell).Set(venue.VenuePorts.Buy, buy).Step();
         var price = Value(venue.VenuePorts.AverageSellPrice);
         var auction = BatchAuction.Clear([.. bids, new(1e9, buy / price)], [.. asks, new(1e-9, sell)]);

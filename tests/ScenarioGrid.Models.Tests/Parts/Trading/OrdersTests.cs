@@ -12,7 +12,7 @@ public class OrdersTests
     [Fact]
     public void A_venue_returns_the_unfilled_part_of_an_order()
     {
-        var (sender, harness) = Open(1000);
+        var (sender, harness) = Open(baseReserve: 1000);
         var sales = sender.Sales;
         var purchases = sender.Purchases;
         sales.Send(0, 10);
@@ -27,7 +27,7 @@ public class OrdersTests
     [Fact]
     public void A_router_reports_one_tick_later_and_keeps_unfilled_orders_open()
     {
-        var (sender, harness) = Open(1000);
+        var (sender, harness) = Open(baseReserve: 1000);
         var sales = sender.Sales;
         harness.Set(sales.Latency, 2).Set(sales.Fill, 0.4).Set(sales.AveragePrice, 1990);
         sales.Send(0, 10);
@@ -40,7 +40,7 @@ public class OrdersTests
     [Fact]
     public void Tokens_are_valued_at_the_market_price_if_the_pool_is_exhausted()
     {
-        var (sender, harness) = Open(1000);
+        var (sender, harness) = Open(baseReserve: 1000);
         var sales = sender.Sales;
         harness.Set(sales.Spot, Price).Set(sales.HasLadder, 1).Set(sales.Depths, 5);
         Assert.Equal(Price, sales.ValuationPrice(0, 1500)[0]);
@@ -51,7 +51,7 @@ public class OrdersTests
     [Fact]
     public void Nothing_is_sent_to_a_venue_that_is_down()
     {
-        var (sender, harness) = Open(1000);
+        var (sender, harness) = Open(baseReserve: 1000);
         Assert.Equal(0, sender.Sales.Send(0, -5)[0]);
         harness.Set(sender.Sales.IsUp, 0);
         Assert.Equal(0, sender.Sales.Send(0, 5)[0]);
@@ -65,7 +65,7 @@ public class OrdersTests
     public void The_input_computed_for_a_target_price_moves_the_spot_to_that_price(bool isLadder) =>
         Gen.Double[1.0001, 9].Sample(multiple =>
         {
-            var (sender, _) = Open(1000, isLadder);
+            var (sender, _) = Open(baseReserve: 1000, isLadder);
             var root = Math.Sqrt(multiple);
             var sold = sender.Sales.Send(0, sender.Sales.InputToReach(0, Price / multiple, root));
             var spent = sender.Purchases.Send(0, sender.Purchases.InputToReach(0, Price * multiple, root));
@@ -80,7 +80,7 @@ public class OrdersTests
     [InlineData(true)]
     public void The_ladder_of_a_pool_gives_the_same_output_as_the_pool(bool isLadder)
     {
-        var (sender, _) = Open(1000, isLadder);
+        var (sender, _) = Open(baseReserve: 1000, isLadder);
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
             Assert.Equal(1000, sender.Sales.EquivalentReserve(0, point)[0], 1e-9);
@@ -88,7 +88,7 @@ public class OrdersTests
         }
 
         var ladder = sender.Sales.Ladder(0, new Vec[LiquidityLadder.ExtendedMemorySize]);
-        var paid = ConstantProduct.AmountOut(700, 1000, 1000 * Price, 1)[0];
+        var paid = ConstantProduct.AmountOut(input: 700, reserveIn: 1000, 1000 * Price, gamma: 1)[0];
         Assert.Equal(paid, ladder.AmountOut(700)[0], 1e-9 * paid);
     }
 
@@ -112,7 +112,7 @@ public class OrdersTests
         return (sender, harness);
     }
 
-    private static (double Given, double Got, double Back) FirstPath(OrderSettlement settled) =>
+    private static (double AmountIn, double AmountOut, double Refund) FirstPath(OrderSettlement settled) =>
         (settled.AmountIn[0], settled.AmountOut[0], settled.Refund[0]);
 
     internal sealed class Sender : Component

@@ -5,7 +5,7 @@ using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 
-/// <summary>Tests of the depth ladders and of the liquidity providers' return.</summary>
+/// <summary>Tests of the published depths (the depth ladder) and of the liquidity providers' return.</summary>
 public class PoolReportTests
 {
     [Theory]
@@ -43,7 +43,7 @@ public class PoolReportTests
 
     [Theory]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
-    public void The_curve_port_shows_whether_a_pool_has_a_ladder(string curve) =>
+    public void Every_pool_but_the_constant_product_pool_has_a_ladder(string curve) =>
         Assert.Equal(curve == "constant-product" ? 0 : 1, Value(Make(curve, new()).Venue.VenuePorts.HasLadder));
 
     // With no fee, no gas and arbitrage in every step, the pool loses its loss rate times its value.
@@ -73,7 +73,8 @@ public class PoolReportTests
         static double DepthOf(ConcentratedLiquidityVenue c) =>
             Sell(c, 0) * Price / 1e8 / (1 / Math.Sqrt(1 - 0.001) - 1);
 
-        // Base needed per relative fall of the price in a balanced pool: (Ann/8 + 1/4) times the invariant.
+        // Base needed per relative fall of the price in a balanced pool: (coins * amplification / 8 + 1/4) times the
+        // invariant.
         static double SlopeOf(Venue venue) =>
             (200.0 / 8 + 0.25) * Value(((StableswapVenue)venue).Invariant) / Price;
     }

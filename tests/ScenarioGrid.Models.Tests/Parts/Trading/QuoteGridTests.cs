@@ -26,12 +26,12 @@ public class QuoteGridTests
     public void Depth_shares_sum_to_one_and_follow_the_power_law()
     {
         var grid = new QuoteGrid(Book, isAsk: true);
-        var priceRange = QuoteGrid.Distance(0.001, 0.1, 12);
+        var priceRange = QuoteGrid.Distance(tick: 0.001, growth: 0.1, level: 12);
 
         Assert.Equal(1, grid.Weight[..12].Sum(), 1e-12);
         for (var j = 1; j < 12; j++)
         {
-            var within = QuoteGrid.Distance(0.001, 0.1, j) / priceRange;
+            var within = QuoteGrid.Distance(tick: 0.001, growth: 0.1, j) / priceRange;
             Assert.Equal(within * within, grid.Weight[..j].Sum(), 1e-12);
         }
     }
@@ -48,5 +48,5 @@ public class QuoteGridTests
 
     [Fact]
     public void Levels_are_evenly_spaced_without_growth() =>
-        Assert.Equal(0.005, QuoteGrid.Distance(0.001, 0, 5), 1e-15);
+        Assert.Equal(0.005, QuoteGrid.Distance(tick: 0.001, growth: 0, level: 5), 1e-15);
 }

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Models.Tests.Parts.Trading;
 /// <summary>Tests of an attacker who manipulates a pool's spot price in order to move its oracle.</summary>
 public class SpotManipulationTests
 {
-    // Each arbitraged block at a pool without fees costs y (sqrt(m) - 1)^2 / sqrt(m).
+    // Each arbitraged block at a pool without fees costs quote reserve * (sqrt(m) - 1)^2 / sqrt(m), where m is the
+    // multiple of the spot price. The attack raises a 150-block average by 10 % in 10 blocks.
     [Fact]
     public void The_cost_of_each_arbitraged_block_matches_the_closed_form()
     {
@@ -37,8 +38,8 @@ public class SpotManipulationTests
             TwapOracle.Average.Geometric);
         scene.Step(12);
         Assert.Equal(0, Value(scene.Attack.Cost), 1e-3);
-        Assert.True(Value(scene.Attack.SpotManipulation.Capital) > 0 || Value(
-            scene.Attack.SpotManipulation.Trader.Inventory) < 1e-6);
+        var manipulation = scene.Attack.SpotManipulation;
+        Assert.True(Value(manipulation.Capital) > 0 || Value(manipulation.Trader.Inventory) < 1e-6);
     }
 
     [Fact]
@@ -84,8 +85,8 @@ public class SpotManipulationTests
         Assert.Equal(0, Cost(1), 1e-3);
     }
 
-    // Bentley's formula holds in both directions. A push to a quarter of the price loses R (1/2 + 2 - 2) per block,
-    // where R is the quote reserve.
+    // Bentley's formula holds in both directions. A push to a quarter of the price loses half of the quote reserve per
+    // block.
     [Fact]
     public void The_cost_of_each_block_of_a_downward_push_matches_the_closed_form()
     {
@@ -117,7 +118,7 @@ public class SpotManipulationTests
         {
             var scene = new Scene(
                 Down with { Push = Down.Push with { UnwindImpact = new(0.2) }, Exposure = new(exposure) },
-                    TwapOracle.Average.Geometric, 0.003);
+                    TwapOracle.Average.Geometric, fee: 0.003);
             Assert.Equal(5e5, Value(scene.Attack.SpotManipulation.Trader.Inventory), 1e-6);
             scene.Step(400);
             Assert.Equal((0.0, 0.0), (Value(scene.Attack.SpotManipulation.Trader.Purchases.Order),
@@ -133,7 +134,7 @@ public class SpotManipulationTests
     [InlineData(ArbitrageRegime.Bribe, 1.1)]
     public void The_cost_of_an_attack_does_not_depend_on_the_tick_length(ArbitrageRegime regime, double target)
     {
-        double[] Costs(double seconds)
+        (double Expected, double Actual, double OracleMultiple, double Capital) Costs(double seconds)
         {
             var attack = Unconditional with
             {
@@ -148,18 +149,18 @@ public class SpotManipulationTests
             var oracleMultiple = Value(scene.Oracle.OracleAnswer.Price) / Price;
             var capital = Value(scene.Attack.SpotManipulation.Capital);
             scene.Step(1);
-            return [Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), oracleMultiple, capital];
+            return (Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), oracleMultiple, capital);
         }
 
-        var block = Costs(12);
-        Assert.Equal(target, block[2], 1e-3);
+        var perBlock = Costs(12);
+        Assert.Equal(target, perBlock.OracleMultiple, 1e-3);
         foreach (var seconds in new[] { 60.0, 120 })
         {
-            var actual = Costs(seconds);
-            Assert.Equal(block[0], actual[0], 0.01 * block[0]);
-            Assert.Equal(block[1], actual[1], 0.05 * block[1]);
-            Assert.Equal(target, actual[2], 1e-3);
-            Assert.Equal(block[3], actual[3], 0.1 * block[3]);
+            var costs = Costs(seconds);
+            Assert.Equal(perBlock.Expected, costs.Expected, 0.01 * perBlock.Expected);
+            Assert.Equal(perBlock.Actual, costs.Actual, 0.05 * perBlock.Actual);
+            Assert.Equal(target, costs.OracleMultiple, 1e-3);
+            Assert.Equal(perBlock.Capital, costs.Capital, 0.1 * perBlock.Capital);
         }
     }
 }

@@ -19,7 +19,7 @@ public class VenueDepthTests
     {
         var (sender, _) = OrdersTests.Open(1000, isLadder);
         var venue = new VenueDepth(
-            sender.Sales, sender.Purchases, Vec.Zero > 0, 0, new Vec[VenueDepth.MemorySize]);
+            sender.Sales, sender.Purchases, hasNoArbitrage: false, 0, new Vec[VenueDepth.MemorySize]);
         var up = venue.ComputePush(Price, 4);
         var down = venue.ComputePush(Price, 0.25);
         Assert.Equal([2e6, 1e6, 1e6], new[] { up.In, up.Out, up.Loss }.Select(v => Math.Round(v[0], 3)));
@@ -35,7 +35,7 @@ public class VenueDepthTests
     public void The_spot_moves_to_the_market_price_only_with_arbitrage(bool hasNoArbitrage, double expected)
     {
         var (sender, _) = OrdersTests.Open(1000);
-        var venue = new VenueDepth(sender.Sales, sender.Purchases, Vec.Zero > (hasNoArbitrage ? -1 : 0), 0, default);
+        var venue = new VenueDepth(sender.Sales, sender.Purchases, hasNoArbitrage, 0, memory: default);
         Assert.Equal(expected, venue.AfterArbitrage(2200)[0], 1e-9);
         Assert.Equal(hasNoArbitrage ? 0 : 1, venue.BuyTo(2200).QuoteIn[0] > 0 ? 1 : 0);
     }
@@ -139,16 +139,17 @@ public class VenueDepthTests
         return (attack, harness);
     }
 
-    private static void SetPool(Harness harness, TwapManipulation attack, double x, double y, bool ladder)
+    private static void SetPool(
+        Harness harness, TwapManipulation attack, double baseReserve, double quoteReserve, bool ladder)
     {
-        harness.Set(attack.SpotManipulation.Trader.Sales.Reserve, x).Set(
-            attack.SpotManipulation.Trader.Purchases.Reserve, y)
-            .Set(attack.SpotManipulation.Trader.Sales.Spot, y / x);
-        harness.Set(attack.SpotManipulation.Trader.Sales.HasLadder, ladder ? 1 : 0);
-        for (var k = 0; k < LiquidityLadder.ExtendedBins; k++)
+        var sales = attack.SpotManipulation.Trader.Sales;
+        var purchases = attack.SpotManipulation.Trader.Purchases;
+        harness.Set(sales.Reserve, baseReserve).Set(purchases.Reserve, quoteReserve);
+        harness.Set(sales.Spot, quoteReserve / baseReserve).Set(sales.HasLadder, ladder ? 1 : 0);
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
         {
-            harness.Set(attack.SpotManipulation.Trader.Sales.Depths, k, x * (LiquidityLadder.SellRoots[k] - 1));
-            harness.Set(attack.SpotManipulation.Trader.Purchases.Depths, k, y * (LiquidityLadder.BuyRoots[k] - 1));
+            harness.Set(sales.Depths, point, baseReserve * (LiquidityLadder.SellRoots[point] - 1));
+            harness.Set(purchases.Depths, point, quoteReserve * (LiquidityLadder.BuyRoots[point] - 1));
         }
     }
 }

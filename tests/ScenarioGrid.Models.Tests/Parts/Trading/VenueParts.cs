@@ -8,12 +8,13 @@ internal static class VenueParts
 {
     internal const double Price = 2000;
 
-    internal static readonly ConstantProductVenue.Parameters Quiet = WithoutBackgroundActivity(
-        new ConstantProductVenue.Parameters());
+    internal static readonly ConstantProductVenue.Parameters Quiet =
+        WithoutBackgroundActivity(new ConstantProductVenue.Parameters());
 
     public static TheoryData<string> Curves { get; } =
         ["constant-product", "weighted", "stableswap", "basket", "concentrated", "bell", "moving"];
 
+    /// <summary>The curves that publish their depth at a fixed set of price distances (a depth ladder).</summary>
     public static TheoryData<string> Ladders { get; } = ["weighted", "stableswap", "basket", "concentrated", "bell"];
 
     /// <summary>Returns the pool of a venue that has a single curve.</summary>
@@ -81,13 +82,13 @@ internal static class VenueParts
     /// <summary>
     /// Applies one tick of a driftless random move at the given volatility to the market price of every path.
     /// </summary>
-    internal static void ApplyRandomMove(this Harness harness, VenuePorts exchange, double sigma, double seconds)
+    internal static void ApplyRandomMove(this Harness harness, VenuePorts ports, double sigma, double seconds)
     {
         var stdDev = sigma * Math.Sqrt(seconds / Tick.SecondsPerYear);
         for (var i = 0; i < harness.Tick.Vectors; i++)
         {
-            exchange.MarketPrice[i] = Price
-                * LaneMath.Exp(stdDev * harness.Tick.Normal(99, i) - 0.5 * stdDev * stdDev);
+            var logReturn = stdDev * harness.Tick.Normal(99, i) - 0.5 * stdDev * stdDev;
+            ports.MarketPrice[i] = Price * LaneMath.Exp(logReturn);
         }
     }
 
