@@ -56,7 +56,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// Probability per block that a fixed bid is included. A fixed bid is a multiple of the usual price and does not
     /// follow the market.
     /// </summary>
-    [DisplayName("reachable by fixed bids")]
+    [DisplayName("open to fixed gas bids")]
     [Bounds(0, 1)] public Lane<Fraction> StaticInclusion { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
