@@ -21,10 +21,10 @@ public sealed class ShockSchedule
 
     /// <summary>A shock with its parameters and timing in one cell.</summary>
     public sealed record Entry(
-        Shock Shock, string Target, string StressInput, EffectiveStress Moment, IReadOnlyList<RandomDelay> Jitters)
+        Shock Shock, string Target, string StressInput, EffectiveStress Timing, IReadOnlyList<RandomDelay> Jitters)
     {
         /// <summary>Returns the shock's multiplier or increment at the given time after its onset.</summary>
-        public double At(double seconds) => Shock.ValueAt(seconds / Moment.Scale, Moment.Severity);
+        public double At(double seconds) => Shock.ValueAt(seconds / Timing.Scale, Timing.Severity);
     }
 
     private readonly List<ShockedInput> _inputs = [];
@@ -82,9 +82,9 @@ public sealed class ShockSchedule
                 {
                     ApplyPerPath(entry, tick);
                 }
-                else if (tick.Start >= entry.Moment.Onset)
+                else if (tick.Start >= entry.Timing.Onset)
                 {
-                    ApplyToAllPaths(entry.At(tick.Start - entry.Moment.Onset));
+                    ApplyToAllPaths(entry.At(tick.Start - entry.Timing.Onset));
                 }
             }
         }
@@ -104,7 +104,7 @@ public sealed class ShockSchedule
                 var delay = DrawDelay(entry.Jitters, tick, i);
                 for (var element = 0; element < Vec.Width; element++)
                 {
-                    var elapsed = tick.Start - entry.Moment.Onset - delay[element];
+                    var elapsed = tick.Start - entry.Timing.Onset - delay[element];
                     if (elapsed >= 0)
                     {
                         ref var path = ref input.Span[i * Vec.Width + element];

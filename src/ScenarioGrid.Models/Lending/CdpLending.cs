@@ -233,7 +233,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
         var badDebt = Vec.Where(exhaustsCollateral, liquidatedShare * (position.Debt - maxRepayment));
-        context.Late += Vec.Where(position.IsLiquidatable, maxRepayment - debtRepaid);
+        context.UnliquidatedDebt += Vec.Where(position.IsLiquidatable, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;
         context.Repaid += debtRepaid;

@@ -127,7 +127,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         internal LoanRules Rules => new(1 / MinimumRatio, 1 / MinimumRatio, MinimumRatio - 1, RateCurve.Flat(0))
         {
-            Mints = true,
+            MintsBorrowedToken = true,
         };
 
         /// <inheritdoc/>

@@ -67,7 +67,8 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         };
 
         internal LoanRules Rules =>
-            new(1 / LiquidationRatio, 1 / LiquidationRatio, Penalty, RateCurve.Flat(StabilityFee)) { Mints = true };
+            new(1 / LiquidationRatio, 1 / LiquidationRatio, Penalty,
+                RateCurve.Flat(StabilityFee)) { MintsBorrowedToken = true };
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check() => Loans.Check(1 / LiquidationRatio);

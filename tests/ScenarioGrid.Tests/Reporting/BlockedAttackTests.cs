@@ -50,7 +50,8 @@ public class BlockedAttackTests
     [Fact]
     public void An_attack_that_exceeds_the_horizon_is_reported()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-plan", "scenario.horizon=35m")));
+        var data = new ReportData(
+            CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-plan", "scenario.horizon=35m")));
         Assert.Matches("^pump could not succeed: .*horizon", Assert.Single(GetSentences(data)));
     }
 

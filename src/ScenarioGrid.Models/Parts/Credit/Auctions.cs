@@ -129,13 +129,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     public struct Sale
     {
         /// <summary>Token reserve of the venue.</summary>
-        public Vec X;
+        public Vec BaseReserve;
 
         /// <summary>Dollar reserve of the venue.</summary>
-        public Vec Y;
+        public Vec QuoteReserve;
 
         /// <summary>One minus the venue's fee.</summary>
-        public Vec Gamma;
+        public Vec FeeFactor;
 
         /// <summary>Capital that keepers have left.</summary>
         public Vec Capital;
@@ -304,7 +304,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var canAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i];
         sale = new Sale
         {
-            X = x, Y = y, Gamma = 1 - sales.Fee[i], Capital = capital, Sold = sales.Order[i], CanAct = canAct,
+            BaseReserve = x, QuoteReserve = y, FeeFactor = 1
+                - sales.Fee[i], Capital = capital, Sold = sales.Order[i], CanAct = canAct,
         };
         if (p.Auction == AuctionKind.Flip)
         {
@@ -362,7 +363,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             }
 
             var breakEven = price * (1 + keepers.KeeperMargin + keepers.FlashFee) + gas * count / lot;
-            var wanted = FixedSpread.SellableAtProfit(breakEven, 1, sale.X, sale.Y, sale.Gamma) - sale.Sold;
+            var wanted = FixedSpread.SellableAtProfit(breakEven, 1, sale.BaseReserve, sale.QuoteReserve, sale.FeeFactor)
+                - sale.Sold;
             wanted = Vec.Min(wanted, sale.Capital / price);
             var buys = open & acts & !isOver & (price > 0) & (wanted > 0);
             if (buys.None)
@@ -450,8 +452,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var wonShare = (dueLots - unsold - zeroBidLots) * lotShare;
 
         // Bidders value the lot at the venue's average price for everything sold in this tick.
-        var reserveAfterSale = sale.X + sale.Gamma * (sale.Sold + (zeroBidShare + wonShare) * lot);
-        var averagePrice = Vec.Where(reserveAfterSale > 0, sale.Gamma * sale.Y / reserveAfterSale);
+        var reserveAfterSale = sale.BaseReserve + sale.FeeFactor * (sale.Sold + (zeroBidShare + wonShare) * lot);
+        var averagePrice = Vec.Where(reserveAfterSale > 0, sale.FeeFactor * sale.QuoteReserve / reserveAfterSale);
         var value = averagePrice * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
         var wonTokens = wonShare * lot;
         var zeroBidTokens = zeroBidShare * lot;

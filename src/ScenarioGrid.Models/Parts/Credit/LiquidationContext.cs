@@ -50,7 +50,7 @@ public struct LiquidationContext
     public Vec BadDebt;
 
     /// <summary>Debt that is liquidatable but was not liquidated in this tick.</summary>
-    public Vec Late;
+    public Vec UnliquidatedDebt;
 
     /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
     public Vec Uncovered;
@@ -94,7 +94,7 @@ public struct LiquidationContext
         RecordLiquidations(closedDebt / position.Size);
         Seized += seized;
         Uncovered += Vec.Max(closedDebt - seized * MarketPrice, 0);
-        Late += Vec.Where(position.IsLiquidatable, position.Debt - closedDebt);
+        UnliquidatedDebt += Vec.Where(position.IsLiquidatable, position.Debt - closedDebt);
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         var isFullyClosed = share >= 1;

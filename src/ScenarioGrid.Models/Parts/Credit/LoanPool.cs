@@ -127,7 +127,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public void Start(int i)
     {
         Cash[i] = initialDebt * (1 / p.InitialUtilisation - 1);
-        Deposits[i] = rules.Mints ? initialDebt : Cash[i] + initialDebt;
+        Deposits[i] = rules.MintsBorrowedToken ? initialDebt : Cash[i] + initialDebt;
         Waterfall.Fund[i] = p.InitialInsuranceFund;
         Insurance[i] = p.InitialInsuranceFund;
         Utilisation[i] = p.InitialUtilisation;
@@ -214,7 +214,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         Utilisation[i] = ComputeUtilisation(debt, i);
         WithdrawalsBlocked[i] = (Utilisation[i] >= BlockedUtilisation) | (QueuedWithdrawals[i] > 0);
-        Deposits[i] = rules.Mints ? debt + Uncovered[i] : Deposits[i];
+        Deposits[i] = rules.MintsBorrowedToken ? debt + Uncovered[i] : Deposits[i];
     }
 
     /// <summary>Publishes the funds that protect deposits and the loss that depositors have suffered.</summary>

@@ -19,7 +19,7 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// True if the protocol mints the token it lends. Cash is then the unused debt ceiling, and the token's holders
     /// take the place of depositors.
     /// </summary>
-    public bool Mints { get; init; }
+    public bool MintsBorrowedToken { get; init; }
 
     /// <summary>
     /// Returns the supply rate. Without a separate curve, it is the interest paid by borrowers, spread over all

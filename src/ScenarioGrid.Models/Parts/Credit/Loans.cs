@@ -181,7 +181,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
     /// </summary>
-    public Vec DebtUnitPrice(int i) => rules.Mints ? 1 : Liquidators.DebtCost(i);
+    public Vec DebtUnitPrice(int i) => rules.MintsBorrowedToken ? 1 : Liquidators.DebtCost(i);
 
     /// <summary>Returns the oracle price of the collateral in units of debt.</summary>
     public Vec Price(int i) => OraclePrice[i] / DebtUnitPrice(i);
@@ -203,7 +203,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     public void Start(in Tick tick, int i)
     {
-        if (!rules.Mints)
+        if (!rules.MintsBorrowedToken)
         {
             Liquidators.InitialDebtPrice[i] = Liquidators.DebtPrice[i];
         }
@@ -393,7 +393,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Liquidated[i] = context.ClosedDebt * debtUnitPrice;
         LiquidatedShare[i] += context.ClosedDebt / p.Borrowers.Debt;
         BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
-        LateLiquidations[i] = context.Late * debtUnitPrice;
+        LateLiquidations[i] = context.UnliquidatedDebt * debtUnitPrice;
         RealiseLoss(context.BadDebt, i);
     }
 

@@ -70,7 +70,7 @@ public readonly ref struct MarginPositions(
     public ReadOnlySpan<Vec> Collateral { get; } = collateral;
 
     /// <summary>Number of accounts per kind of trader.</summary>
-    public int Levels { get; } = collateral.Length / perpetuals.Length;
+    public int AccountsPerKind { get; } = collateral.Length / perpetuals.Length;
 }
 
 /// <summary>Initial and maintenance margin of portfolios of options and perpetuals.</summary>
@@ -183,7 +183,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
             var margins = _grid is not null && options is not null
                 ? ComputeGridMargins(worstLosses[kind], notional, TotalShortSize(options) * price)
                 : ComputeStandardMargins(book, i, price, notional, options);
-            for (var a = kind * positions.Levels; a < (kind + 1) * positions.Levels; a++)
+            for (var a = kind * positions.AccountsPerKind; a < (kind + 1) * positions.AccountsPerKind; a++)
             {
                 var collateral = HasCollateralHaircut ? positions.Collateral[a] * price : 0;
                 initial[a] = margins.Initial + StandardInitialHaircut * collateral;
@@ -192,7 +192,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
         }
 
         // Market makers come first. Only their books are too large for a single account.
-        for (var a = 0; a < positions.Levels; a++)
+        for (var a = 0; a < positions.AccountsPerKind; a++)
         {
             initial[a] *= SplitMarginMultiple[i];
             maintenance[a] *= SplitMarginMultiple[i];
@@ -216,10 +216,10 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
                 book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c));
         }
 
-        Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.Levels];
+        Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.AccountsPerKind];
         for (var a = 0; a < accounts.Length; a++)
         {
-            var kind = a / positions.Levels;
+            var kind = a / positions.AccountsPerKind;
             var account = derive.AddPerpetuals(new DeriveAccount(kind), positions.Perpetuals[kind], price, price);
             var collateral = positions.Collateral[a] * price;
             accounts[a] = derive.AddCollateral(account, collateral, PortfolioHaircut, isRiskCancelling: true);

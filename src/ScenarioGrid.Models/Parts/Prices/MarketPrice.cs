@@ -15,10 +15,10 @@ public readonly record struct ProcessRisk(
     double Variance, double Growth = 0, double? InitialVariance = null, double? MeanReversion = null);
 
 /// <summary>The inputs from which a price process starts a tick.</summary>
-/// <param name="X">Log price, with the drift and the compensation added.</param>
-/// <param name="V">Volatility multiplier of shocks.</param>
-/// <param name="Z">Correlated standard normal draw.</param>
-public readonly record struct PriceStepInputs(Vec X, Vec V, Vec Z);
+/// <param name="LogPrice">Log price, with the drift and the compensation added.</param>
+/// <param name="VolatilityMultiple">Volatility multiplier of shocks.</param>
+/// <param name="Normal">Correlated standard normal draw.</param>
+public readonly record struct PriceStepInputs(Vec LogPrice, Vec VolatilityMultiple, Vec Normal);
 
 /// <summary>
 /// Parameters that all markets share: initial price, systemic jumps, price impact and the half-life of realised

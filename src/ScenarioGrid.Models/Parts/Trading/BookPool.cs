@@ -142,7 +142,7 @@ public struct BookPool
     }
 
     /// <summary>Starts the execution of an order against the book and this pool.</summary>
-    public readonly HybridExecution BeginWalk(Vec amount, bool isBaseIn)
+    public readonly HybridExecution BeginExecution(Vec amount, bool isBaseIn)
     {
         if (PostsOrders)
         {

@@ -150,7 +150,7 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     }
 
     /// <summary>Executes an order against this side and the pool, best price first.</summary>
-    public void Walk(ref HybridExecution execution, in BookPool pool, int i)
+    public void Execute(ref HybridExecution execution, in BookPool pool, int i)
     {
         if (_shape is not null)
         {

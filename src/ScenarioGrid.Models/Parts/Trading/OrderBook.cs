@@ -414,14 +414,14 @@ public sealed class OrderBook : Part
             return new Fill(amount, Vec.Zero);
         }
 
-        var execution = Pool.BeginWalk(amount, isSell);
+        var execution = Pool.BeginExecution(amount, isSell);
         if (isSell)
         {
-            Bids.Walk(ref execution, Pool, i);
+            Bids.Execute(ref execution, Pool, i);
         }
         else
         {
-            Asks.Walk(ref execution, Pool, i);
+            Asks.Execute(ref execution, Pool, i);
         }
 
         if (Pool.Exists)

@@ -28,7 +28,7 @@ public class LiquidationContextTests
         Assert.Equal((150, 6), (debt[0], tokens[0]));
         Assert.Equal((150, 6), (position.Debt[0], position.Collateral[0]));
         Assert.Equal((3, 21, 7), (context.Positions[0], context.Gas[0], context.RemainingBlockCapacity[0]));
-        Assert.Equal((6, 150), (context.Seized[0], context.Late[0]));
+        Assert.Equal((6, 150), (context.Seized[0], context.UnliquidatedDebt[0]));
     }
 
     [Fact]

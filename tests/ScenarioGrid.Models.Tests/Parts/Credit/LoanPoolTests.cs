@@ -97,7 +97,7 @@ public class LoanPoolTests
     [InlineData(true, 700)]
     public void Depositors_are_owed_cash_plus_debt_but_stablecoin_holders_only_the_debt(bool mints, double deposits)
     {
-        var pool = Start(Rules with { Mints = mints });
+        var pool = Start(Rules with { MintsBorrowedToken = mints });
         Assert.Equal(300, pool.Cash.Span[0], 1e-12);
         Assert.Equal(deposits, pool.Deposits.Span[0], 1e-12);
     }

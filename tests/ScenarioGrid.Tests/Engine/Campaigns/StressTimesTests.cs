@@ -33,9 +33,9 @@ public class StressTimesTests
         var plan = new ScenarioPlan(Read(ChainedShocks, "uncertainties: {first.at: [1h, 5h], first.severity: [0, 2]}"));
 
         var delayed = plan.GetShocks([18_000, 2]);
-        Assert.Equal([18_000, 19_800, 19_800, 19_800], delayed.Select(s => s.Moment.Onset));
+        Assert.Equal([18_000, 19_800, 19_800, 19_800], delayed.Select(s => s.Timing.Onset));
         var firstDisabled = plan.GetShocks([3600, 0]);
-        Assert.Equal([0, 0, 1, 1], firstDisabled.Select(s => s.Moment.Severity));
+        Assert.Equal([0, 0, 1, 1], firstDisabled.Select(s => s.Timing.Severity));
     }
 
     [Fact]
