@@ -158,7 +158,7 @@ public class ResumeCommandTests(SmallRun run)
         var hash = RunManifest.Read(manifest).ResultHash!;
         await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest))
             .Replace(hash, new string('0', hash.Length), StringComparison.Ordinal));
-        Assert.Contains("hash", Assert.Single(
+        Assert.Contains("its results have the hash", Assert.Single(
             (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
             StringComparison.Ordinal);
         Assert.Contains("12 cells in", (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path))

@@ -19,21 +19,21 @@ public class GbmMarketTests
     [Fact]
     public void Prices_are_bit_identical_to_the_Merton_market_without_jumps()
     {
-        var gbm = new GbmMarket(new()
+        var gbmParameters = new GbmMarket.Parameters
         {
-            Volatility = new(0.8), Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) },
-        });
-        var merton = new MertonJumpMarket(new()
-        {
-            Volatility = new(0.8), JumpIntensity = new(0),
-            Market = new() { SystemicIntensity = new(200), Feedback = new(0.5) },
-        });
+            Volatility = new(0.8),
+            Market = new() { SystemicIntensity = new(200), Feedback = new(0.5), DailyVolume = new(1e9) },
+        };
+        var gbm = new GbmMarket(gbmParameters);
+        var merton = new MertonJumpMarket(
+            new() { Volatility = new(0.8), JumpIntensity = new(0), Market = gbmParameters.Market });
         MarketRig.Run(gbm, ticks: 50, paths: 16, seconds: 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
             .Set(m.MarketPrice.CorrelationStress, 0.3));
         MarketRig.Run(merton, ticks: 50, paths: 16, seconds: 600, (m, h) => h.Set(m.MarketPrice.NetFlow, 1e6)
             .Set(m.MarketPrice.CorrelationStress, 0.3));
 
         Assert.Equal(merton.MarketPrice.Price.Span.ToArray(), gbm.MarketPrice.Price.Span.ToArray());
+        Assert.Distinct(gbm.MarketPrice.Price.Span.ToArray());
         Assert.Equal(merton.MarketPrice.Volatility.Span.ToArray(), gbm.MarketPrice.Volatility.Span.ToArray());
     }
 
