@@ -6,14 +6,22 @@ namespace ScenarioGrid.Models.Attacks;
 /// Funded attack on the keys of a bridge, which raises the breach rate of every key holder while it lasts.
 /// </summary>
 /// <remarks>
+/// <para>
+/// A rational attacker starts at the onset if P * prize exceeds the spending over T. T is the duration that the budget
+/// can fund, r is addedBreachRate and h is the tick length. M is the mean time until enough organisations are breached
+/// at once, given the bridge's key rotation.
+/// </para>
 /// <code>
-/// decision  At the onset, a rational attacker starts if P prize > cost of the funded time T.
-/// P      = min(P(Binomial(intact organisations, 1 - exp(-r T)) >= breaches needed), 1 - exp(-T/mean time))
-///          mean time until enough organisations are breached at once, given the bridge's key rotation
-/// The attack runs from the onset until its duration ends, the budget is spent or a theft occurs:
-/// paid   = min(spending h, budget - cost),  applied breach rate = r paid / (spending h),  r = addedBreachRate
-/// profit = stolen since the onset - cost,     success if anything is stolen after the onset
+/// breached      ~ Binomial(intact organisations, 1 - exp(-r * T))
+/// P             = min(Pr(breached >= breaches needed), 1 - exp(-T / M))
+/// paid per tick = min(spending * h, budget - cost)
+/// applied rate  = r * paid per tick / (spending * h)
+/// profit        = stolen since the onset - cost
 /// </code>
+/// <para>
+/// The attack runs until its duration ends, the budget is spent or a theft occurs. It succeeds if anything is stolen
+/// after the onset.
+/// </para>
 /// <para>
 /// Shapes: all lanes [paths]. The added breach rate reaches the bridge one tick later. Any theft after the onset is
 /// attributed to the attacker. Compromised keys remain compromised when the attack ends.
@@ -78,7 +86,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
-    private double PaidTime => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
+    private double FundedDuration => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
 
     protected override void Step(in Tick tick, int i)
     {
@@ -102,22 +110,24 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         }
 
         var stolen = TargetStolen[i] - StolenBefore[i];
-        var acts = !(stolen > 0) & Attempted[i];
-        var price = isActive ? p.Spending * tick.Seconds : 0;
-        var paid = Vec.Where(acts, Vec.Min(price, Vec.Max(p.Budget - Cost[i], 0)));
-        var fundedShare = price > 0 ? paid / price : 1;
-        Hazard[i] = isActive ? Vec.Where(acts, p.AddedBreachRate * fundedShare) : 0;
+        var isAttacking = !(stolen > 0) & Attempted[i];
+        var fullSpending = isActive ? p.Spending * tick.Seconds : 0;
+        var paid = Vec.Where(isAttacking, Vec.Min(fullSpending, Vec.Max(p.Budget - Cost[i], 0)));
+        var fundedShare = fullSpending > 0 ? paid / fullSpending : 1;
+        Hazard[i] = isActive ? Vec.Where(isAttacking, p.AddedBreachRate * fundedShare) : 0;
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
         Success[i] = stolen > 0;
     }
 
-    /// <summary>Returns the paths on which the scenario does not cover the paid time and the target's delay, or ends
-    /// while the attacker holds enough keys and has not used them yet.</summary>
+    /// <summary>
+    /// Returns the paths on which the scenario ends before the funded duration and the target's delay have passed, or
+    /// while the attacker holds enough keys and has not used them yet.
+    /// </summary>
     private Mask IsUnfinished(in Tick tick, int i)
     {
         // The added breach rate reaches the target one tick later, so even the shortest attack takes two ticks.
-        var duration = Vec.Max(PaidTime + TargetDelay[i], 2 * tick.Seconds);
+        var duration = Vec.Max(FundedDuration + TargetDelay[i], 2 * tick.Seconds);
         var isCutShort = Onset + duration > tick.Count * tick.Seconds;
         var holdsKeys = (TargetBreachesNeeded[i] <= 0) & (TargetPrize[i] > 0);
         var isOutOfReach = Vec.Equal(BlockedBy[i], (int)AttackBlocker.Unreachable);
@@ -127,14 +137,15 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>Decides once, at the onset, whether to attack.</summary>
     private void Decide(int i)
     {
-        var time = PaidTime;
+        var time = FundedDuration;
         var expectedGain = ExpectedGain(i, time);
-        var pays = expectedGain > p.Spending * time;
-        var wouldPay = ExpectedGain(i, p.For) > p.Spending * p.For;
-        var reason = Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
-        var blocker = Vec.Where(!pays, reason);
+        var isProfitable = expectedGain > p.Spending * time;
+        var isProfitableWithoutBudget = ExpectedGain(i, p.For) > p.Spending * p.For;
+        var reason = Vec.Select(
+            isProfitableWithoutBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
+        var blocker = Vec.Where(!isProfitable, reason);
         BlockedBy[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
-        Attempted[i] = pays | !p.Rational;
+        Attempted[i] = isProfitable | !p.Rational;
     }
 
     /// <summary>Returns the expected gain from an attack of the given duration.</summary>
@@ -152,18 +163,18 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     }
 
     /// <summary>
-    /// Estimates the probability that enough organisations are breached at once within the given time. It is the
-    /// smaller of two overestimates: one is exact without key rotation, and the other with fast rotation.
+    /// Estimates the probability that enough organisations are breached at once within the given time. The result is
+    /// the smaller of two overestimates: one is exact without key rotation, and the other with fast rotation.
     /// </summary>
-    private static double SuccessProbability(int intact, int needed, double effort, double renewals, double years)
+    private static double SuccessProbability(int intact, int needed, double breachRate, double renewals, double years)
     {
-        if (needed <= 0 || needed > intact || effort <= 0)
+        if (needed <= 0 || needed > intact || breachRate <= 0)
         {
             return needed <= 0 ? 1 : 0;
         }
 
-        var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-effort * years));
-        var meanTime = BirthDeath.MeanFirstPassageTime(intact, needed, effort, renewals);
+        var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-breachRate * years));
+        var meanTime = BirthDeath.MeanFirstPassageTime(intact, needed, breachRate, renewals);
         return Math.Min(withoutRotation, -LaneMath.Expm1(-years / meanTime));
     }
 }

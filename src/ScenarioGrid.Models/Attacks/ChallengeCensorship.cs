@@ -5,13 +5,17 @@ namespace ScenarioGrid.Models.Attacks;
 /// challenges.
 /// </summary>
 /// <remarks>
+/// <para>
+/// The claim is made at the onset. A rational attacker makes it only if the expected gain exceeds the expected
+/// payments. The defender must get k transactions (moves) included within the challenge window, and can tip 1 / k of
+/// its budget for each. N is the number of uncensored blocks in the window.
+/// </para>
 /// <code>
-/// at the onset:         The claim is made. A rational attacker requires P min(claim, locked) > expected payments.
-///                       P = 1 - (1 - P(Poisson(uncensored blocks in the window) &lt; moves)) (1 - P0)
-/// while it is open:     Each block costs max(paymentPerBlock, defenderBudget / k), because the defender's best tip
-///                       is 1 / k of its budget for k moves. Censoring T blocks costs defenderBudget T / k.
-/// censorship          = share of the tick's blocks that the remaining budget covers x (1 - honestIncluders)^16
-/// profit              = stolen since the onset - payments - bonds slashed since the onset
+/// P(success)      = 1 - (1 - Pr(Poisson(N) &lt; k)) * (1 - P0)
+/// expected gain   = P(success) * min(claim, value locked)
+/// price per block = max(paymentPerBlock, defenderBudget / k)
+/// censorship      = (share of the tick's blocks that the budget still covers) * (1 - honestIncluders)^16
+/// profit          = stolen since the onset - payments - bonds slashed since the onset
 /// </code>
 /// <para>
 /// Shapes: all lanes [paths]. Payments are made one tick ahead for all of its blocks, so the last tick of a claim is
@@ -19,10 +23,15 @@ namespace ScenarioGrid.Models.Attacks;
 /// open claim, that claim is attributed to the attacker.
 /// </para>
 /// <para>
-/// Let f(T, k) be the attacker's winning budget divided by the defender's, with T blocks left, k moves needed and
-/// censored tips refunded. It satisfies f(T, k) = f(T, k-1) (1 + f(T-1, k)) / (1 + f(T, k-1)), f(0, k) = 0 and f(T, 1)
-/// = T. The solution is T / k.
+/// The price per block follows from a bidding game in which censored tips are refunded. Let f(T, k) be the attacker's
+/// winning budget divided by the defender's, with T blocks left and k moves needed. The solution of the following
+/// equations is f(T, k) = T / k.
 /// </para>
+/// <code>
+/// f(0, k) = 0
+/// f(T, 1) = T
+/// f(T, k) = f(T, k - 1) * (1 + f(T - 1, k)) / (1 + f(T, k - 1))
+/// </code>
 /// <para>
 /// Source: the bidding game is derived for this model, and is linear in the budget as in Berger et al., "Economic
 /// Censorship Games in Fraud Proofs", arXiv:2502.20334. Inclusion lists: EIP-7805 (committee of 16).
@@ -125,7 +134,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// Returns the probability that a committee of 16 has an honest member, who puts the challenge on an inclusion
     /// list.
     /// </summary>
-    public static double InclusionListProbability(double honest) => 1 - LaneMath.Pow(1 - honest, 16);
+    public static double InclusionListProbability(double honestShare) => 1 - LaneMath.Pow(1 - honestShare, 16);
 
     /// <summary>
     /// Returns the ratio of attacker to defender budget needed to censor the given number of blocks. At least one move
@@ -151,9 +160,10 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         }
 
         Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !ClaimIsLive[i], Decided, Phase[i]);
-        var waits = Vec.Equal(Phase[i], 0);
-        FraudClaim[i] = tick.Start >= Onset && waits.Any ? Vec.Where(Decide(tick, i, waits), p.Claim) : 0;
-        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], Window(i, tick.Seconds)));
+        var isWaiting = Vec.Equal(Phase[i], 0);
+        var decides = tick.Start >= Onset && isWaiting.Any;
+        FraudClaim[i] = decides ? Vec.Where(Decide(tick, i, isWaiting), p.Claim) : 0;
+        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], WindowBlocks(i, tick.Seconds)));
         var stolen = TargetStolen[i] - StolenBefore[i];
         Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
         Profit[i] = stolen - Cost[i];
@@ -164,21 +174,22 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private Mask IsUnfinished(int i) => Vec.Equal(Phase[i], Claimed) | IsTooLate[i];
 
     /// <summary>Decides once whether to make the claim. Returns the paths on which it is made.</summary>
-    private Mask Decide(in Tick tick, int i, Mask waits)
+    private Mask Decide(in Tick tick, int i, Mask isWaiting)
     {
         var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
-        var pays = IsProfitable(i, tick.Seconds, p.Budget);
-        var wouldPay = IsProfitable(i, tick.Seconds, double.MaxValue);
-        var blocker = Vec.Where(
-            !pays, Vec.Select(wouldPay, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost));
-        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(waits, Window(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(waits, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
-        var makes = p.Rational ? waits & pays : waits;
-        Phase[i] = Vec.Select(waits, Vec.Select(makes, Claimed, Decided), Phase[i]);
-        Attempted[i] |= makes;
-        IsTooLate[i] |= makes & isLate;
-        return makes;
+        var isProfitable = IsProfitable(i, tick.Seconds, p.Budget);
+        var isProfitableWithoutBudget = IsProfitable(i, tick.Seconds, double.MaxValue);
+        var reason = Vec.Select(
+            isProfitableWithoutBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
+        var blocker = Vec.Where(!isProfitable, reason);
+        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
+        ExpectedCost[i] = Vec.Select(isWaiting, WindowBlocks(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isWaiting, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
+        var makesClaim = p.Rational ? isWaiting & isProfitable : isWaiting;
+        Phase[i] = Vec.Select(isWaiting, Vec.Select(makesClaim, Claimed, Decided), Phase[i]);
+        Attempted[i] |= makesClaim;
+        IsTooLate[i] |= makesClaim & isLate;
+        return makesClaim;
     }
 
     /// <summary>
@@ -188,7 +199,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Vec.Max(p.DefenderBudget * BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
 
     /// <summary>Returns the number of blocks in the challenge window of a claim made now.</summary>
-    private Vec Window(int i, double seconds) => Blocks[i] * TargetFinality[i] * (1 / seconds);
+    private Vec WindowBlocks(int i, double seconds) => Blocks[i] * TargetFinality[i] * (1 / seconds);
 
     /// <summary>Returns the paths on which the expected gain exceeds the payments, for the given budget.</summary>
     private Mask IsProfitable(int i, double seconds, double budget)
@@ -196,16 +207,17 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Span<double> gain = stackalloc double[Vec.Width];
         var value = TargetValue[i];
         var baseProbability = TargetFraudProbability[i];
-        var window = Window(i, seconds);
+        var window = WindowBlocks(i, seconds);
         var prices = BlockPrice(i);
         var moves = TargetMoves[i];
         for (var path = 0; path < Vec.Width; path++)
         {
             var price = prices[path];
             var payment = Math.Min(window[path] * price, budget);
-            var paidFor = price > 0 ? payment / price : window[path];
-            var open = window[path] - paidFor * _censoredShare;
-            var censoredProbability = open > 0 ? IncompleteGamma.Upper(Math.Max(moves[path], 1), open) : 1;
+            var bribedBlocks = price > 0 ? payment / price : window[path];
+            var uncensoredBlocks = window[path] - bribedBlocks * _censoredShare;
+            var censoredProbability =
+                uncensoredBlocks > 0 ? IncompleteGamma.Upper(Math.Max(moves[path], 1), uncensoredBlocks) : 1;
             var probability = 1 - (1 - censoredProbability) * (1 - baseProbability[path]);
             gain[path] = probability * Math.Min(p.Claim, value[path]) - payment;
         }
@@ -218,9 +230,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// </summary>
     private void Censor(int i, Mask isOpen, Vec blocks)
     {
-        var wanted = Vec.Where(isOpen, blocks * BlockPrice(i));
-        var payment = Vec.Min(wanted, Vec.Max(p.Budget - Paid[i], 0));
-        var share = Vec.Select(wanted > 0, payment / Vec.Max(wanted, 1e-300), isOpen.ToIndicator());
+        var fullPayment = Vec.Where(isOpen, blocks * BlockPrice(i));
+        var payment = Vec.Min(fullPayment, Vec.Max(p.Budget - Paid[i], 0));
+        var share = Vec.Select(fullPayment > 0, payment / Vec.Max(fullPayment, 1e-300), isOpen.ToIndicator());
         Paid[i] += payment;
         BlocksCensored[i] += share * blocks;
         Censorship[i] = share * _censoredShare;

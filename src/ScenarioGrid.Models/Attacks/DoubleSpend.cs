@@ -10,12 +10,16 @@ namespace ScenarioGrid.Models.Attacks;
 /// probability of success.
 /// </para>
 /// <code>
-/// cost      = rent z R q/(1 - q)                            hash power until the deposit is credited
-/// value     = min(deposit limit, cash - cost)               remaining cash is double spent elsewhere
-/// gain      = P (kept (value + elsewhere) + cost/rent)      a winning branch also earns its block rewards
-/// starts    if gain exceeds cost
-/// succeeds  with probability P, after z blocks. The chain then reorganises z + 1 blocks.
+/// rewards   = z * R * q / (1 - q)                   earned by the private branch if it wins
+/// cost      = rent * rewards                        hash power until the deposit is credited
+/// deposit   = min(deposit limit, cash - cost)
+/// elsewhere = min(otherDeposits, cash - cost - deposit)
+/// gain      = P * (retainedShare * (deposit + elsewhere) + rewards)
 /// </code>
+/// <para>
+/// An attempt starts if the gain exceeds the cost. After z blocks it succeeds with probability P, and the chain then
+/// reorganises z + 1 blocks.
+/// </para>
 /// <para>
 /// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. After
 /// a failure, the attacker tries again while it is profitable and affordable.
@@ -34,7 +38,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     private const double Waiting = 0;
     private const double Mining = 1;
     private const double Publishing = 2;
-    private const double MaxShare = 0.6;
+    private const double MaxBlockShare = 0.6;
 
     public sealed record Parameters
     {
@@ -88,7 +92,10 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Number of honest blocks until the deposit is credited.</summary>
     public Lane<Block> BlocksLeft { get; } = Lane.State<Block>();
 
-    /// <summary>True once a race has ended early enough for the exchange to observe its result.</summary>
+    /// <summary>
+    /// True once a race between the private and the honest branch has ended early enough for the exchange to observe
+    /// its result.
+    /// </summary>
     public FlagLane HasFinishedRace { get; } = FlagLane.State();
 
     /// <summary>Value of the attacker's deposit.</summary>
@@ -130,7 +137,8 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         Attempts[i] = 0;
-        DoubleSpent[i] = Reorg[i] = 0;
+        DoubleSpent[i] = 0;
+        Reorg[i] = 0;
         if (tick.Start < Onset)
         {
             return;
@@ -145,16 +153,16 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         StolenBefore[i] = Stolen[i];
 
         BlocksLeft[i] -= Blocks[i];
-        var isOver = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
-        if (isOver.Any)
+        var raceEnds = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
+        if (raceEnds.Any)
         {
-            var wins = isOver & (tick.Uniform(RaceDraw, i) < SuccessProbability[i]);
+            var wins = raceEnds & (tick.Uniform(RaceDraw, i) < SuccessProbability[i]);
             DoubleSpent[i] = Vec.Where(wins, Deposit[i]);
             Reorg[i] = Vec.Where(wins, Depth[i] + 1);
-            Phase[i] = Vec.Select(isOver, Vec.Where(wins, Publishing), Phase[i]);
+            Phase[i] = Vec.Select(raceEnds, Vec.Where(wins, Publishing), Phase[i]);
             if (!tick.IsLast)
             {
-                HasFinishedRace[i] |= isOver;
+                HasFinishedRace[i] |= raceEnds;
             }
         }
 
@@ -166,30 +174,30 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     private Mask IsUnfinished(int i) => Attempted[i] & !HasFinishedRace[i];
 
     /// <summary>Starts an attempt on the paths where it is profitable.</summary>
-    private void Decide(int i, Mask waits)
+    private void Decide(int i, Mask isWaiting)
     {
-        var share = Vec.Min(AttackerBlockShare[i], MaxShare);
-        var earned = share / (1 - share) * Depth[i] * BlockReward[i];
-        var cost = earned * p.Rent;
-        var left = Vec.Max(Cash[i] - cost, 0);
-        var value = Vec.Min(Prize[i], left);
-        var otherGain = earned + p.RetainedShare * Vec.Min(p.OtherDeposits, left - value);
-        var gain = SuccessProbability[i] * (p.RetainedShare * value + otherGain);
-        var maxGain = SuccessProbability[i] * (p.RetainedShare * (Prize[i] + p.OtherDeposits) + earned);
+        var share = Vec.Min(AttackerBlockShare[i], MaxBlockShare);
+        var blockRewards = share / (1 - share) * Depth[i] * BlockReward[i];
+        var cost = blockRewards * p.Rent;
+        var spareCash = Vec.Max(Cash[i] - cost, 0);
+        var deposit = Vec.Min(Prize[i], spareCash);
+        var otherGain = blockRewards + p.RetainedShare * Vec.Min(p.OtherDeposits, spareCash - deposit);
+        var gain = SuccessProbability[i] * (p.RetainedShare * deposit + otherGain);
+        var maxGain = SuccessProbability[i] * (p.RetainedShare * (Prize[i] + p.OtherDeposits) + blockRewards);
 
         var blocker = Vec.Where(gain <= cost, (int)AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(maxGain > cost, Vec.Select(cost < Cash[i], blocker, (int)AttackBlocker.InsufficientBudget),
-            (int)AttackBlocker.Cost);
+        blocker = Vec.Select(cost < Cash[i], blocker, (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(maxGain > cost, blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(SuccessProbability[i] > 0, blocker, (int)AttackBlocker.Unreachable);
         blocker = Vec.Select(Prize[i] > 0, blocker, (int)AttackBlocker.NoOpportunity);
-        BlockedBy[i] = Vec.Where(!Success[i], Vec.Select(waits, blocker, BlockedBy[i]));
-        ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
+        BlockedBy[i] = Vec.Where(!Success[i], Vec.Select(isWaiting, blocker, BlockedBy[i]));
+        ExpectedCost[i] = Vec.Select(isWaiting, cost, ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isWaiting, gain, PotentialGain[i]);
 
-        var starts = waits & (blocker <= 0);
+        var starts = isWaiting & (blocker <= 0);
         Phase[i] = Vec.Select(starts, Mining, Phase[i]);
         BlocksLeft[i] = Vec.Select(starts, Depth[i], BlocksLeft[i]);
-        Deposit[i] = Vec.Select(starts, value, Deposit[i]);
+        Deposit[i] = Vec.Select(starts, deposit, Deposit[i]);
         OtherGain[i] = Vec.Select(starts, otherGain, OtherGain[i]);
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);

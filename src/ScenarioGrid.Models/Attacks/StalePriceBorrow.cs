@@ -10,17 +10,19 @@ namespace ScenarioGrid.Models.Attacks;
 /// equations apply in every tick of h seconds, from the onset until the duration ends.
 /// </para>
 /// <code>
-/// edge      = L O (1 - phi) / s                       profitable above 1 + margin, which requires O / s > 1/L
-/// spent     = min(cash, speed h, quote that lifts the spot to min(s (1 + buyImpact), L O (1 - phi)/(1 + margin)),
-///                 cost of the tokens that the lender has the cash and capacity to accept)
-/// posted    = tokens delivered by the venue, for a loan as in <see cref="StrategicDefault"/>
-/// profit    = cash + tokens at the fair price + collateral value in excess of the debt - budget
+/// edge        = L * O * (1 - phi) / s         the attacker buys while this exceeds 1 + margin
+/// limit price = min(s * (1 + buyImpact), L * O * (1 - phi) / (1 + margin))
+/// spent       = min(cash, speed * h, amount that lifts s to the limit price,
+///                   cost of the tokens that the lender has the cash and capacity to accept)
+/// posted      = tokens delivered by the venue, for a loan as in <see cref="StrategicDefault"/>
+/// profit      = cash + tokens at the fair price + collateral value in excess of the debt - budget
 /// </code>
 /// <para>
 /// Each loan funds the next purchase. The attack is therefore limited by the lender's cash, the token's liquidity and
 /// the speed, rather than by the budget. Gas is paid in each tick with a purchase, and a purchase is made only if it
-/// covers its gas. A venue with a liquidity ladder (<c>curve</c> 1) is traded bin by bin, and any other venue as a
-/// constant product.
+/// covers its gas. A venue that publishes its liquidity per price range (a
+/// <see cref="Formulas.Routing.LiquidityLadder"/>) is traded range by range, and any other venue as a constant product
+/// pool.
 /// </para>
 /// <para>Shapes: all lanes [paths].</para>
 /// <para>
@@ -98,7 +100,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// </summary>
     [Bounds(0, MaxEdge)] public Lane<Number> Edge { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
-    /// <summary>Quote paid for tokens and gas so far.</summary>
+    /// <summary>Cash paid for tokens and gas so far.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative amount borrowed, excluding interest.</summary>
@@ -110,7 +112,11 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Largest amount of the attacker's own capital in use.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    protected override void Start(in Tick tick, int i) => Cash[i] = Funds[i] = p.Budget;
+    protected override void Start(in Tick tick, int i)
+    {
+        Funds[i] = p.Budget;
+        Cash[i] = p.Budget;
+    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -125,8 +131,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     {
         var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
         Settle(i);
-        var room = Borrow(i, isActive);
-        Purchase(i, isActive, tick.Seconds, room);
+        var collateralCapacity = Borrow(i, isActive);
+        Purchase(i, isActive, tick.Seconds, collateralCapacity);
         var isFirstOrder = (FirstOrderTick[i] < 0) & (Purchases.Order[i] > 0);
         FirstOrderTick[i] = Vec.Select(isFirstOrder, tick.Index, FirstOrderTick[i]);
         UpdateMeasures(i);
@@ -157,25 +163,25 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <returns>The number of further tokens that the lender would accept.</returns>
     private Vec Borrow(int i, bool isActive)
     {
-        var pays = StrategicDefault.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
+        var isProfitable = StrategicDefault.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
 
-        var taken = StrategicDefault.RemainingSupplyCapacity(i);
-        var posted = StrategicDefault.Post(i, Vec.Where(pays, Vec.Min(Inventory[i], taken)), isActive);
+        var capacity = StrategicDefault.RemainingSupplyCapacity(i);
+        var posted = StrategicDefault.Post(i, Vec.Where(isProfitable, Vec.Min(Inventory[i], capacity)), isActive);
         Inventory[i] -= posted;
         Attempted[i] |= posted > 0;
-        return taken - posted;
+        return capacity - posted;
     }
 
     /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
-    private void Purchase(int i, bool isActive, double seconds, Vec room)
+    private void Purchase(int i, bool isActive, double seconds, Vec collateralCapacity)
     {
         var loanPerToken = StrategicDefault.LoanPerToken(i);
         var afterFee = 1 - Purchases.Fee[i];
         var spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
         Edge[i] = Vec.Min(edge, MaxEdge);
-        var acts = (edge > 1 + p.Margin) & Purchases.IsUp[i] & (loanPerToken > 0);
-        if (!isActive || acts.None)
+        var buys = (edge > 1 + p.Margin) & Purchases.IsUp[i] & (loanPerToken > 0);
+        if (!isActive || buys.None)
         {
             Purchases.Order[i] = 0;
             return;
@@ -183,16 +189,16 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
         var limitPrice = Vec.Min(spot * (1 + p.BuyImpact), loanPerToken * afterFee / (1 + p.Margin));
 
-        // A constant product sells at the geometric mean of the price before and after.
+        // A constant product pool sells at the geometric mean of its price before and after the trade.
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
-        var lendable = Vec.Max(StrategicDefault.Lendable(i), 0) / loanPerToken;
-        var tokens = Vec.Max(Vec.Min(lendable, room) - Inventory[i], 0);
-        var reach = Purchases.InputToReach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
+        var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / loanPerToken;
+        var tokens = Vec.Max(Vec.Min(usefulCollateral, collateralCapacity) - Inventory[i], 0);
+        var inputToLimitPrice = Purchases.InputToReach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
         var gas = GasCost.Compute(i, p.StepGas);
-        var wanted = Vec.Min(Vec.Min(reach, tokens * price - Purchases.Open[i]),
-            Vec.Min(p.Speed * seconds, Cash[i] - gas));
-        acts &= wanted * (loanPerToken / price - 1) > gas;
-        var spent = Purchases.Send(i, Vec.Where(acts, wanted));
+        var liquidityLimit = Vec.Min(inputToLimitPrice, tokens * price - Purchases.Open[i]);
+        var wanted = Vec.Min(liquidityLimit, Vec.Min(p.Speed * seconds, Cash[i] - gas));
+        buys &= wanted * (loanPerToken / price - 1) > gas;
+        var spent = Purchases.Send(i, Vec.Where(buys, wanted));
         gas = Vec.Where(spent > 0, gas);
         Cash[i] -= spent + gas;
         Paid[i] += gas;

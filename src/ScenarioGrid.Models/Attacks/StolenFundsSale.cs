@@ -7,16 +7,17 @@ namespace ScenarioGrid.Models.Attacks;
 /// <remarks>
 /// <para>
 /// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, and A
-/// that of the asset held by the bridge (P if the bridge has no market). Phi is the venue's fee, and Q the amount that
-/// lowers its spot price by sellImpact.
+/// that of the asset held by the bridge (P if the bridge has no market). Q is the number of tokens that lowers the
+/// venue's spot price by sellImpact, and phi is the venue's fee.
 /// </para>
 /// <code>
-/// taken   = value stolen in the tick / A
-/// sold    = min(available, pace h / P, Q / (1 - phi) - unfilled orders)
-/// posted  = unsold tokens, pledged to the lender (if any) as needed for a loan that is never repaid
-/// frozen  = available (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
-/// total taken = sold + posted + held + frozen            held = available + in open orders
-/// profit  = (proceeds + loans) (1 - laundering)
+/// taken       = value stolen in the tick / A
+/// sold        = min(available, pace * h / P, Q / (1 - phi) - unfilled orders)
+/// posted      = unsold tokens, pledged to the lender (if any) as needed for a loan that is never repaid
+/// frozen      = available * (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
+/// held        = available + tokens in open orders
+/// total taken = sold + posted + held + frozen
+/// profit      = (proceeds + loans) * (1 - laundering)
 /// </code>
 /// <para>
 /// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
@@ -123,13 +124,17 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     private void Act(in Tick tick, int i)
     {
-        Take(tick, i);
+        CollectStolenTokens(tick, i);
         Profit[i] += StrategicDefault.Receive(i) * (1 - p.Laundering);
         Success[i] = Profit[i] > 0;
         if ((Held[i] > 0).None)
         {
             StrategicDefault.Post(i, 0, isActive: true);
-            Sales.Order[i] = Sold[i] = Proceeds[i] = Shortfall[i] = Impact[i] = 0;
+            Sales.Order[i] = 0;
+            Sold[i] = 0;
+            Proceeds[i] = 0;
+            Shortfall[i] = 0;
+            Impact[i] = 0;
             return;
         }
 
@@ -139,21 +144,21 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Profit[i] += Proceeds[i] * (1 - p.Laundering);
         Success[i] = Profit[i] > 0;
 
-        // Fills may be reported a tick later. An order whose result is still due does not indicate a lack of depth.
-        var fallen = 1 - p.SellImpact;
-        var reach = Sales.InputToReach(i, Sales.Spot[i] * fallen, 1 / Math.Sqrt(fallen)) - Sales.Due(i);
-        var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], reach);
+        // Orders that the venue has reported as unfilled count against the limit. Orders still in flight do not.
+        var priceRatio = 1 - p.SellImpact;
+        var inputToLimitPrice = Sales.InputToReach(i, Sales.Spot[i] * priceRatio, 1 / Math.Sqrt(priceRatio));
+        var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], inputToLimitPrice - Sales.Due(i));
         var order = Sales.Send(i, Vec.Min(wanted, Available(i)));
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
-        var needed = Vec.Max(StrategicDefault.Lendable(i), 0) / StrategicDefault.LoanPerToken(i);
-        var pledged = Vec.Where(StrategicDefault.LoanPerToken(i) > 0,
-            Vec.Min(Available(i), Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), needed)));
+        var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / StrategicDefault.LoanPerToken(i);
+        var postable = Vec.Min(Available(i), Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), usefulCollateral));
+        var pledged = Vec.Where(StrategicDefault.LoanPerToken(i) > 0, postable);
         Held[i] -= StrategicDefault.Post(i, pledged, isActive: true);
 
-        var lost = Vec.Where(!TargetIsDraining[i], Available(i) * _frozenShare);
-        Held[i] -= lost;
-        Frozen[i] += lost;
+        var newlyFrozen = Vec.Where(!TargetIsDraining[i], Available(i) * _frozenShare);
+        Held[i] -= newlyFrozen;
+        Frozen[i] += newlyFrozen;
 
         // Rounding must not leave more in open orders than is held, or the venue would receive tokens never stolen.
         Sales.Open[i] = Vec.Min(Sales.Open[i], Held[i]);
@@ -165,7 +170,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 
-    private void Take(in Tick tick, int i)
+    private void CollectStolenTokens(in Tick tick, int i)
     {
         var price = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
         Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;

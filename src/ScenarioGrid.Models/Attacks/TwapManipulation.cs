@@ -12,31 +12,37 @@ namespace ScenarioGrid.Models.Attacks;
 /// </summary>
 /// <remarks>
 /// <para>
-/// P is the fair price, and q is the spot multiple that moves the oracle to the multiple T within a hold of m blocks.
-/// The value of q depends on the oracle's averaging method, window and truncation (see <see cref="ManipulationPlan"/>).
+/// The attacker holds the spot price at q times the fair price P for m blocks (the hold), which moves the oracle to T
+/// times the fair price. The value of q depends on the oracle's averaging method, window and truncation (see
+/// <see cref="ManipulationPlan"/>). T is targetMultiple, or with the sizing most-profitable the affordable multiple
+/// that maximises gain minus cost. C is the cost of holding the price for one block.
 /// </para>
 /// <code>
-/// loan            Requests min(borrowLimit * collateral * oracle, lendable cash) and abandons the collateral, if
-///                 the loan exceeds its value. The request is sent with the last purchase (bundled) or in the tick
-///                 after the hold. The amount granted is known two ticks later.
-/// after the hold  Collects exposure * (oracle - P) and sells the tokens bought. If positions open at the oracle
-///                 price (slot perpetuals), the attacker uses all available capacity and pays the fee twice.
-/// starts if       gain at T  >  m C + fees + gas + unwinding + financing,   and the capital is within the budget
-/// T                targetMultiple, or with sizing most-profitable the affordable T that maximises gain - cost
-/// securityMargin   = that cost / gain at T      above 1 the attack is unprofitable
-/// minimumLiquidity = gain / (m (sqrt(q) + 1/sqrt(q) - 2))   break-even full-range reserve per side
+/// loan             = min(borrowLimit * collateral tokens * oracle price, lendable cash)
+/// position gain    = exposure * (oracle price - P)
+/// cost             = m * C + fees + gas + unwinding + financing
+/// securityMargin   = cost / gain                                     above 1 the attack is unprofitable
+/// minimumLiquidity = gain / (m * (sqrt(q) + 1 / sqrt(q) - 2))        break-even full-range reserve per side
 /// </code>
 /// <para>
-/// C is the cost of holding the price for one block. A target below 1 pushes the price down, and the attacker collects
-/// exposure * (P - oracle) on a short position. The attacker does not receive the keepers' profit on positions that the
-/// low price liquidates. A block proposer waits for m + 1 consecutive proposals, which start at a given slot with
-/// probability s^(m+1) for a block share s. The blocks of a shorter sequence are skipped.
+/// The attack starts if the gain at T exceeds the cost and the capital is within the budget. The attacker takes the
+/// loan and abandons the collateral if the loan exceeds the collateral's fair value. The request is sent with the last
+/// purchase (bundled) or in the tick after the hold, and the amount granted is known two ticks later. After the hold,
+/// the attacker collects the position gain and sells the tokens bought. If an exchange in the slot <c>perpetuals</c>
+/// opens positions at the oracle price, the attacker also opens the largest position that it allows and pays its fee
+/// twice.
 /// </para>
 /// <para>
-/// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. A venue with a
-/// liquidity ladder (<c>curve</c> 1) is traded bin by bin, and the price moves at no cost beyond the last bin with
-/// liquidity. The lender's own oracle determines the loan. The parameter passThrough is the share of the move that the
-/// attacker expects that oracle to follow.
+/// A target below 1 pushes the price down, and the attacker collects exposure * (P - oracle price) on a short position.
+/// The attacker does not receive the keepers' profit on positions that the low price liquidates. An attacker who
+/// proposes a share s of the blocks waits for m + 1 consecutive proposals, which start at a given block with
+/// probability s^(m+1). The blocks of a shorter sequence are skipped.
+/// </para>
+/// <para>
+/// From the onset, the attacker looks for an opportunity in every tick until the maximum wait ends. A venue that
+/// publishes its liquidity per price range (a <see cref="Formulas.Routing.LiquidityLadder"/>) is traded range by range,
+/// and the price moves at no cost beyond the last range with liquidity. The lender's own oracle determines the loan.
+/// The parameter passThrough is the share of the move that the attacker expects that oracle to follow.
 /// </para>
 /// <para>
 /// The venue must leave the price in place until the next tick (arbitrageTiming next-tick). If arbitrage acts within
@@ -51,7 +57,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Upper limit on the security margin, also reported when there is nothing to gain.</summary>
     private const double MaxSecurityMargin = 1e6;
 
-    private const int RunDraw = 1;
+    private const int ProposalDraw = 1;
 
     private int _onsetTick;
     private int _holdTicks;
@@ -161,7 +167,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Index of the tick in which the attack started, or -1 before it.</summary>
     public Lane<Count> StartTick { get; } = Lane.State<Count>(-1);
 
-    /// <summary>Slots to skip because they belong to a sequence of proposals that is too short.</summary>
+    /// <summary>Blocks to skip because they belong to a sequence of proposals that is too short.</summary>
     public Lane<Count> SkippedSlots { get; } = Lane.State<Count>();
 
     /// <summary>Fair price. Without a market, it is the spot price before the attack.</summary>
@@ -204,7 +210,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Number> SecurityMargin { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     /// <summary>
-    /// Full-range reserve per side at which manipulation against open arbitrage costs as much as it can gain.
+    /// Reserve per side of a full-range pool at which the attacker's losses to arbitrageurs equal the potential gain.
     /// </summary>
     public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -220,8 +226,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
         _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.MaxWait / tick.Seconds);
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
-        _holdTicks = p.Push.Regime == ArbitrageRegime.SingleBlock
-            ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
+        var isSingleBlock = p.Push.Regime == ArbitrageRegime.SingleBlock;
+        _holdTicks = isSingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -248,19 +254,20 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             Decide(i, price, venue, tick);
         }
 
-        var acts = StartTick[i] >= 0;
-        if (acts.None)
+        var hasStarted = StartTick[i] >= 0;
+        if (hasStarted.None)
         {
             return;
         }
 
         var elapsed = tick.Index - StartTick[i];
-        SpotManipulation.Settle(tick, i, price, acts & (elapsed > 0) & (elapsed <= _holdTicks), venue);
-        SpotManipulation.Trade(i, price, acts, elapsed < _holdTicks, venue, tick);
-        var asks = p.Bundled ? _holdTicks - 1 : _holdTicks;
-        Borrow(i, price, acts & Vec.Equal(elapsed, asks), acts & Vec.Equal(elapsed, asks + 2));
-        SettleExternalPosition(i, price, acts & Vec.Equal(elapsed, _holdTicks));
-        UpdateMeasures(i, price, acts & (elapsed <= _holdTicks), tick);
+        SpotManipulation.Settle(tick, i, price, hasStarted & (elapsed > 0) & (elapsed <= _holdTicks), venue);
+        SpotManipulation.Trade(i, price, hasStarted, elapsed < _holdTicks, venue, tick);
+        var requestTick = p.Bundled ? _holdTicks - 1 : _holdTicks;
+        var requestsLoan = hasStarted & Vec.Equal(elapsed, requestTick);
+        Borrow(i, price, requestsLoan, isGranted: hasStarted & Vec.Equal(elapsed, requestTick + 2));
+        SettleExternalPosition(i, price, hasStarted & Vec.Equal(elapsed, _holdTicks));
+        UpdateMeasures(i, price, hasStarted & (elapsed <= _holdTicks), tick);
     }
 
     /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
@@ -274,8 +281,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private Vec FairPrice(int i)
     {
         var market = MarketPrice[i];
-        var known = Vec.Select(StartTick[i] < 0, SpotManipulation.Trader.Sales.Spot[i], Fair[i]);
-        Fair[i] = Vec.Select(market > 0, market, known);
+        var lastKnown = Vec.Select(StartTick[i] < 0, SpotManipulation.Trader.Sales.Spot[i], Fair[i]);
+        Fair[i] = Vec.Select(market > 0, market, lastKnown);
         return Fair[i];
     }
 
@@ -284,13 +291,14 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     private void Decide(int i, Vec price, in VenueDepth venue, in Tick tick)
     {
-        var waits = StartTick[i] < 0;
-        if (waits.None)
+        var isWaiting = StartTick[i] < 0;
+        if (isWaiting.None)
         {
             return;
         }
 
-        var isHidden = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
+        // If arbitrage acts within the tick, the oracle never sees the manipulated price.
+        var isArbitragedAtOnce = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
         var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
         var push = Estimate(i, price, p.TargetMultiple, venue, tick);
         foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
@@ -298,37 +306,41 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             push = push.OrMoreProfitable(Estimate(i, price, candidate, venue, tick));
         }
 
-        var (multiple, q, cost, gain, reachable, isAffordable) = push;
+        var (multiple, spotMultiple, cost, gain, reachable, isAffordable) = push;
         var blocker = Vec.Where(!isAffordable, (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(reachable, blocker, (int)AttackBlocker.Unreachable);
-        blocker = Vec.Select(isHidden, (int)AttackBlocker.Arbitrage, blocker);
-        reachable &= !isHidden;
-        var starts = p.Rational ? waits & Vec.Equal(blocker, 0) : waits;
+        blocker = Vec.Select(isArbitragedAtOnce, (int)AttackBlocker.Arbitrage, blocker);
+        reachable &= !isArbitragedAtOnce;
+        var starts = p.Rational ? isWaiting & Vec.Equal(blocker, 0) : isWaiting;
         if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
-            var passedOver = SkippedSlots[i];
-            var hasRun = SpotManipulation.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
-                p.Push.ProposerShare, blocks + 1,
-                SpotManipulation.BlocksPerTick(i, tick), tick.Uniform(RunDraw, i), ref passedOver);
-            SkippedSlots[i] = Vec.Select(waits, passedOver, SkippedSlots[i]);
-            blocker = Vec.Select(hasRun, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
-            starts &= hasRun;
+            var skippedSlots = SkippedSlots[i];
+            var canPropose = SpotManipulation.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
+                p.Push.ProposerShare,
+                blocks + 1,
+                SpotManipulation.BlocksPerTick(i, tick),
+                tick.Uniform(ProposalDraw, i),
+                ref skippedSlots);
+            SkippedSlots[i] = Vec.Select(isWaiting, skippedSlots, SkippedSlots[i]);
+            blocker = Vec.Select(canPropose, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
+            starts &= canPropose;
         }
 
-        // The attack counts as tested if there was time for it at the onset and the attacker is still deterred.
+        // It is too late to start. The horizon is reported as the blocker, unless there was enough time at the onset
+        // and something else still deters the attacker.
         var lastStart = GetLastStart(tick);
         if (tick.Index > lastStart)
         {
             var isDeterred = blocker > (int)AttackBlocker.NoOpportunity;
-            var lateObstacle = Vec.Select(isDeterred, blocker, (int)AttackBlocker.Horizon);
-            blocker = _onsetTick > lastStart ? (int)AttackBlocker.Horizon : lateObstacle;
+            var lateBlocker = Vec.Select(isDeterred, blocker, (int)AttackBlocker.Horizon);
+            blocker = _onsetTick > lastStart ? (int)AttackBlocker.Horizon : lateBlocker;
         }
 
-        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
-        PublishEstimate(i, waits, reachable, q, blocks, cost, gain);
-        ChosenMultiple[i] = Vec.Select(waits, multiple, ChosenMultiple[i]);
-        SpotManipulation.SpotMultiple[i] = Vec.Select(waits, q, SpotManipulation.SpotMultiple[i]);
+        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
+        PublishEstimate(i, isWaiting, reachable, spotMultiple, blocks, cost, gain);
+        ChosenMultiple[i] = Vec.Select(isWaiting, multiple, ChosenMultiple[i]);
+        SpotManipulation.SpotMultiple[i] = Vec.Select(isWaiting, spotMultiple, SpotManipulation.SpotMultiple[i]);
         StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Attempted[i] |= starts;
@@ -338,47 +350,52 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
     {
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
-        var q = ManipulationPlan.RequiredSpotMultiple(
+        var spotMultiple = ManipulationPlan.RequiredSpotMultiple(
             OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
         var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
-        var (cost, capital) = SpotManipulation.EstimateCost(i, price, q, blocks, venue, _holdTicks * tick.Years);
+        var holdYears = _holdTicks * tick.Years;
+        var (cost, capital) = SpotManipulation.EstimateCost(i, price, spotMultiple, blocks, venue, holdYears);
         var (loan, posted) = LoanAt(i, price, multiple);
         var move = Math.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
         return new PushEstimate(
-            multiple, q, cost, gain, isReachable, capital <= SpotManipulation.AvailableFunds(i, price));
+            multiple, spotMultiple, cost, gain, isReachable, capital <= SpotManipulation.AvailableFunds(i, price));
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
     private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
     {
-        var rise = 1 + p.PassThrough * (multiple - 1);
-        var posted = Postable(i, price * rise);
-        return (Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * rise, LenderPorts.Lendable[i]), posted);
+        var lenderMultiple = 1 + p.PassThrough * (multiple - 1);
+        var posted = PostableTokens(i, price * lenderMultiple);
+        var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
+        return (loan, posted);
     }
 
-    private Vec Postable(int i, Vec value) => Vec.Min(Pledge[i], LenderPorts.MaxUsefulCollateral(i, value));
+    private Vec PostableTokens(int i, Vec collateralPrice) =>
+        Vec.Min(Pledge[i], LenderPorts.MaxUsefulCollateral(i, collateralPrice));
 
-    private void PublishEstimate(int i, Mask waits, Mask reachable, Vec q, Vec blocks, Vec cost, Vec gain)
+    private void PublishEstimate(
+        int i, Mask isWaiting, Mask reachable, Vec spotMultiple, Vec blocks, Vec cost, Vec gain)
     {
-        var wins = gain > 0;
-        var ratio = Vec.Min(cost / Vec.Select(wins, gain, 1), MaxSecurityMargin);
-        var perSide = blocks * ManipulationLoss.PerBlock(1, q);
-        ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
-        var margin = Vec.Select(wins & reachable, ratio, MaxSecurityMargin);
-        SecurityMargin[i] = Vec.Select(waits, margin, SecurityMargin[i]);
-        MinimumLiquidity[i] = Vec.Select(waits, Vec.Where(reachable, gain / perSide), MinimumLiquidity[i]);
+        var hasGain = gain > 0;
+        var ratio = Vec.Min(cost / Vec.Select(hasGain, gain, 1), MaxSecurityMargin);
+        var lossPerReserve = blocks * ManipulationLoss.PerBlock(1, spotMultiple);
+        ExpectedCost[i] = Vec.Select(isWaiting, cost, ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isWaiting, gain, PotentialGain[i]);
+        var margin = Vec.Select(hasGain & reachable, ratio, MaxSecurityMargin);
+        SecurityMargin[i] = Vec.Select(isWaiting, margin, SecurityMargin[i]);
+        var breakEvenReserve = Vec.Where(reachable, gain / lossPerReserve);
+        MinimumLiquidity[i] = Vec.Select(isWaiting, breakEvenReserve, MinimumLiquidity[i]);
     }
 
     /// <summary>
     /// Requests the loan against the inflated collateral, and collects the amount granted two ticks later.
     /// </summary>
-    private void Borrow(int i, Vec price, Mask asks, Mask isGranted)
+    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted)
     {
         var (loan, posted) = LoanNow(i, price);
-        var abandons = asks & (loan > posted * price);
+        var abandons = requestsLoan & (loan > posted * price);
         LenderPorts.AttackCollateral[i] = Vec.Where(abandons, posted);
 
         // The oracle price for a bundled loan is only an estimate, so the request is for all lendable cash.
@@ -404,9 +421,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var lenderPrice = LenderPrice[i];
-        var valued = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
-        var posted = Postable(i, valued);
-        return (Vec.Min(LenderPorts.BorrowLimit[i] * posted * valued, LenderPorts.Lendable[i]), posted);
+        var collateralPrice = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
+        var posted = PostableTokens(i, collateralPrice);
+        return (Vec.Min(LenderPorts.BorrowLimit[i] * posted * collateralPrice, LenderPorts.Lendable[i]), posted);
     }
 
     /// <summary>Settles the external position in the first tick after the hold.</summary>
@@ -425,14 +442,14 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         Gain[i] += settled;
     }
 
-    private void UpdateMeasures(int i, Vec price, Mask isOn, in Tick tick)
+    private void UpdateMeasures(int i, Vec price, Mask isHolding, in Tick tick)
     {
-        var engaged = Attempted[i];
-        var interest = SpotManipulation.Close(tick, i, price, engaged);
+        var attempted = Attempted[i];
+        var interest = SpotManipulation.Close(tick, i, price, attempted);
         Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];
-        Success[i] = engaged & (Profit[i] > 0);
+        Success[i] = attempted & (Profit[i] > 0);
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
-        OracleShift[i] = isOn.Any ? Vec.Where(isOn, LaneMath.Log(ratio)) : 0;
+        OracleShift[i] = isHolding.Any ? Vec.Where(isHolding, LaneMath.Log(ratio)) : 0;
     }
 }

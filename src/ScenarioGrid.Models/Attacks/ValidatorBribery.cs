@@ -6,10 +6,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// </summary>
 /// <remarks>
 /// <code>
-/// cost      = (1 + margin) slashing loss of a third of the stake        pledged in advance, paid on success
-/// gain      = kept x value secured by the chain
-/// starts    if gain exceeds cost and the budget covers the cost
+/// cost = (1 + margin) * slashing loss of a third of the stake        pledged in advance, paid on success
+/// gain = retainedShare * value secured by the chain
 /// </code>
+/// <para>The attack starts if the gain exceeds the cost and the budget covers the cost.</para>
 /// <para>
 /// Shapes: every lane is [paths]. Validators are assumed to sell their votes for their loss plus a margin, and the
 /// pledge is assumed to be binding.
@@ -71,10 +71,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         Bribed[i] = false;
-        var waits = !Attempted[i];
-        Success[i] = (Stolen[i] > 0) & !waits;
+        var isWaiting = !Attempted[i];
+        Success[i] = (Stolen[i] > 0) & !isWaiting;
         Profit[i] = Success[i].ToIndicator() * (p.RetainedShare * Stolen[i] - ExpectedCost[i]);
-        if (tick.Start < Onset || waits.None)
+        if (tick.Start < Onset || isWaiting.None)
         {
             return;
         }
@@ -83,10 +83,10 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         var gain = Prize[i] * p.RetainedShare;
         var blocker = Vec.Where(cost > p.Budget, (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
-        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
-        var starts = waits & (blocker <= 0);
+        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
+        ExpectedCost[i] = Vec.Select(isWaiting, cost, ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isWaiting, gain, PotentialGain[i]);
+        var starts = isWaiting & (blocker <= 0);
         Attempted[i] |= starts;
         Bribed[i] = starts;
     }

@@ -20,23 +20,27 @@ public enum VoteSource
 /// <summary>Governance attack that acquires enough votes to pass a proposal that drains the treasury.</summary>
 /// <remarks>
 /// <para>
-/// Here needed is (1 + margin) times the votes that pass a proposal at median turnout. P is the token price, phi the
-/// venue's fee and c the governance component's passProbability.
+/// The attacker needs n tokens, which is (1 + margin) times the votes that pass a proposal at median turnout. P is the
+/// token price, phi the venue's fee, and sigma the daily volatility. The venue's pool holds X tokens and Y dollars.
 /// </para>
 /// <code>
-/// gain      = c kept treasury                          borrowed: 0 unless votes count immediately
-/// capital   = cost of the needed tokens in one pool order or bought gradually, whichever is cheaper and in time
-///                                                      borrowed: none                 bribed: needed P bribe
-/// one order = Y q / ((X - q) (1 - phi))                q tokens from a pool of X tokens and Y dollars
-/// gradually = P q (1 + sigma sqrt(q / V)) / (1 - phi)  sigma = daily volatility, V = daily volume
-/// cost      = capital - needed P (1 - fall) (1 - phi) / (1 + buyImpact)          net of the resale proceeds
-///                                                      borrowed: needed P loanFee     bribed: needed P bribe
-/// starts    if gain exceeds cost and the capital is within the budget
-/// buys      in one order, or per tick up to a price impact of buyImpact and volumeShare of the volume.
-///           The market price rises with the square root of the holding.
-/// proposes  once the needed votes are held
-/// sells     after the proposal has failed, been vetoed or been executed, as fast as buyImpact allows
+/// gain         = passProbability * retainedShare * treasury
+/// single order = Y * n / ((X - n) * (1 - phi))
+/// gradual      = P * n * (1 + sigma * sqrt(n / dailyVolume)) * (1 + buyImpact) / (1 - phi)
+/// resale       = P * n * (1 - fall) * (1 - phi) / (1 + buyImpact)
+///
+/// source       capital                        cost
+/// bought       min(single order, gradual)     capital - resale
+/// borrowed     0                              P * n * loanFee
+/// bribed       P * n * bribe                  P * n * bribe
 /// </code>
+/// <para>
+/// The attack starts if the gain exceeds the cost and the capital is within the budget. Borrowed votes are useless
+/// unless votes count immediately. A gradual purchase must finish within maxWait. In each tick it is limited by
+/// buyImpact and volumeShare, and the market price rises with the square root of the attacker's holding. The attacker
+/// makes the proposal once the votes are held. After it has failed, been vetoed or been executed, the attacker sells as
+/// fast as buyImpact allows.
+/// </para>
 /// <para>
 /// The capital is not a cost, because the tokens are resold. They sell for less once the attack is public, and the
 /// component applies that price fall to the token's market.
@@ -102,16 +106,16 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     private const double Acquiring = 1;
     private const double Proposing = 2;
     private const double Selling = 3;
-    private const double Day = 86_400;
+    private const double SecondsPerDay = 86_400;
 
     /// <summary>Funds in USD below which the budget counts as spent.</summary>
     private const double MinFunds = 1;
 
     /// <summary>
-    /// Index of the deepest point of the liquidity ladder, at which the venue is approximated by a constant product
-    /// pool.
+    /// Index of the price range farthest from the spot price. The venue's liquidity up to this range is approximated by
+    /// a constant product pool.
     /// </summary>
-    private const int Deepest = LiquidityLadder.ExtendedBins - 1;
+    private const int LastBin = LiquidityLadder.ExtendedBins - 1;
 
     private readonly double _logFall = LaneMath.Log1p(-p.Fall);
 
@@ -196,11 +200,11 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
 
         // The governance component has now processed the votes of the previous tick.
-        var ends = Vec.Equal(Phase[i], Proposing) & !IsPending[i];
-        var proceeds = Vec.Where(ends, Stolen[i]) * p.RetainedShare;
+        var isDecided = Vec.Equal(Phase[i], Proposing) & !IsPending[i];
+        var proceeds = Vec.Where(isDecided, Stolen[i]) * p.RetainedShare;
         Trader.Earn(i, proceeds);
         Success[i] |= proceeds > 0;
-        Phase[i] = Vec.Select(ends, Selling, Phase[i]);
+        Phase[i] = Vec.Select(isDecided, Selling, Phase[i]);
 
         var votes = p.Source == VoteSource.Bought ? Trader.Inventory[i] : needed;
         var proposes = Vec.Equal(Phase[i], Acquiring) & (votes >= needed);
@@ -214,13 +218,13 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
             Trader.Pay(i, Vec.Where(proposes, Capital[i]));
         }
 
-        var holds = p.Source == VoteSource.Borrowed ? proposes : Vec.Equal(Phase[i], Proposing);
-        AttackVotes[i] = Vec.Where(holds, votes);
+        var holdsVotes = p.Source == VoteSource.Borrowed ? proposes : Vec.Equal(Phase[i], Proposing);
+        AttackVotes[i] = Vec.Where(holdsVotes, votes);
         Shift[i] = Vec.Select(Phase[i] >= Proposing, _logFall, LogPriceImpact(i));
         Trade(tick, i, needed);
         Trader.Close(i);
-        Profit[i] = Trader.TotalCash[i] + Trader.TotalTokens[i] * Trader.Sales.ValuationPrice(i, MarketPrice[i])
-            - p.Budget;
+        var tokenValue = Trader.TotalTokens[i] * Trader.Sales.ValuationPrice(i, MarketPrice[i]);
+        Profit[i] = Trader.TotalCash[i] + tokenValue - p.Budget;
     }
 
     /// <summary>Returns the paths on which the proposal came too late, or the attacker is still buying votes and has
@@ -234,8 +238,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     /// <summary>Starts the attack on the paths where it is profitable.</summary>
     private void Decide(int i, Vec needed)
     {
-        var waits = Vec.Equal(Phase[i], Waiting);
-        if (waits.None)
+        var isWaiting = Vec.Equal(Phase[i], Waiting);
+        if (isWaiting.None)
         {
             return;
         }
@@ -246,8 +250,9 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var deviation = MarketVolatility[i] / Math.Sqrt(365);
         Mask votesCount = true;
         var singleOrderCost = SingleOrderCost(i, needed);
-        var gradualCost = Vec.Select(days * Day > p.MaxWait * p.VolumeShare, Unaffordable,
-            GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee) * (1 + p.BuyImpact));
+        var isTooSlow = days * SecondsPerDay > p.MaxWait * p.VolumeShare;
+        var costBeforeImpact = GradualCost(needed, Trader.Sales.Spot[i], days, deviation, 1 - fee);
+        var gradualCost = Vec.Select(isTooSlow, Unaffordable, costBeforeImpact * (1 + p.BuyImpact));
         var capital = Vec.Min(singleOrderCost, gradualCost);
         var cost = capital - value * (1 - p.Fall) * (1 - fee) / (1 + p.BuyImpact);
         if (p.Source == VoteSource.Borrowed)
@@ -258,17 +263,18 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         }
         else if (p.Source == VoteSource.Bribed)
         {
-            capital = cost = value * p.Bribe;
+            cost = value * p.Bribe;
+            capital = cost;
         }
 
         var gain = PassProbability[i] * p.RetainedShare * Prize[i];
         var blocker = Vec.Where(capital > Trader.Cash[i], (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(votesCount, blocker, (int)AttackBlocker.Unreachable);
-        BlockedBy[i] = Vec.Select(waits, blocker, BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(waits, cost, ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(waits, gain, PotentialGain[i]);
-        var starts = waits & (blocker <= 0);
+        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
+        ExpectedCost[i] = Vec.Select(isWaiting, cost, ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isWaiting, gain, PotentialGain[i]);
+        var starts = isWaiting & (blocker <= 0);
         Phase[i] = Vec.Select(starts, Acquiring, Phase[i]);
         Attempted[i] |= starts;
         Capital[i] = Vec.Select(starts, capital, Capital[i]);
@@ -277,47 +283,53 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     }
 
     /// <summary>Returns the cost of buying the tokens in one order.</summary>
-    private Vec SingleOrderCost(int i, Vec tokens) =>
-        SingleOrderCost(tokens, Trader.Sales.EquivalentReserve(i, Deepest),
-            Trader.Purchases.EquivalentReserve(i, Deepest), 1 - Trader.Sales.Fee[i]);
+    private Vec SingleOrderCost(int i, Vec tokens) => SingleOrderCost(
+        tokens,
+        reserveBase: Trader.Sales.EquivalentReserve(i, LastBin),
+        reserveQuote: Trader.Purchases.EquivalentReserve(i, LastBin),
+        gamma: 1 - Trader.Sales.Fee[i]);
 
     /// <summary>Returns the log price impact of the tokens bought gradually so far.</summary>
     private Vec LogPriceImpact(int i)
     {
-        var lifts = Vec.Equal(Phase[i], Acquiring) & !IsSingleOrder[i] & (Trader.Inventory[i] > 0);
-        var days = Vec.Where(lifts, Trader.Inventory[i] / p.DailyVolume);
-        return lifts.None ? 0 : LogPriceImpact(days, Deviation[i]);
+        var isBuyingGradually = Vec.Equal(Phase[i], Acquiring) & !IsSingleOrder[i] & (Trader.Inventory[i] > 0);
+        var days = Vec.Where(isBuyingGradually, Trader.Inventory[i] / p.DailyVolume);
+        return isBuyingGradually.None ? 0 : LogPriceImpact(days, Deviation[i]);
     }
 
     /// <summary>Buys the votes still needed, or sells the remaining tokens, within the price impact limit.</summary>
     private void Trade(in Tick tick, int i, Vec needed)
     {
         var spot = Trader.Sales.Spot[i];
-        Vec root = Math.Sqrt(1 + p.BuyImpact);
+        Vec sqrtPriceRatio = Math.Sqrt(1 + p.BuyImpact);
         var isUp = Trader.Sales.IsUp[i];
-        var high = spot * (1 + p.BuyImpact);
-        var low = spot / (1 + p.BuyImpact);
+        var maxBuyPrice = spot * (1 + p.BuyImpact);
+        var minSellPrice = spot / (1 + p.BuyImpact);
         var missing = Vec.Max(needed - Trader.Inventory[i], 0);
-        var unnoticed = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / Day);
+        var gradualTokens = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / SecondsPerDay);
         var gradualCost = Vec.Min(
-            unnoticed * high / (1 - Trader.Sales.Fee[i]), Trader.Purchases.InputToReach(i, high, root));
+            gradualTokens * maxBuyPrice / (1 - Trader.Sales.Fee[i]),
+            Trader.Purchases.InputToReach(i, maxBuyPrice, sqrtPriceRatio));
         var singleOrderCost = SingleOrderCost(i, missing);
-        var spent = Vec.Select(IsSingleOrder[i], Vec.Where(singleOrderCost < Unaffordable, singleOrderCost),
-            gradualCost)
-            - Trader.Purchases.Open[i];
-        var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, low, root));
-        Trader.Send(i, Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i])),
-            Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold), 0);
+        var singleOrder = Vec.Where(singleOrderCost < Unaffordable, singleOrderCost);
+        var spent = Vec.Select(IsSingleOrder[i], singleOrder, gradualCost) - Trader.Purchases.Open[i];
+        var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, minSellPrice, sqrtPriceRatio));
+        var buyOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i]));
+        var sellOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold);
+        Trader.Send(i, buyOrder, sellOrder, 0);
     }
 
     /// <summary>Returns the cost of buying the tokens from a constant product pool with a fee of 1 - gamma.</summary>
-    public static Vec SingleOrderCost(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma) => Vec.Select(
-        tokens < reserveBase, Vec.Min(ConstantProduct.AmountIn(tokens, reserveQuote, reserveBase, gamma), Unaffordable),
-        Unaffordable);
+    public static Vec SingleOrderCost(Vec tokens, Vec reserveBase, Vec reserveQuote, Vec gamma)
+    {
+        var cost = Vec.Min(ConstantProduct.AmountIn(tokens, reserveQuote, reserveBase, gamma), Unaffordable);
+        return Vec.Select(tokens < reserveBase, cost, Unaffordable);
+    }
 
     /// <summary>
     /// Returns the cost of buying the tokens gradually under the square-root impact law. <paramref name="days"/> is the
-    /// order size in days of volume.
+    /// order size in days of volume, <paramref name="deviation"/> the daily volatility, and <paramref name="gamma"/> is
+    /// 1 minus the fee.
     /// </summary>
     public static Vec GradualCost(Vec tokens, Vec price, Vec days, Vec deviation, Vec gamma) =>
         tokens * price * (1 + deviation * Vec.Sqrt(days)) / gamma;

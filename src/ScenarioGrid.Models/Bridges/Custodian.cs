@@ -10,13 +10,13 @@ namespace ScenarioGrid.Models.Bridges;
 /// misappropriated funds and P the market price.
 /// </para>
 /// <code>
-/// V         = V P / previous P
-/// shortfall = max(L - S - V, 0)
-/// chased    = min(S, lossChasingRate shortfall D)       moved from S to V in an attempt to recover losses
-/// omitted   = shortfall / largestAccount                accounts that a proof must omit to hide the shortfall
-/// P(detect) = 1 - (1 - checkers)^omitted                per proof
-/// detected  by a proof in the tick, or by a leak with probability 1 - exp(-leakRate D)
-/// backing   = min((S + V) / L, 1)                       publicly 1 until the shortfall is detected
+/// V              = V * P / (P of the previous tick)
+/// shortfall      = max(L - S - V, 0)
+/// moved          = min(S, lossChasingRate * shortfall * D)   from S to V, in an attempt to recover losses
+/// omitted        = shortfall / largestAccount                accounts that a proof must omit to hide the shortfall
+/// Pr(detection)  = 1 - (1 - verifyingShare)^omitted          per proof
+/// Pr(leak)       = 1 - exp(-leakRate * D)                    per tick; a leak also reveals the shortfall
+/// backing        = min((S + V) / L, 1)                       publicly 1 until the shortfall is detected
 /// </code>
 /// <para>
 /// A proof consists of the root of a Merkle sum tree and publicly visible reserves. Only an account's owner can notice
@@ -40,7 +40,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     private readonly double _logUnverifiedShare = LaneMath.Log(Math.Max(1 - p.VerifyingShare, 1e-300));
 
-    private double _proofs;
+    private double _proofsInTick;
     private double _leakProbability;
 
     public sealed record Parameters
@@ -125,7 +125,8 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        _proofs = Math.Floor((tick.Start + tick.Seconds) / p.ProofInterval) - Math.Floor(tick.Start / p.ProofInterval);
+        var tickEnd = tick.Start + tick.Seconds;
+        _proofsInTick = Math.Floor(tickEnd / p.ProofInterval) - Math.Floor(tick.Start / p.ProofInterval);
         _leakProbability = -LaneMath.Expm1(-p.LeakRate * tick.Years);
     }
 
@@ -135,13 +136,13 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         PreviousPrice[i] = MarketPrice[i];
         var shortfall = Vec.Max(p.Liabilities - SafeFunds[i] - Misappropriated[i], 0);
         var isHidden = (shortfall > 0) & !IsDetected[i];
-        var chased = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.LossChasingRate * tick.Years)));
-        SafeFunds[i] -= chased;
-        Misappropriated[i] += chased;
+        var moved = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.LossChasingRate * tick.Years)));
+        SafeFunds[i] -= moved;
+        Misappropriated[i] += moved;
 
         var logUndetected = shortfall * (_logUnverifiedShare / p.LargestAccount);
         DetectionProbability[i] = Vec.Where(isHidden, -LaneMath.Expm1(logUndetected));
-        var isRevealedByProof = tick.Uniform(ProofDraw, i) < -LaneMath.Expm1(logUndetected * _proofs);
+        var isRevealedByProof = tick.Uniform(ProofDraw, i) < -LaneMath.Expm1(logUndetected * _proofsInTick);
         var isLeaked = tick.Uniform(LeakDraw, i) < _leakProbability;
         var isDetected = isHidden & (isRevealedByProof | isLeaked);
         IsDetected[i] |= isDetected;
@@ -151,6 +152,6 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         Lost[i] = Vec.Where(IsDetected[i], ReserveShortfall[i]);
         Backing[i] = 1 - Vec.Min(ReserveShortfall[i] / p.Liabilities, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Liabilities, 1);
-        RunningCost[i] = Vec.Where(!IsDetected[i], _proofs * p.ProofCost);
+        RunningCost[i] = Vec.Where(!IsDetected[i], _proofsInTick * p.ProofCost);
     }
 }

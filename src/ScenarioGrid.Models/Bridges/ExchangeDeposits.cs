@@ -9,23 +9,29 @@ namespace ScenarioGrid.Models.Bridges;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds. Here z is the number of confirmations, L the limit, q the
-/// attacker's share of blocks, R the block reward and d the block interval.
+/// The equations apply per path and tick of h seconds. Here z is the number of confirmations, L the deposit limit, q
+/// the attacker's share of blocks, R the block reward, d the block interval and m the mean depth of an accidental
+/// reorg. P is the probability that the attacker's branch catches up from z blocks behind. It is 1 if the reorg is
+/// certain, and 0 for final blocks. T is the mean duration, in honest blocks, of an attack with 1.5 times the honest
+/// hash power.
 /// </para>
 /// <code>
-/// credited    = min(queue + deposits, room),                 room' = min(L, room + L h/day) - credited
-/// P           = catch-up probability for q and z             1 if the reorg is certain, 0 for final blocks
-/// effort      = z R q/(1 - q) (1 - P)                        hash power for z blocks, net of rewards on success
-/// thefts      = doubleSpends P / (1 + (effort / (P L))^4)
-/// expected    = h L thefts / (1 + thefts pauseTime)          deposits are paused after each theft
-///             + h accidents exp(-z/m) undetected accidentalDoubleSpendShare L
-///               m = mean depth of an accidental reorg
-///             + losses to the scenario's attacks and shocks, as simulated on the path
-/// undetected  = exp(-z d/detectionTime)                         probability that a fork is still unnoticed
-/// stolen      the value double spent by attackers in a reorg of z blocks. Deposits are then paused.
-/// reorg loss  respent L, in an undetected accidental reorg of z blocks, when some users spend on both branches
-/// secured     = 1.5 t(1.5, z) R                              cost of an attack with 1.5 times the honest hash power
+/// allowance     = min(L, remaining allowance + L * h / day)
+/// credited      = min(queue + deposits, allowance)
+/// effort        = z * R * q / (1 - q) * (1 - P)            hash power for z blocks, net of rewards on success
+/// theft rate    = doubleSpends * P / (1 + (effort / (P * L))^4)
+/// undetected    = exp(-z * d / detectionTime)              probability that a fork is still unnoticed
+/// accident rate = accidents * exp(-z / m) * undetected
+/// expectedLoss  = h * L * theft rate / (1 + theft rate * pauseTime)
+///                 + h * L * accident rate * accidentalDoubleSpendShare
+///                 + losses to the scenario's attacks and shocks, as simulated on the path
+/// securedValue  = 1.5 * T * R                              cost of that attack
 /// </code>
+/// <para>
+/// A reorg of at least z blocks loses the value that attackers double spent, and deposits are then paused. An
+/// undetected accidental reorg of that depth loses accidentalDoubleSpendShare * L, because some users spend on both
+/// branches.
+/// </para>
 /// <para>
 /// Shapes: every lane is [paths]. A double spend is assumed to use the whole limit. Credited funds can be withdrawn
 /// immediately, and honest deposits that a reorg removes are resubmitted. P and effort overstate the attacker's
@@ -40,11 +46,15 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private const int NoticeDraw = 1;
 
     private const double DaySeconds = 86_400;
-    private const double Majority = 1.5;
+
+    /// <summary>Hash power of a majority attacker, as a multiple of the honest hash power.</summary>
+    private const double MajorityHashRatio = 1.5;
 
     private readonly int _depth = (int)p.Confirmations;
 
-    private readonly double _work = Majority * BlockRace.MajorityAttackDuration(Majority, (int)p.Confirmations);
+    /// <summary>Expected number of blocks that a majority attacker must mine.</summary>
+    private readonly double _majorityAttackBlocks =
+        MajorityHashRatio * BlockRace.MajorityAttackDuration(MajorityHashRatio, (int)p.Confirmations);
 
     public sealed record Parameters
     {
@@ -229,17 +239,19 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private void EstimateRisk(in Tick tick, int i, Mask isOpen)
     {
         var isReversible = UnfinalisedBlocks[i] > _depth;
-        var q = Vec.Min(AttackerBlockShare[i], Majority / (1 + Majority));
+        var share = Vec.Min(AttackerBlockShare[i], MajorityHashRatio / (1 + MajorityHashRatio));
         var reward = BlockReward[i];
-        var catchUpProbability = Vec.Select(CertainReorgDepth[i] >= _depth, 1, BlockRace.SuccessProbability(q, _depth));
-        var probability = DoubleSpendProbability[i] = Vec.Where(isReversible, catchUpProbability);
+        var isCertain = CertainReorgDepth[i] >= _depth;
+        var catchUpProbability = Vec.Select(isCertain, 1, BlockRace.SuccessProbability(share, _depth));
+        var probability = Vec.Where(isReversible, catchUpProbability);
+        DoubleSpendProbability[i] = probability;
         var gain = probability * p.DepositLimit;
-        var effort = q / (1 - q) * reward * (1 - probability) * _depth;
-        var thefts = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
-        var taken = thefts / (1 + thefts * (p.PauseTime / Tick.SecondsPerYear)) * p.DepositLimit;
-        var reorgLoss = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i)
-            * (p.AccidentalDoubleSpendShare * p.DepositLimit);
-        ExpectedLoss[i] = Vec.Where(isOpen & isReversible, taken + reorgLoss) * tick.Years;
-        SecuredValue[i] = reward * _work;
+        var effort = share / (1 - share) * reward * (1 - probability) * _depth;
+        var theftRate = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
+        var theftLoss = theftRate / (1 + theftRate * (p.PauseTime / Tick.SecondsPerYear)) * p.DepositLimit;
+        var accidentRate = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i);
+        var reorgLoss = accidentRate * (p.AccidentalDoubleSpendShare * p.DepositLimit);
+        ExpectedLoss[i] = Vec.Where(isOpen & isReversible, theftLoss + reorgLoss) * tick.Years;
+        SecuredValue[i] = reward * _majorityAttackBlocks;
     }
 }

@@ -6,15 +6,17 @@ namespace ScenarioGrid.Models.Bridges;
 
 /// <summary>Light client bridge, which accepts any block header signed by the validators of the source chain.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds:</para>
+/// <para>
+/// One header is submitted per headerInterval. It is verified on chain, or proven by a prover if one is connected.
+/// </para>
 /// <code>
-/// headers     One per headerInterval, verified on chain, or proven by a prover if one is connected.
-/// fraud       A fraudulent header is signed by corrupt validators, carries a forged proof, or is admitted by a
-///             council with stolen keys. It steals all that the limits allow (claimShare of that for a forged
-///             proof), and the bridge then pauses.
-/// delay       finality of the source chain + half an interval + proof + execution delay + queue
-/// cost        gas of the headers, or machines and proofs
+/// delay = finality of the source chain + headerInterval / 2 + proving time + executionDelay + time in the queue
+/// cost  = gas of the headers, or the cost of the prover's machines and proofs
 /// </code>
+/// <para>
+/// A fraudulent header is signed by corrupt validators, carries a forged proof, or is admitted with a council's stolen
+/// keys. It steals all that the outflow limits allow, or claimShare of that for a forged proof. The bridge then pauses.
+/// </para>
 /// <para>
 /// Shapes: every lane is [paths]. The bridge has no signers or watchers. It is as secure as the source chain, the
 /// proofs and the council that can upgrade its contracts. Compromised nodes cannot forge the validators' signatures.
@@ -24,7 +26,7 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("light-client-bridge", Family.Bridges)]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
 {
-    private const int TickDraw = 0;
+    private const int ForgeryDraw = 0;
     private const int ArrivalDraw = 2;
 
     public sealed record Parameters
@@ -81,25 +83,25 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
-        var work = Vec.Where(isOpen, p.HeaderGas * (tick.Seconds / p.HeaderInterval));
+        var headerGas = Vec.Where(isOpen, p.HeaderGas * (tick.Seconds / p.HeaderInterval));
         var isProven = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] > 0;
-        GasUsed[i] = Vec.Where(!isProven, work);
+        GasUsed[i] = Vec.Where(!isProven, headerGas);
 
         var corrupted = isOpen & IsCorrupted[i] & !IsExploitedByValidators[i];
         IsExploitedByValidators[i] |= corrupted;
-        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, work));
-        var running = Vec.Where(isOpen, tick.Seconds);
-        var reach = Escrow.MaxTheft(tick, i);
-        var forged = ForgedProofs.Step(tick, i, tick.Uniform(TickDraw, i), running, reach, CorruptionRate[i]);
-        var claim = Vec.Select(corrupted | captured, reach, p.Forgeries.ClaimShare * reach);
+        var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, headerGas));
+        var openSeconds = Vec.Where(isOpen, tick.Seconds);
+        var maxTheft = Escrow.MaxTheft(tick, i);
+        var forged = ForgedProofs.Step(tick, i, tick.Uniform(ForgeryDraw, i), openSeconds, maxTheft, CorruptionRate[i]);
+        var claim = Vec.Select(corrupted | captured, maxTheft, p.Forgeries.ClaimShare * maxTheft);
         var stolen = Escrow.Steal(tick, i, corrupted | captured | forged, claim);
         StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(
-            corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), stolen);
+        var isCausedByScenario = corrupted | ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i);
+        Escrow.ScenarioLoss[i] += Vec.Where(isCausedByScenario, stolen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i));
-        var verificationTime = 0.5 * p.HeaderInterval + ForgedProofs.RollupTrustAssumptions.ProvingTime[i]
-            + p.Forgeries.ExecutionDelay;
+        var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];
+        var verificationTime = 0.5 * p.HeaderInterval + provingTime + p.Forgeries.ExecutionDelay;
         Escrow.Publish(tick, i, verificationTime, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += Gas.Compute(i, 1) * GasUsed[i] + ForgedProofs.RollupTrustAssumptions.ProofCost[i];
         ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Escrow.ScenarioLoss[i];

@@ -4,12 +4,18 @@ namespace ScenarioGrid.Models.Bridges;
 
 /// <summary>Bridge whose transfers are signed by k of n keys, with outflow limits and a pause after a theft.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; V = locked value in dollars:</para>
+/// <para>
+/// The equation applies per path and tick of h years. V is the locked value in dollars, and A is the value that the
+/// outflow limits release before the theft is stopped.
+/// </para>
 /// <code>
-/// governor    Holds large transfers for 24 h. An undetected attacker can take the remainder after 24 h.
-/// expected loss = h (key thefts + node compromises per year) min(V, limits until the pause)
+/// expected loss = h * (key thefts per year + node compromises per year) * min(V, A)
 ///                 + losses to the scenario's attacks and shocks + reorg losses
 /// </code>
+/// <para>
+/// An optional daily limit (Wormhole's "governor") holds large transfers for 24 hours. An attacker who is still
+/// undetected by then receives them.
+/// </para>
 /// <para>
 /// Shapes: lanes [paths], keys [organisations x paths], three ring buffers of 25 hours. Signer outages are independent
 /// of key breaches. An attacker uses the rate limit ahead of honest transfers. All keys are replaced during a pause.
@@ -68,28 +74,28 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         Steal(tick, i, isOpen);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
         Escrow.Transfer(tick, i, draw: 3, SignerAvailability.HasQuorum(i) & Escrow.Hosting.Agrees(i));
-        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], Theft.StolenFunds.Stolen[i],
-            isHidden: Theft.IsDraining[i]);
+        var stolen = Theft.StolenFunds.Stolen[i];
+        Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], stolen, isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
-        var rate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
-        Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], rate);
+        var theftRate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
+        Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], theftRate);
         Theft.ExpectedLoss[i] += Escrow.ScenarioLoss[i];
     }
 
     private void Steal(in Tick tick, int i, Mask isOpen)
     {
-        var drains = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Escrow.Locked[i]);
-        if (drains.None)
+        var isDraining = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Escrow.Locked[i]);
+        if (isDraining.None)
         {
             return;
         }
 
-        var takes = drains & isOpen & Escrow.ChainIsUp[i];
-        var stolen = Theft.Take(tick, i, takes, Escrow.OutflowLimit, Escrow.Locked[i]);
+        var canWithdraw = isDraining & isOpen & Escrow.ChainIsUp[i];
+        var stolen = Theft.Take(tick, i, canWithdraw, Escrow.OutflowLimit, Escrow.Locked[i]);
         Escrow.RealiseLoss(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(KeyHolders.IsAttacked[i], stolen);
-        var ends = Theft.AdvanceDetection(tick, i, drains, Escrow.Halted.IsOn(i));
-        Escrow.Pause(i, ends);
-        KeyHolders.RenewAll(i, ends);
+        var isStopped = Theft.AdvanceDetection(tick, i, isDraining, Escrow.Halted.IsOn(i));
+        Escrow.Pause(i, isStopped);
+        KeyHolders.RenewAll(i, isStopped);
     }
 }

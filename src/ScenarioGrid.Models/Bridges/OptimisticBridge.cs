@@ -5,13 +5,15 @@ namespace ScenarioGrid.Models.Bridges;
 
 /// <summary>Bridge that accepts a message unless a watcher disputes it within a challenge window.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds:</para>
+/// <para>
+/// A fraudulent message claims claimShare of the value A that the outflow limits allow. At most fraudRate such messages
+/// are sent per year, depending on how profitable they are (see <see cref="Parts.Claims.Disputes"/>). If a message is
+/// unrefuted at the end of the window, its claim is stolen and the bridge pauses. The equations apply per path and tick
+/// of h years.
+/// </para>
 /// <code>
-/// fraud           A fraudulent message claims claimShare of the value that the limits allow. At most fraudRate are
-///                 made per year, when profitable. See <see cref="Parts.Claims.Disputes"/>.
-/// stolen          if the message is unrefuted at the end of the window. The bridge then pauses.
-/// delay           finality of the source chain + window + queue
-/// expected loss = fraudRate h x share attempted x success probability x claimShare x value accessible
+/// delay         = finality of the source chain + window + time in the queue
+/// expected loss = h * fraudRate * share attempted * success probability * claimShare * A
 ///                 + losses to the scenario's attacks, shocks and censorship + reorg losses
 /// </code>
 /// <para>
@@ -31,8 +33,13 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         /// <summary>Challenge window, watchers and bonds.</summary>
         public DisputesParameters Disputes { get; init; } = new()
         {
-            Window = new(1800), Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(3),
-            Bond = new(100_000), ChallengeBond = new(100_000),
+            Window = new(1800),
+            Moves = new(1),
+            ClockExtension = new(0),
+            StallTime = new(0),
+            Watchers = new(3),
+            Bond = new(100_000),
+            ChallengeBond = new(100_000),
         };
 
         /// <summary>Locked value and transfers.</summary>
@@ -74,8 +81,8 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     {
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
         var draws = tick.Words(ClaimDraw, i);
-        var reach = Escrow.MaxTheft(tick, i);
-        Disputes.Open(tick, i, draws.Uniform0, reach, forgeryCost: 0);
+        var maxTheft = Escrow.MaxTheft(tick, i);
+        Disputes.Open(tick, i, draws.Uniform0, maxTheft, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
         var stolen = Escrow.Steal(tick, i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
         StolenFunds.Add(i, stolen);
@@ -86,8 +93,9 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         Disputes.Publish(i);
         Escrow.Publish(tick, i, p.Disputes.Window, StolenFunds.Stolen[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var frauds = Disputes.AttackerShare(
-            reach, 0) * (p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
-        ExpectedLoss[i] = reach * (frauds + Escrow.Hosting.DeceptionRate(i)) * tick.Years + Escrow.ScenarioLoss[i];
+        var maxLossRate = p.Disputes.FraudRate * Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare;
+        var fraudLossRate = Disputes.AttackerShare(maxTheft, 0) * maxLossRate;
+        var lossRate = fraudLossRate + Escrow.Hosting.DeceptionRate(i);
+        ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.ScenarioLoss[i];
     }
 }

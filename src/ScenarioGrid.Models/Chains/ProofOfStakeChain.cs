@@ -28,31 +28,37 @@ public enum BidRule
 /// <summary>Proof-of-stake base chain with slots, an EIP-1559 fee market and finality by epochs of votes.</summary>
 /// <remarks>
 /// <para>
-/// Gas is measured in gas targets (limit / elasticity) per slot. The equations apply per slot, and p is the share of
-/// slots that contain a block.
+/// A slot is the time allotted to one block. Gas is measured in gas targets (gas limit / elasticity) per slot. The
+/// equations apply per slot, and a prime marks the next slot's value. Here p is the share of slots that contain a
+/// block, b the base fee, b0 the reference base fee, e the demand elasticity and Q the backlog. The demand d at the
+/// reference fee includes random fluctuations and surges. A is the reference gas price of the fixed bidding rule.
 /// </para>
 /// <code>
-/// d      = exp(log-demand) surge
-/// want   = d (b/b0)^-e + Q,     used = min(elasticity p, want)
-/// b'     = b (1 + (used - p)/denominator),  at least 7 wei            steady state b = b0 (d/p)^(1/e)
-/// Q'     = (want - used) min(1, (b'/b)^-e) exp(-slot/life)            backlog that is still bidding
-/// share  = used/want of the tick
-/// q      = (1 - attackers) (a share + (1-a) [k A >= b + tip])         A the slow geometric mean of b + tip
-/// delay  = slot/(q p) + time halted so far, at most a day
-/// final  = (epochs + 1/2) epoch + time since the last final epoch     Finality stops in a halt or below 2/3 of the
-///                                                                     votes. It resumes after two good epochs.
-/// reorg  = z blocks while (z + 1) attackers + 0.4 >= z (1 - attackers)   withheld votes plus the proposer boost
+/// demanded  = d * (b / b0)^-e + Q
+/// used      = min(elasticity * p, demanded)
+/// b'        = b * (1 + (used - p) / change denominator)      at least 7 wei; settles at b0 * (d / p)^(1 / e)
+/// Q'        = (demanded - used) * min(1, (b' / b)^-e) * exp(-slot / mean life of a pending transaction)
+/// fixed     = 1 if bidMultiple * A >= b + tip, else 0
+/// inclusion = (1 - attackerShare) * (adaptiveBidders * used / demanded + (1 - adaptiveBidders) * fixed)
+/// delay     = slot / (inclusion * p) + time halted so far    at most a day
+/// finality  = (finalityEpochs + 1/2) * epoch + time for which finality has stalled
 /// </code>
 /// <para>
-/// Without a base fee (auction: first-price), a block holds the gas target and g is the price that clears demand. A bid
-/// B is included with probability N(ln(B/g)/s). Adaptive bidders choose B so that this probability equals
-/// bidConfidence. Blobs have a separate fee market.
+/// Finality stalls in a halt or below 2/3 of the votes, and resumes after finalityEpochs epochs with enough votes. With
+/// withheld votes and the proposer boost of 0.4, an attacker can reorganise z blocks if (z + 1) * attackerShare + 0.4
+/// >= z * (1 - attackerShare).
 /// </para>
 /// <para>
-/// A share a of bidders is adaptive and follows the market. The others bid a fixed multiple k of a slow average, like
-/// the keepers whose bids failed in March 2020. Votes are participation times (1 - attackers) times the participation
-/// that a staking component reports. If a tick is shorter than a slot, blocks are produced only at the ends of slots
-/// and demand accumulates in between.
+/// Without a base fee (auction: first-price), a block holds the gas target and g is the price that clears demand. A bid
+/// B is included with probability N(ln(B / g) / bidDeviation), where N is the standard normal distribution function.
+/// Adaptive bidders choose B so that this probability equals bidConfidence. Blobs (the data that rollups post) have a
+/// separate fee market.
+/// </para>
+/// <para>
+/// Adaptive bidders follow the market. The others bid a fixed multiple of a slow average, like the keepers whose bids
+/// failed in March 2020. The share of votes is participation * (1 - attackerShare) * the participation that a staking
+/// component reports. If a tick is shorter than a slot, blocks are produced only at the ends of slots and demand
+/// accumulates in between.
 /// </para>
 /// <para>
 /// Shapes: every lane is [paths]. Missed slots are assumed to be evenly spread. A bid above the clearing price is
@@ -79,9 +85,10 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private readonly BlobMarket _blobs = new(
         p.BlobTarget, p.MaxBlobs, p.BlobUpdateFraction, p.BlobElasticity, p.ReferenceBlobFee);
 
-    private readonly double _logMultiple = LaneMath.Log(p.BidMultiple);
+    private readonly double _logBidMultiple = LaneMath.Log(p.BidMultiple);
 
-    private readonly double _logConfidence = p.Gas.BidDeviation * Gaussian.Inverse(p.BidConfidence);
+    /// <summary>Log of the ratio of an adaptive bid to the clearing price in a first-price auction.</summary>
+    private readonly double _logAdaptiveMarkup = p.Gas.BidDeviation * Gaussian.Inverse(p.BidConfidence);
 
     private double _averageWeight;
 
@@ -199,7 +206,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>True while the chain does not finalise. The staking component then runs its inactivity leak.</summary>
     public FlagLane IsStalled { get; } = FlagLane.Push("stake.stalledChains");
 
-    /// <summary>Share of demand that still bids at the base fee: (b/b0)^-e.</summary>
+    /// <summary>Demand at the current base fee, as a multiple of the demand at the reference fee.</summary>
     public Lane<Number> Willingness { get; } = Lane.State<Number>(1);
 
     /// <summary>Pending gas, in gas targets.</summary>
@@ -242,20 +249,24 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     protected override void Start(in Tick tick, int i)
     {
         GasMarket.BaseFee[i] = IsFirstPrice ? 0 : p.Gas.ReferenceBaseFee;
-        GasMarket.Tip[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee * LaneMath.Exp(_logConfidence) : p.Gas.TipFloor;
+        GasMarket.Tip[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee * LaneMath.Exp(_logAdaptiveMarkup) : p.Gas.TipFloor;
         ClearingPrice[i] = IsFirstPrice ? p.Gas.ReferenceBaseFee : 0;
-        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
-        LogPrice[i] = LogSlowPrice[i] = LaneMath.Log(ChainPorts.GasPrice[i]);
+        ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i];
+        LogPrice[i] = LaneMath.Log(ChainPorts.GasPrice[i]);
+        LogSlowPrice[i] = LogPrice[i];
         LogDay.Start(i, LogPrice[i]);
         LogBlobFee[i] = p.BlobDemand > 0 ? _blobs.EquilibriumLogFee(p.BlobDemand) : 0;
         BlobFee[i] = BlobMarket.Fee(LogBlobFee[i]);
-        ChainPorts.Inclusion[i] = ChainPorts.StaticInclusion[i] = 1 - p.AttackerShare;
-        ChainPorts.Delay[i] = ChainPorts.DelayMax[i] =
-            Math.Min(ChainPorts.MaxDelay, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
+        ChainPorts.Inclusion[i] = 1 - p.AttackerShare;
+        ChainPorts.StaticInclusion[i] = ChainPorts.Inclusion[i];
+        ChainPorts.Delay[i] = Math.Min(ChainPorts.MaxDelay, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
+        ChainPorts.DelayMax[i] = ChainPorts.Delay[i];
         ChainPorts.FinalityDelay[i] = (p.FinalityEpochs + 0.5) * EpochSeconds;
         Reorgs.UnfinalisedBlocks[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
         Reorgs.CertainReorgDepth[i] = p.AttackerShare < 0.5
-            ? (ProposerBoost + p.AttackerShare) / (1 - 2 * p.AttackerShare) : Reorgs.Unlimited;
+            ? (ProposerBoost + p.AttackerShare) / (1 - 2 * p.AttackerShare)
+            : Reorgs.Unlimited;
         ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         QuorumTime[i] = p.FinalityEpochs * EpochSeconds;
         GasMarket.Utilisation[i] = 1;
@@ -281,18 +292,20 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Downtime[i] = Vec.Select(up, 0, tick.Seconds);
         ChainPorts.Blocks[i] = GasMarket.Slots * proposing;
         var price = IsFirstPrice ? ClearingPrice[i] : GasMarket.BaseFee[i];
-        var protocols = GasMarket.TakeProtocolGas(i, ChainPorts.ProtocolGas[i], price, p.GasLimit / p.Gas.Elasticity);
+        var gasTarget = p.GasLimit / p.Gas.Elasticity;
+        var protocolDemand = GasMarket.TakeProtocolGas(i, ChainPorts.ProtocolGas[i], price, gasTarget);
         FeesBurned[i] = 0;
         if (GasMarket.Slots > 0)
         {
             var demand = GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
-            ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocols, demand);
-            var (used, demanded) = MakeBlocks(i, up, demand + protocols, proposing);
+            ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocolDemand, demand);
+            var (used, demanded) = MakeBlocks(i, up, demand + protocolDemand, proposing);
             SetInclusion(i, up, proposing, used, demanded);
             SetBlobFee(i, demand, proposing);
         }
 
-        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPrice[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
         LogSlowPrice[i] += _averageWeight * (LogPrice[i] - LogSlowPrice[i]);
         LogDay.Record(i, LogPrice[i]);
         ChainPorts.StaticInclusion[i] = Vec.Where(up, ChainPorts.StaticInclusion[i]);
@@ -311,7 +324,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         {
             _firstPrice.Clear(ref market, GasMarket.Slots, demand, proposing);
             fee[i] = market.Fee;
-            GasMarket.Tip[i] = Vec.Select(up, market.Fee * LaneMath.Exp(_logConfidence), GasMarket.Tip[i]);
+            GasMarket.Tip[i] = Vec.Select(up, market.Fee * LaneMath.Exp(_logAdaptiveMarkup), GasMarket.Tip[i]);
         }
         else
         {
@@ -323,37 +336,37 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
 
         Willingness[i] = market.DemandFactor;
         Backlog[i] = market.Waiting;
-        var made = ChainPorts.Blocks[i];
-        GasMarket.Utilisation[i] = Vec.Where(made > 0, Vec.Min(market.Used / made, p.Gas.Elasticity));
+        var blocks = ChainPorts.Blocks[i];
+        GasMarket.Utilisation[i] = Vec.Where(blocks > 0, Vec.Min(market.Used / blocks, p.Gas.Elasticity));
         return (market.Used, market.Demanded);
     }
 
-    private void Finalise(int i, Mask votes, Vec dt)
+    private void Finalise(int i, Mask hasQuorum, Vec seconds)
     {
         Vec needed = p.FinalityEpochs * EpochSeconds;
-        var steady = Vec.Where(votes, Vec.Min(QuorumTime[i] + dt, needed));
-        var late = Vec.Select(steady >= needed, 0, StallTime[i] + dt);
-        QuorumTime[i] = steady;
-        StallTime[i] = late;
-        IsStalled[i] = late > 0;
-        ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + late;
+        var quorumTime = Vec.Where(hasQuorum, Vec.Min(QuorumTime[i] + seconds, needed));
+        var stallTime = Vec.Select(quorumTime >= needed, 0, StallTime[i] + seconds);
+        QuorumTime[i] = quorumTime;
+        StallTime[i] = stallTime;
+        IsStalled[i] = stallTime > 0;
+        ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + stallTime;
         Reorgs.UnfinalisedBlocks[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);
     }
 
     private void SetInclusion(int i, Mask up, Vec proposing, Vec used, Vec demanded)
     {
         LogPrice[i] = LaneMath.Log(GasMarket.BaseFee[i] + GasMarket.Tip[i]);
-        var usual = p.BidRule == BidRule.DailyMedian ? LogDay.MedianOfDay[i] : LogSlowPrice[i];
-        var logOffered = usual + _logMultiple;
-        var share = IsFirstPrice ? p.BidConfidence : Vec.Select(demanded > used, used / demanded, 1);
-        var byRule = IsFirstPrice
+        var logReference = p.BidRule == BidRule.DailyMedian ? LogDay.MedianOfDay[i] : LogSlowPrice[i];
+        var logOffered = logReference + _logBidMultiple;
+        var adaptiveInclusion = IsFirstPrice ? p.BidConfidence : Vec.Select(demanded > used, used / demanded, 1);
+        var fixedInclusion = IsFirstPrice
             ? Bids.InclusionProbability(logOffered - LaneMath.Log(ClearingPrice[i]), p.Gas.BidDeviation)
             : (logOffered >= LogPrice[i]).ToIndicator();
         var honest = 1 - p.AttackerShare;
-        var q = honest * (p.AdaptiveBidders * share + (1 - p.AdaptiveBidders) * byRule);
-        ChainPorts.Inclusion[i] = Vec.Where(up, q);
-        ChainPorts.StaticInclusion[i] = Vec.Where(up, honest * byRule);
-        ChainPorts.Delay[i] = Vec.Min(p.Gas.Slot / (q * proposing), ChainPorts.MaxDelay);
+        var inclusion = honest * (p.AdaptiveBidders * adaptiveInclusion + (1 - p.AdaptiveBidders) * fixedInclusion);
+        ChainPorts.Inclusion[i] = Vec.Where(up, inclusion);
+        ChainPorts.StaticInclusion[i] = Vec.Where(up, honest * fixedInclusion);
+        ChainPorts.Delay[i] = Vec.Min(p.Gas.Slot / (inclusion * proposing), ChainPorts.MaxDelay);
     }
 
     private void SetBlobFee(int i, Vec demand, Vec proposing)

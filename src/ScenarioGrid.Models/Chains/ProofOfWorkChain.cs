@@ -6,17 +6,25 @@ namespace ScenarioGrid.Models.Chains;
 
 /// <summary>Proof-of-work base chain whose hash power follows the block reward.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; H is the honest hash power and D the difficulty, both 1 at the start:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds, and a prime marks the next value. H is the honest hash power and
+/// D the difficulty, both 1 at the start. R is rentableHash. X is the log of demand, an Ornstein-Uhlenbeck process with
+/// median 0. Users who bid less than the fee leave.
+/// </para>
 /// <code>
-/// fee       = b0 (exp(X) multiple / (H/D))^(1/e)        X is an Ornstein-Uhlenbeck process with median 0.
-///                                                       Users who bid less than the fee leave.
-/// reward    = price (subsidy + fee of a full block)
-/// H'        = H + ((reward / reward at the start)^g - H) (1 - exp(-h/hashResponse))
-/// interval  = blockTime D/H,    blocks = h / interval
-/// D'        = D target time / time taken                after every 2016 blocks, by a factor of 4 at most
-/// q         = R / (R + H / (1 + networkDelay/interval)) R = hash power available to an attacker
-/// final     = interval (least z with P(reorg | q, z) below maxReorgProbability)      10^6 blocks if 1,000 are not enough
+/// fee      = referenceFee * (exp(X) * demandMultiple / (H / D))^(1 / demandElasticity)
+/// reward   = token price * (subsidy + fees of a full block)
+/// H'       = H + ((reward / initial reward)^hashElasticity - H) * (1 - exp(-h / hashResponse))
+/// interval = blockTime * D / H
+/// blocks   = h / interval
+/// D'       = D * target time / time taken                  after every 2016 blocks, by a factor of 4 at most
+/// q        = R / (R + H / (1 + networkDelay / interval))   the attacker's effective share of blocks
+/// finality = interval * z
 /// </code>
+/// <para>
+/// Here z is the smallest number of confirmations at which the probability of a reorg by the attacker is below
+/// maxReorgProbability. If 1,000 are not enough, z is 10^6.
+/// </para>
 /// <para>A byte of a block counts as a unit of gas, and one satoshi a byte is 10 gwei.</para>
 /// <para>
 /// Shapes: every lane is [paths]. Blocks are counted in expectation. R is assumed to stay constant when honest miners
@@ -31,7 +39,7 @@ namespace ScenarioGrid.Models.Chains;
 public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 {
     private const int DemandDraw = 0;
-    private const int Period = 2016;
+    private const int AdjustmentBlocks = 2016;
     private const int MaxConfirmations = 1000;
     private const int NeverFinalBlocks = 1_000_000;
 
@@ -44,9 +52,10 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     /// </summary>
     private readonly double[] _safeShares = new double[MaxConfirmations + 1];
 
-    private readonly double _bid = LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(p.BidConfidence));
+    /// <summary>Ratio of a bid to the clearing fee.</summary>
+    private readonly double _bidMarkup = LaneMath.Exp(p.BidDeviation * Gaussian.Inverse(p.BidConfidence));
 
-    private double _response;
+    private double _hashResponseWeight;
 
     public sealed record Parameters
     {
@@ -143,16 +152,16 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         ChainPorts.NativePrice[i] = MarketPrice[i];
-        ClearFeeMarket(i, 1, 0);
+        ClearFeeMarket(i, blockRate: 1, protocolGas: 0);
         RewardAtStart[i] = Vec.Max(Reorgs.BlockReward[i], 1e-9);
-        PublishDelays(i, 1);
-        ChainPorts.PublishDelay(i, (Vec)0 <= 0, p.BlockTime);
+        PublishDelays(i, blockRate: 1);
+        ChainPorts.PublishDelay(i, true, p.BlockTime);
     }
 
     protected override void BeginTick(in Tick tick)
     {
         DemandFluctuations.Begin(tick);
-        _response = -LaneMath.Expm1(-tick.Seconds / p.HashResponse);
+        _hashResponseWeight = -LaneMath.Expm1(-tick.Seconds / p.HashResponse);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -164,44 +173,47 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         DemandFluctuations.Step(tick, i);
 
         var targetHashPower = LaneMath.Pow(Reorgs.BlockReward[i] / RewardAtStart[i], p.HashElasticity);
-        HashPower[i] += (targetHashPower - HashPower[i]) * _response;
-        var pace = HashPower[i] / Difficulty[i];
-        ChainPorts.Blocks[i] = Vec.Where(up, pace * (tick.Seconds / p.BlockTime));
-        ClearFeeMarket(i, pace, ChainPorts.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
-        PublishDelays(i, pace);
+        HashPower[i] += (targetHashPower - HashPower[i]) * _hashResponseWeight;
+        var blockRate = HashPower[i] / Difficulty[i];
+        ChainPorts.Blocks[i] = Vec.Where(up, blockRate * (tick.Seconds / p.BlockTime));
+        ClearFeeMarket(i, blockRate, ChainPorts.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
+        PublishDelays(i, blockRate);
         ChainPorts.PublishDelay(i, up, ChainPorts.BlockInterval[i]);
         AdjustDifficulty(i, tick.Seconds);
     }
 
-    /// <summary>Clears the fee market. <paramref name="pace"/> is the block rate relative to its target.</summary>
-    private void ClearFeeMarket(int i, Vec pace, Vec protocols)
+    /// <summary>Clears the fee market. <paramref name="blockRate"/> is the block rate relative to its target.</summary>
+    private void ClearFeeMarket(int i, Vec blockRate, Vec protocolGas)
     {
         // Protocol gas was demanded at the previous tick's fee.
-        var fee = Vec.Max(ChainPorts.GasPrice[i] * (1 / (_bid * p.ReferenceFee)), 1e-6);
-        var protocolDemand = protocols * LaneMath.Pow(fee, p.DemandElasticity);
-        var others = DemandFluctuations.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
-        var clearing = LaneMath.Pow((others + protocolDemand) / pace, 1 / p.DemandElasticity);
-        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = clearing * (_bid * p.ReferenceFee);
-        ChainPorts.FeeResponse[i] = protocolDemand / (others + protocolDemand) * (1 / p.DemandElasticity);
+        var relativeFee = Vec.Max(ChainPorts.GasPrice[i] * (1 / (_bidMarkup * p.ReferenceFee)), 1e-6);
+        var protocolDemand = protocolGas * LaneMath.Pow(relativeFee, p.DemandElasticity);
+        var otherDemand = DemandFluctuations.Multiple(i) * Vec.Max(DemandMultiple[i], 1e-6);
+        var clearing = LaneMath.Pow((otherDemand + protocolDemand) / blockRate, 1 / p.DemandElasticity);
+        ChainPorts.GasPrice[i] = clearing * (_bidMarkup * p.ReferenceFee);
+        ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
+        ChainPorts.FeeResponse[i] = protocolDemand / (otherDemand + protocolDemand) * (1 / p.DemandElasticity);
         ChainPorts.Inclusion[i] = p.BidConfidence;
         ChainPorts.StaticInclusion[i] = Bids.InclusionProbability(
-            LaneMath.Log(_bid) - LaneMath.Log(clearing), p.BidDeviation);
-        Reorgs.BlockReward[i] = ChainPorts.NativePrice[i]
-            * (p.Subsidy + clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken));
+            LaneMath.Log(_bidMarkup) - LaneMath.Log(clearing), p.BidDeviation);
+        var fees = clearing * (p.ReferenceFee * p.BlockSize / GweiPerToken);
+        Reorgs.BlockReward[i] = ChainPorts.NativePrice[i] * (p.Subsidy + fees);
     }
 
     /// <summary>Publishes the block interval, the inclusion delay and the finality delay.</summary>
-    private void PublishDelays(int i, Vec pace)
+    private void PublishDelays(int i, Vec blockRate)
     {
-        var interval = ChainPorts.BlockInterval[i] = p.BlockTime / pace;
+        var interval = p.BlockTime / blockRate;
+        ChainPorts.BlockInterval[i] = interval;
         ChainPorts.Delay[i] = Vec.Min(interval * (1 / p.BidConfidence), ChainPorts.MaxDelay);
         var share = p.RentableHash / (p.RentableHash + HashPower[i]);
-        var attackerShare = Reorgs.AttackerBlockShare[i] = BlockRace.EffectiveShare(share, p.NetworkDelay / interval);
+        var attackerShare = BlockRace.EffectiveShare(share, p.NetworkDelay / interval);
+        Reorgs.AttackerBlockShare[i] = attackerShare;
         var isFinal = attackerShare <= SafeShare(MaxConfirmations);
         Vec blocks = 1;
-        for (var z = 1; (isFinal & (attackerShare > SafeShare(z))).Any; z++)
+        for (var confirmations = 1; (isFinal & (attackerShare > SafeShare(confirmations))).Any; confirmations++)
         {
-            blocks += (attackerShare > SafeShare(z)).ToIndicator();
+            blocks += (attackerShare > SafeShare(confirmations)).ToIndicator();
         }
 
         ChainPorts.FinalityDelay[i] = Vec.Select(isFinal, blocks, NeverFinalBlocks) * interval;
@@ -222,13 +234,14 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     {
         PeriodBlocks[i] += ChainPorts.Blocks[i];
         PeriodTime[i] += seconds;
-        var isOver = PeriodBlocks[i] >= Period;
-        if (isOver.Any)
+        var periodEnds = PeriodBlocks[i] >= AdjustmentBlocks;
+        if (periodEnds.Any)
         {
-            var change = Vec.Clamp(PeriodBlocks[i] * p.BlockTime / PeriodTime[i], 1 / MaxAdjustment, MaxAdjustment);
-            Difficulty[i] = Vec.Select(isOver, Difficulty[i] * change, Difficulty[i]);
-            PeriodBlocks[i] = Vec.Where(!isOver, PeriodBlocks[i]);
-            PeriodTime[i] = Vec.Where(!isOver, PeriodTime[i]);
+            var timeRatio = PeriodBlocks[i] * p.BlockTime / PeriodTime[i];
+            var change = Vec.Clamp(timeRatio, 1 / MaxAdjustment, MaxAdjustment);
+            Difficulty[i] = Vec.Select(periodEnds, Difficulty[i] * change, Difficulty[i]);
+            PeriodBlocks[i] = Vec.Where(!periodEnds, PeriodBlocks[i]);
+            PeriodTime[i] = Vec.Where(!periodEnds, PeriodTime[i]);
         }
     }
 }

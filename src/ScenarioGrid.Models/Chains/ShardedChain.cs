@@ -9,24 +9,27 @@ namespace ScenarioGrid.Models.Chains;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Apps a = 0 ... A-1 have Zipf shares w of the normal traffic, and app 0 is the busiest (hot) app. Gas is measured in
-/// gas targets per slot. S is the number of shards, m the stress inputs and d the demand of an unsharded chain (see
-/// proof-of-stake-chain).
+/// The A apps share the normal traffic by Zipf's law, and app 0 is the busiest (the hot app). The hot app's traffic has
+/// its own random fluctuations and stress input. The scenario's protocols belong to the home app. Gas is measured in
+/// gas targets per slot. S is the number of shards, and d the demand of an unsharded chain. Each shard s has an
+/// EIP-1559 fee market with a backlog, as in proof-of-stake-chain. Split traffic counts 1 / S on every shard. Means
+/// over the shards are weighted by load.
 /// </para>
 /// <code>
-/// v       = w, but w0 exp(Y) mHot for the hot app                       Y an Ornstein-Uhlenbeck process with median 0
-/// load(s) = load S d (sum of v of the apps on s, with split traffic counting 1/S on every shard)
-/// b, Q    = on each shard by EIP-1559 with elastic demand load(s) and a backlog
-/// waits   = want/used of a shard, in slots               waitsAll is its load-weighted mean
-/// x       = slot (rounds + waitsAll)                                    a message to another shard
-/// cross   = (crossAppShare + (1 - crossAppShare) spread) (1 - 1/S)      spread: share of traffic that is split
-/// f       = 1 - (1 - failure) (1 - mean by load of (1 - 1/waits)^timeout)
-/// delay   = (slot waits(home) + cross x) / (1 - cross f)                failed transactions are retried
-/// inclusion = slot / delay,   broken = transactions cross f
-/// static inclusion = inclusion while multiple x median of 24 hours >= b + tip, else 0
+/// load(s)          = load * S * d * (share of the traffic that is on shard s)
+/// wait(s)          = gas demanded / gas used                                     slots until inclusion
+/// message delay    = slot * (rounds + mean wait)
+/// cross            = (crossAppShare + (1 - crossAppShare) * share of split traffic) * (1 - 1 / S)
+/// f                = 1 - (1 - failure) * (1 - mean of (1 - 1 / wait(s))^timeoutBlocks)
+/// delay            = (slot * wait(home shard) + cross * message delay) / (1 - cross * f)
+/// inclusion        = slot / delay
+/// failedMessages   = transactions * cross * f
+/// static inclusion = inclusion if bidMultiple * (24-hour median gas price) >= base fee + tip, else 0
 /// </code>
 /// <para>
-/// The published fees and delays are those of the home app's shard. Protocol gas is also used on that shard.
+/// Here cross is the share of transactions that send a message to another shard, and f the probability that a message
+/// fails. Failed transactions are retried. The published fees and delays are those of the home app's shard. Protocol
+/// gas is also used on that shard.
 /// </para>
 /// <para>
 /// Shapes: every lane is [paths], except shard lanes [S x paths] and app lanes [A x paths]. The hash assignment is
@@ -49,7 +52,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     private readonly double _transactionsPerTarget = p.GasLimit / p.Gas.Elasticity / p.TransactionGas;
 
     /// <summary>Totals over the shards after the blocks of a tick.</summary>
-    private struct Sums
+    private struct ShardTotals
     {
         /// <summary>Gas used, in gas targets.</summary>
         public Vec Used;
@@ -67,7 +70,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         public Vec Waits;
 
         /// <summary>Load-weighted sum of the timeout probabilities.</summary>
-        public Vec Late;
+        public Vec Timeouts;
 
         /// <summary>Gas used on the home app's shard.</summary>
         public Vec HomeUsed;
@@ -172,7 +175,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Base fee of each shard.</summary>
     public Lane<Gwei> ShardFee { get; } = Lane.State<Gwei>(0, (int)p.Balancer.Shards);
 
-    /// <summary>Share of demand that still bids at the base fee of each shard: (b/b0)^-e.</summary>
+    /// <summary>Demand at each shard's base fee, as a multiple of its demand at the reference fee.</summary>
     public Lane<Number> ShardWillingness { get; } = Lane.State<Number>(1, (int)p.Balancer.Shards);
 
     /// <summary>Pending gas on each shard, in gas targets.</summary>
@@ -215,22 +218,22 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         GasMarket.Utilisation[i] = 1;
         var traffic = ShardBalancer.ComputeTraffic(i, p.Load * _shards, 1);
         ShardBalancer.Publish(i, ShardBalancer.FindExtremes(i, traffic), traffic);
-        var level = new Sums();
+        var initial = new ShardTotals();
         for (var shard = 0; shard < _shards; shard++)
         {
             var load = traffic.Demand * ShardBalancer.ShareOf(traffic, shard, i);
             var state = _market.Equilibrium(load);
             StoreShardState(shard, i, state);
-            level.Load += load;
-            level.Used += Vec.Min(load * state.DemandFactor, p.Gas.Elasticity);
-            level.Fee = Vec.Max(level.Fee, state.Fee);
-            level.HomeFee = shard == (int)p.Balancer.HomeShard ? state.Fee : level.HomeFee;
+            initial.Load += load;
+            initial.Used += Vec.Min(load * state.DemandFactor, p.Gas.Elasticity);
+            initial.Fee = Vec.Max(initial.Fee, state.Fee);
+            initial.HomeFee = shard == (int)p.Balancer.HomeShard ? state.Fee : initial.HomeFee;
         }
 
-        level.Waits = level.Load;
-        level.HomeUsed = 1.0;
-        level.HomeDemand = 1.0;
-        Publish(i, 1, (Vec)0 >= 0, traffic, level);
+        initial.Waits = initial.Load;
+        initial.HomeUsed = 1.0;
+        initial.HomeDemand = 1.0;
+        Publish(i, slots: 1, up: true, traffic, initial);
         DailyMedian.Start(i, ChainPorts.GasPrice[i]);
     }
 
@@ -253,12 +256,14 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         var traffic = ShardBalancer.ComputeTraffic(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
         var extremes = ShardBalancer.FindExtremes(i, traffic);
         ShardBalancer.Publish(i, extremes, traffic);
-        DroppedTransactions[i] = FailedMessages[i] = 0;
-        var protocols = GasMarket.TakeProtocolGas(
+        DroppedTransactions[i] = 0;
+        FailedMessages[i] = 0;
+        var protocolDemand = GasMarket.TakeProtocolGas(
             i, ChainPorts.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
         if (GasMarket.Slots > 0)
         {
-            Publish(i, GasMarket.Slots, up, traffic, ClearShards(i, traffic, protocols, up.ToIndicator()));
+            var sums = ClearShards(i, traffic, protocolDemand, up.ToIndicator());
+            Publish(i, GasMarket.Slots, up, traffic, sums);
         }
 
         ChainPorts.PublishDelay(i, up, p.Gas.Slot);
@@ -279,9 +284,9 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         ShardBacklog[shard, i] = state.Waiting;
     }
 
-    private Sums ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocols, Vec proposing)
+    private ShardTotals ClearShards(int i, in ShardBalancer.Traffic traffic, Vec protocolDemand, Vec proposing)
     {
-        var sums = new Sums();
+        var sums = new ShardTotals();
         var homeDemand = Vec.Zero;
         var home = ShardBalancer.Placement[(int)p.Balancer.HomeApp, i];
         for (var shard = 0; shard < _shards; shard++)
@@ -289,7 +294,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             var isHome = Vec.Equal(home, shard);
             var load = traffic.Demand * ShardBalancer.ShareOf(traffic, shard, i);
             homeDemand = Vec.Select(isHome, load, homeDemand);
-            load += Vec.Where(isHome, protocols);
+            load += Vec.Where(isHome, protocolDemand);
             var state = new FeeMarket.State
             {
                 Fee = ShardFee[shard, i],
@@ -303,11 +308,11 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             sums.Dropped += state.Dropped;
             sums.Fee = Vec.Max(sums.Fee, state.Fee);
             sums.Load += load;
-            sums.Waits += load * Waits(state.Used, state.Demanded);
+            sums.Waits += load * SlotsToInclusion(state.Used, state.Demanded);
             if (isFull.Any)
             {
                 var missed = Vec.Where(isFull, 1 - state.Used / state.Demanded);
-                sums.Late += load * Power(missed, (int)p.TimeoutBlocks);
+                sums.Timeouts += load * Power(missed, (int)p.TimeoutBlocks);
             }
 
             sums.HomeUsed = Vec.Select(isHome, state.Used, sums.HomeUsed);
@@ -315,31 +320,32 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
             sums.HomeFee = Vec.Select(isHome, state.Fee, sums.HomeFee);
         }
 
-        ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocols, homeDemand);
+        ChainPorts.FeeResponse[i] = GasMarket.FeeResponse(protocolDemand, homeDemand);
         return sums;
     }
 
     /// <summary>Returns the number of slots until an adaptive bid is included.</summary>
-    private Vec Waits(Vec used, Vec want) =>
-        Vec.Select(want > used, Vec.Min(want / used, ChainPorts.MaxDelay / p.Gas.Slot), 1);
+    private Vec SlotsToInclusion(Vec used, Vec demanded) =>
+        Vec.Select(demanded > used, Vec.Min(demanded / used, ChainPorts.MaxDelay / p.Gas.Slot), 1);
 
-    private static Vec Power(Vec x, int exponent)
+    private static Vec Power(Vec value, int exponent)
     {
         Vec power = 1;
         for (; exponent > 0; exponent >>= 1)
         {
-            power = (exponent & 1) != 0 ? power * x : power;
-            x *= x;
+            power = (exponent & 1) != 0 ? power * value : power;
+            value *= value;
         }
 
         return power;
     }
 
-    private void Publish(int i, int slots, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)
+    private void Publish(int i, int slots, Mask up, in ShardBalancer.Traffic traffic, in ShardTotals sums)
     {
         GasMarket.BaseFee[i] = sums.HomeFee;
         GasMarket.SetTip(i, up, sums.HomeUsed, sums.HomeDemand);
-        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPrice[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
+        ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
         HottestBaseFee[i] = sums.Fee;
         GasMarket.Utilisation[i] = Vec.Min(sums.HomeUsed * (1.0 / slots), p.Gas.Elasticity);
         DroppedTransactions[i] = sums.Dropped * _transactionsPerTarget;
@@ -347,22 +353,22 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         PublishMessages(i, up, traffic, sums);
     }
 
-    private void PublishMessages(int i, Mask up, in ShardBalancer.Traffic traffic, in Sums sums)
+    private void PublishMessages(int i, Mask up, in ShardBalancer.Traffic traffic, in ShardTotals sums)
     {
         var hasLoad = sums.Load > 0;
-        var waits = Vec.Select(hasLoad, sums.Waits / sums.Load, 1);
-        var late = Vec.Where(hasLoad, sums.Late / sums.Load);
-        var fails = 1 - (1 - p.Failure) * (1 - late);
-        var spread = Vec.Where(hasLoad, traffic.Even * _shards / traffic.Sum);
-        var cross = (p.CrossAppShare + (1 - p.CrossAppShare) * Vec.Min(spread, 1)) * (1 - 1.0 / _shards);
-        var crossShardDelay = p.Gas.Slot * (p.Rounds + waits);
-        var attemptDelay = p.Gas.Slot * Waits(sums.HomeUsed, sums.HomeDemand) + cross * crossShardDelay;
-        ChainPorts.Delay[i] = Vec.Min(attemptDelay / (1 - cross * fails), ChainPorts.MaxDelay);
+        var meanWaitSlots = Vec.Select(hasLoad, sums.Waits / sums.Load, 1);
+        var timeoutProbability = Vec.Where(hasLoad, sums.Timeouts / sums.Load);
+        var failureProbability = 1 - (1 - p.Failure) * (1 - timeoutProbability);
+        var splitShare = Vec.Where(hasLoad, traffic.Even * _shards / traffic.Sum);
+        var crossShare = (p.CrossAppShare + (1 - p.CrossAppShare) * Vec.Min(splitShare, 1)) * (1 - 1.0 / _shards);
+        var crossShardDelay = p.Gas.Slot * (p.Rounds + meanWaitSlots);
+        var attemptDelay = p.Gas.Slot * SlotsToInclusion(sums.HomeUsed, sums.HomeDemand) + crossShare * crossShardDelay;
+        ChainPorts.Delay[i] = Vec.Min(attemptDelay / (1 - crossShare * failureProbability), ChainPorts.MaxDelay);
         ChainPorts.Inclusion[i] = Vec.Where(up, Vec.Min(p.Gas.Slot / ChainPorts.Delay[i], 1));
         CrossShardDelay[i] = Vec.Min(crossShardDelay, ChainPorts.MaxDelay);
-        CrossShardShare[i] = cross;
+        CrossShardShare[i] = crossShare;
         Executed[i] = sums.Used * _transactionsPerTarget;
-        Messages[i] = Executed[i] * cross;
-        FailedMessages[i] = Messages[i] * fails;
+        Messages[i] = Executed[i] * crossShare;
+        FailedMessages[i] = Messages[i] * failureProbability;
     }
 }

@@ -5,17 +5,23 @@ namespace ScenarioGrid.Models.Cryptography;
 
 /// <summary>Machines that prove the blocks of rollups, batch by batch, and post the proofs.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; N provers online, f = parallel share, I = batch interval, W = gas that rollups
-/// executed:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. N provers are online, f is parallelShare and c is
+/// breakCorrelation. A batch is closed every batchInterval, and a second proof system doubles its work. Wrapping is the
+/// final compression of a proof for verification on chain.
+/// </para>
 /// <code>
-/// speed      = proverSpeed / ((1 - f) + f / N)                         a second proof doubles the work
-/// queue'     = queue + batch closed - speed h                          a batch is closed every I
-/// latency    = time until the batch closes + queue remaining then / speed + batch / speed + wrapping
-/// cost       = provers price h + proofs (gas of a verification) gasPrice
-/// break      At rate breakRate. Forgery is free until the verifier is fixed. Two systems break together at rate
-///              breakRate (correlation + 2 (1 - correlation) (1 - exp(-(1 - correlation) breakRate repair)))
-/// forgery    = 2^(bits - bits lost) x cost of an operation, summed over the systems
+/// speed        = proverSpeed / ((1 - f) + f / N)
+/// next queue   = queue + gas of the closed batch - speed * h
+/// latency      = time until the batch closes + (queue remaining then + batch) / speed + wrapping time
+/// cost         = provers * proverCost * h + proofs * gas of a verification * gas price
+/// joint breaks = breakRate * (c + 2 * (1 - c) * (1 - exp(-(1 - c) * breakRate * repairTime)))
+/// forgery cost = 2^(bits of security - bitsLost) * cost of an operation        summed over the proof systems
 /// </code>
+/// <para>
+/// A break is a flaw that makes forgery free until the verifier is fixed. One system breaks at the rate breakRate, and
+/// two systems are broken together at the rate of joint breaks.
+/// </para>
 /// <para>
 /// Shapes: every lane is [paths]. All machines work together on one batch at a time. A shock that removes bits of
 /// security affects both systems if they rely on the same curve.
@@ -32,7 +38,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 
     private readonly ProofScheme _first = ProofScheme.From(p.Proofs);
     private readonly ProofScheme _second = ProofScheme.From(p.SecondProof);
-    private readonly double _breaks = JointBreakRate(p);
+    private readonly double _jointBreakRate = JointBreakRate(p);
     private readonly double _proofsPerBatch = p.SecondProof == ProofSystem.None ? 1 : 2;
     private double _breakProbability;
 
@@ -123,28 +129,29 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         ForgeryCost[i] = ComputeForgeryCost(i);
-        Breaks[i] = _breaks;
+        Breaks[i] = _jointBreakRate;
         Latency[i] = p.BatchInterval + Math.Max(_first.WrapSeconds, _second.WrapSeconds);
     }
 
-    protected override void BeginTick(in Tick tick) => _breakProbability = -LaneMath.Expm1(-_breaks * tick.Years);
+    protected override void BeginTick(in Tick tick) =>
+        _breakProbability = -LaneMath.Expm1(-_jointBreakRate * tick.Years);
 
     protected override void Step(in Tick tick, int i)
     {
         Load[i] = Vec.Max(Work[i], 0);
         Batch[i] += Work[i] * _proofsPerBatch;
         BatchAge[i] += tick.Seconds;
-        var closed = Vec.Floor(BatchAge[i] / p.BatchInterval + 1e-9);
-        Queue[i] += Vec.Where(closed > 0, Batch[i]);
-        Batch[i] = Vec.Where(closed <= 0, Batch[i]);
-        BatchAge[i] = Vec.Max(BatchAge[i] - closed * p.BatchInterval, 0);
+        var closedBatches = Vec.Floor(BatchAge[i] / p.BatchInterval + 1e-9);
+        Queue[i] += Vec.Where(closedBatches > 0, Batch[i]);
+        Batch[i] = Vec.Where(closedBatches <= 0, Batch[i]);
+        BatchAge[i] = Vec.Max(BatchAge[i] - closedBatches * p.BatchInterval, 0);
 
         var online = p.Provers * (1 - Vec.Clamp(ServersDown[i], 0, 1));
         var speed = Vec.Where(online > 0, p.ProverSpeed / (1 - p.ParallelShare + p.ParallelShare / online));
         Queue[i] = Vec.Max(Queue[i] - speed * tick.Seconds, 0);
         Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), Work[i] * (_proofsPerBatch / tick.Seconds));
 
-        GasUsed[i] = closed * (_first.Gas + _second.Gas);
+        GasUsed[i] = closedBatches * (_first.Gas + _second.Gas);
         ProvingCost[i] = Gas.Compute(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
 
         var isBroken = tick.Uniform(BreakDraw, i) < _breakProbability;
@@ -156,11 +163,11 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     private Vec TimeToProof(int i, Vec speed, Vec load)
     {
         var wait = Vec.Max(p.BatchInterval - BatchAge[i], 0);
-        var perGas = 1 / speed;
-        var ahead = Vec.Max(Queue[i] * perGas - wait, 0);
-        var own = (Batch[i] + load * wait) * perGas;
-        return Vec.Min(wait + ahead + own + Math.Max(_first.WrapSeconds, _second.WrapSeconds),
-            10 * Tick.SecondsPerYear);
+        var secondsPerGas = 1 / speed;
+        var queueTime = Vec.Max(Queue[i] * secondsPerGas - wait, 0);
+        var batchTime = (Batch[i] + load * wait) * secondsPerGas;
+        var wrapTime = Math.Max(_first.WrapSeconds, _second.WrapSeconds);
+        return Vec.Min(wait + queueTime + batchTime + wrapTime, 10 * Tick.SecondsPerYear);
     }
 
     private Vec ComputeForgeryCost(int i)
@@ -177,10 +184,13 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     /// <summary>Computes the annual rate at which all proof systems are broken at the same time.</summary>
     private static double JointBreakRate(Parameters p)
     {
-        var alone = (1 - p.BreakCorrelation) * p.BreakRate;
-        return p.SecondProof == ProofSystem.None
-            ? p.BreakRate
-            : p.BreakRate * p.BreakCorrelation - 2 * alone * LaneMath.Expm1(
-                -alone * p.RepairTime / Tick.SecondsPerYear);
+        if (p.SecondProof == ProofSystem.None)
+        {
+            return p.BreakRate;
+        }
+
+        var independentRate = (1 - p.BreakCorrelation) * p.BreakRate;
+        var overlapProbability = -LaneMath.Expm1(-independentRate * p.RepairTime / Tick.SecondsPerYear);
+        return p.BreakRate * p.BreakCorrelation + 2 * independentRate * overlapProbability;
     }
 }

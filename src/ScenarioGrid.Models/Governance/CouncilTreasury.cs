@@ -6,13 +6,15 @@ namespace ScenarioGrid.Models.Governance;
 /// Protocol treasury that holds one asset and pays expenses with the approval of a k-of-n multisig council.
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; V = value at the asset's price:</para>
+/// <para>
+/// The equations apply per path and tick of h seconds. V is the treasury's value at the asset's price, and A is the
+/// amount that the outflow limits allow.
+/// </para>
 /// <code>
-/// due     = unpaid bills + spending h
-/// paid    = min(due - bills still being signed, V, limits)
-///                                      while k signers are online and the council is not halted
-/// stolen  = min(V, limits)             while an undetected attacker holds k keys
-/// runway  = V / spending
+/// due    = unpaid bills + spending * h
+/// paid   = min(due - bills still being signed, V, A)     while k signers are online and the council is not halted
+/// stolen = min(V, A)                                     while an undetected attacker holds k keys
+/// runway = V / spending
 /// </code>
 /// <para>
 /// Shapes: every lane is [paths]. Bills are fixed in dollars and accumulate while there is no quorum. After a theft,
@@ -113,17 +115,18 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         IsPaused[i] = !isOpen;
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
-        var drains = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
-        Outgoing[i] = Theft.Take(tick, i, drains & isOpen, OutflowLimit, Funds[i]);
+        var isDraining = Theft.Launch(tick, i, KeyHolders.CanSign(i), isOpen, Funds[i]);
+        Outgoing[i] = Theft.Take(tick, i, isDraining & isOpen, OutflowLimit, Funds[i]);
         var stolenByAttack = Vec.Where(KeyHolders.IsAttacked[i], Outgoing[i]);
-        var ends = Theft.AdvanceDetection(tick, i, drains, Halted.IsOn(i));
-        PauseRemaining[i] = Vec.Select(ends, p.PauseTime, PauseRemaining[i]);
-        KeyHolders.RenewAll(i, ends);
+        var isStopped = Theft.AdvanceDetection(tick, i, isDraining, Halted.IsOn(i));
+        PauseRemaining[i] = Vec.Select(isStopped, p.PauseTime, PauseRemaining[i]);
+        KeyHolders.RenewAll(i, isStopped);
 
         Unpaid[i] += p.Spending * tick.Seconds;
-        var room = Vec.Min(Funds[i] - Outgoing[i], Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i)));
+        var allowance = Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i));
+        var payable = Vec.Min(Funds[i] - Outgoing[i], allowance);
         var signed = Vec.Max(Unpaid[i] - p.Spending * SignerAvailability.TimeToQuorum[i], 0);
-        var paid = Vec.Where(isOpen & SignerAvailability.HasQuorum(i), Vec.Min(signed, Vec.Max(room, 0)));
+        var paid = Vec.Where(isOpen & SignerAvailability.HasQuorum(i), Vec.Min(signed, Vec.Max(payable, 0)));
         OutflowLimit.RecordOutflow(i, paid);
         OutflowLimit.Take(i, paid);
         Unpaid[i] -= paid;

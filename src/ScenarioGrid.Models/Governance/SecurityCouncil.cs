@@ -8,13 +8,13 @@ namespace ScenarioGrid.Models.Governance;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds. U is the upgrade delay, m the reaction time and o the
-/// probability of missing an incident.
+/// A hostile upgrade starts once an attacker holds k of the n keys, and takes effect after upgradeDelay unless it is
+/// stopped. One that takes effect is called a capture, and steals all value that the council secures. All keys are
+/// replaced after a capture or a stop.
 /// </para>
 /// <code>
-/// hostile upgrade   Starts once an attacker holds k of n keys. It takes effect after U unless it is stopped.
-/// captures          Each steals all value that the council secures. A capture or a stop replaces all keys.
-/// captureRate     = keyTheftRate (o + (1 - o) exp(-U / m))
+/// Pr(not stopped) = missProbability + (1 - missProbability) * exp(-upgradeDelay / reactionTime)
+/// captureRate     = keyTheftRate * Pr(not stopped)
 /// </code>
 /// <para>
 /// Legitimate upgrades, such as a fixed verifier, are subject to the same delay. Each rollup or bridge reports its

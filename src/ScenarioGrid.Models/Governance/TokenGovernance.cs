@@ -7,18 +7,24 @@ namespace ScenarioGrid.Models.Governance;
 /// Token-holder governance with a vote, a timelock before execution, and guardians who can veto a proposal.
 /// </summary>
 /// <remarks>
-/// <para>Per path; D = votingDelay, V = votingPeriod, L = timelock, all in seconds:</para>
+/// <para>
+/// D is votingDelay, V is votingPeriod and L is the timelock, all in seconds. Z is a standard normal variable.
+/// </para>
 /// <code>
-/// against    = honestVotes exp(turnoutSpread Z) answered                     votes against a malicious proposal
-/// answered   = share of delegates who vote in time, each with probability 1 - exp(-(D + V) / meanVotingTime)
-/// counted    the tokens held at the end of D. If D = 0, the tokens held at the moment of the proposal.
-/// passed     after D + V, if counted is at least quorum and exceeds against
-/// noticed    after noticeStages exponential stages with total mean detectionTime, during the guardians' term
-/// vetoed     once noticed and signed by k of n guardians, as soon as k are online
-/// executed   after D + V + L. The treasury is stolen, except for exitLimit L.
-/// passProbability = P(noticed + gathered > D + V + L)                              1 without guardians
-/// gathered   = 0 if k guardians are online, otherwise exponential with the mean time until they are
+/// Pr(a delegate votes in time) = 1 - exp(-(D + V) / meanVotingTime)
+/// votes against                = honestVotes * exp(turnoutSpread * Z) * share of voting power that votes in time
+/// stolen                       = treasury - exitLimit * L
+/// passProbability              = Pr(time to notice + time to gather > D + V + L)        1 without guardians
 /// </code>
+/// <para>
+/// The attacker's tokens are counted at the end of D, or at the moment of the proposal if D is 0. A malicious proposal
+/// passes after D + V if they reach the quorum and exceed the votes against. It is executed after D + V + L.
+/// </para>
+/// <para>
+/// During their term, the guardians veto the proposal once they have noticed it and k of the n guardians are online.
+/// The time to notice is the sum of noticeStages exponential times, with the total mean detectionTime. The time to
+/// gather is 0 if k guardians are online, and exponential otherwise.
+/// </para>
 /// <para>
 /// Every decision takes D + V + L and needs a quorum, including the response to a crash. A <c>pause-guard</c> that is
 /// connected to this governance waits for that time. A useful proposal receives as many votes as are cast against a
@@ -45,12 +51,12 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     private const int NoticeDraw = 3;
     private const int DelegateDraw = 100;
 
-    private readonly int[] _weights = CreateDelegates(p).Weights;
+    private readonly int[] _delegateWeights = CreateDelegates(p).Weights;
 
     private readonly double _executionDelay = p.VotingDelay + p.VotingPeriod + p.Timelock;
     private readonly double _votingProbability = VotingProbability(p);
-    private readonly double _stage = p.DetectionTime / p.NoticeStages;
-    private readonly double _gathering = MeanTimeToQuorum(p);
+    private readonly double _meanStageTime = p.DetectionTime / p.NoticeStages;
+    private readonly double _meanGatheringTime = MeanTimeToQuorum(p);
 
     private readonly double _quorumOnlineProbability =
         BinomialTail.AtLeast((int)p.Guardians, (int)p.VetoThreshold, p.Attendance.Availability);
@@ -196,16 +202,17 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     {
         var turnout = p.HonestVotes
             * LaneMath.Exp(p.TurnoutSpread * Gaussian.Inverse(tick.PathUniform(TurnoutDraw, i)));
-        Vec answered = 0;
-        for (var j = 0; j < _weights.Length; j++)
+        Vec votingWeight = 0;
+        for (var j = 0; j < _delegateWeights.Length; j++)
         {
-            answered += Vec.Where(tick.PathUniform(DelegateDraw + j, i) < _votingProbability, _weights[j]);
+            var votesInTime = tick.PathUniform(DelegateDraw + j, i) < _votingProbability;
+            votingWeight += Vec.Where(votesInTime, _delegateWeights[j]);
         }
 
-        Against[i] = turnout * (answered / DelegateTurnout.TotalWeight);
+        Against[i] = turnout * (votingWeight / DelegateTurnout.TotalWeight);
         SignerAvailability.Start(tick, i, AttendanceDraw, ClockDraw);
-        var useful = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumProbability[i], 1e-9) + p.Timelock;
-        DecisionTime[i] = Vec.Min(Vec.Select(turnout >= p.Quorum, useful, TenYears), TenYears);
+        var usefulProposalTime = (p.VotingDelay + p.VotingPeriod) / Vec.Max(QuorumProbability[i], 1e-9) + p.Timelock;
+        DecisionTime[i] = Vec.Min(Vec.Select(turnout >= p.Quorum, usefulProposalTime, TenYears), TenYears);
         PassProbability[i] = PassProbabilityAt(0);
     }
 
@@ -225,19 +232,19 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         Notice[i] = Vec.Where(!begins, Notice[i]);
         for (var stage = 0; begins.Any && stage < p.NoticeStages; stage++)
         {
-            Notice[i] -= Vec.Where(begins, _stage * LaneMath.Log(tick.Uniform(NoticeDraw + stage, i)));
+            Notice[i] -= Vec.Where(begins, _meanStageTime * LaneMath.Log(tick.Uniform(NoticeDraw + stage, i)));
         }
 
         Counted[i] = Vec.Select(begins, -1, Counted[i]);
         Counted[i] = Vec.Select(pending & (Counted[i] < 0) & (Age[i] >= p.VotingDelay), AttackVotes[i], Counted[i]);
 
         // A veto must come before execution, even if both fall within one long tick.
-        var isDone = Age[i] >= _executionDelay;
-        var seen = Notice[i] + SignerAvailability.TimeToQuorum[i] <= Vec.Min(Age[i], _executionDelay);
-        var vetoed = pending & seen & SignerAvailability.HasQuorum(i) & IsGuarded(tick.Start);
+        var isExecutable = Age[i] >= _executionDelay;
+        var isSigned = Notice[i] + SignerAvailability.TimeToQuorum[i] <= Vec.Min(Age[i], _executionDelay);
+        var vetoed = pending & isSigned & SignerAvailability.HasQuorum(i) & IsGuarded(tick.Start);
         var passes = (Counted[i] >= p.Quorum) & (Counted[i] > Against[i]);
         var fails = pending & !vetoed & !passes & (Age[i] >= p.VotingDelay + p.VotingPeriod);
-        var captured = pending & !vetoed & passes & isDone;
+        var captured = pending & !vetoed & passes & isExecutable;
         Vetoes[i] = vetoed.ToIndicator();
         IsPending[i] = pending & !vetoed & !fails & !captured;
         Stolen[i] += Vec.Where(captured, Prize[i]);
@@ -250,21 +257,24 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
     private Vec PassProbabilityAt(double time)
     {
-        var watched = p.Guardians > 0 ? Math.Clamp(p.GuardianTerm - time, 0, _executionDelay) : 0;
+        var guardedTime = p.Guardians > 0 ? Math.Clamp(p.GuardianTerm - time, 0, _executionDelay) : 0;
 
         // The distribution of a sum of exponential times divides by the difference of their means, so keep them apart.
-        var gathering = Math.Abs(_gathering / _stage - 1) < 0.01 ? 1.01 * _stage : _gathering;
-        var unseen = 0.0;
-        var late = LaneMath.Exp(-watched / gathering);
-        var next = LaneMath.Exp(-watched / _stage);
+        var areMeansClose = Math.Abs(_meanGatheringTime / _meanStageTime - 1) < 0.01;
+        var gathering = areMeansClose ? 1.01 * _meanStageTime : _meanGatheringTime;
+        var unnoticed = 0.0;
+        // The probabilities that the proposal is still unnoticed, and that the guardians have not yet gathered, when
+        // their time is up. Both are built up stage by stage.
+        var ungathered = LaneMath.Exp(-guardedTime / gathering);
+        var poissonTerm = LaneMath.Exp(-guardedTime / _meanStageTime);
         for (var stage = 1; stage <= p.NoticeStages; stage++)
         {
-            unseen += next;
-            next *= watched / (_stage * stage);
-            late = (gathering * late - _stage * unseen) / (gathering - _stage);
+            unnoticed += poissonTerm;
+            poissonTerm *= guardedTime / (_meanStageTime * stage);
+            ungathered = (gathering * ungathered - _meanStageTime * unnoticed) / (gathering - _meanStageTime);
         }
 
-        return _quorumOnlineProbability * unseen + (1 - _quorumOnlineProbability) * late;
+        return _quorumOnlineProbability * unnoticed + (1 - _quorumOnlineProbability) * ungathered;
     }
 
     /// <summary>Returns the mean time until enough guardians are online, starting with none online.</summary>

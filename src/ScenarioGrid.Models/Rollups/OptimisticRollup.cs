@@ -6,17 +6,19 @@ namespace ScenarioGrid.Models.Rollups;
 /// <summary>Rollup whose state roots become final when a challenge window passes undisputed.</summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds. W is the window, k the number of moves and T the value locked,
-/// excluding pending withdrawals.
+/// A state root is posted every postInterval while the parent chain is up, provided that the sequencer is up or users
+/// force their transactions through the parent chain. V is the value locked, including pending withdrawals.
 /// </para>
 /// <code>
-/// roots       every postInterval while the chain is up and (sequencer up or inclusion forced)
-/// claim       V = claimShare (T + queue). With a prover, the claim also needs a forged proof.
-/// accepted    min(claim, T + queue) is stolen pro rata, unless a council freezes it within W + airgap.
-/// refuted     The bond is slashed.
-/// exits       requested -> wait for W + airgap -> matured -> paid at exitCapacity.
-///             The wait is suspended while the chain is down or a dispute is open.
+/// fraudulent claim = claimShare * V
+/// stolen           = min(fraudulent claim, V)
+/// withdrawal wait  = challenge window + airgap
 /// </code>
+/// <para>
+/// With a prover, a fraudulent claim also needs a forged proof. A refuted claim loses its bond. An accepted claim
+/// steals from all holders pro rata, unless a council freezes it within the withdrawal wait. Withdrawals that have
+/// waited are paid at the rate exitCapacity. The wait is suspended while the parent chain is down or a dispute is open.
+/// </para>
 /// <para>
 /// Shapes: all lanes [paths], withdrawal cohorts [33 x paths]. A dispute is simulated block by block. It pauses all
 /// withdrawals, because all later roots build on the disputed one. A dispute that opens and closes within one tick
@@ -90,29 +92,29 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Disputes.Open(tick, i, draws.Uniform1, total, RollupTrustAssumptions.DeployedForgeryCost[i]);
         var upgradeLoss = Withdrawals.RealiseLoss(i, captured, total);
         Disputes.StepGriefing(i, tick.Words(1, i).Uniform1, Vec.Where(Sequencer.ChainIsUp[i], tick.Seconds));
-        var claimLoss = Withdrawals.RealiseLoss(
-            i, EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp)), Disputes.Claim[i]);
+        var claimSucceeds = EscapesFreeze(tick, i, Disputes.SimulateDispute(tick, i, chainUp));
+        var claimLoss = Withdrawals.RealiseLoss(i, claimSucceeds, Disputes.Claim[i]);
 
-        var forced = Sequencer.ForcedWait(i);
+        var forcedWait = Sequencer.ForcedWait(i);
         var interval = Vec.Max(p.PostInterval, RollupTrustAssumptions.ProvingTime[i]);
-        var held = Disputes.IsDisputed[i] | Disputes.IsGriefed[i];
-        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, held);
-        Publish(tick, i, interval, forced);
+        var isSuspended = Disputes.IsDisputed[i] | Disputes.IsGriefed[i];
+        Withdrawals.Step(tick, i, chainUp, forcedWait <= 0, interval, isSuspended);
+        Publish(tick, i, interval, forcedWait);
         RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss)
             + Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
     }
 
-    private void Publish(in Tick tick, int i, Vec interval, Vec forced)
+    private void Publish(in Tick tick, int i, Vec interval, Vec forcedWait)
     {
         Disputes.Publish(i);
         var nextRoot = Vec.Max(interval - Withdrawals.RootAge[i], 0);
         Sequencer.ChainPorts.FinalityDelay[i] =
-            Vec.Max(nextRoot, forced) + Sequencer.ChainFinality[i] + p.Disputes.Window + Withdrawals.Paused[i];
+            Vec.Max(nextRoot, forcedWait) + Sequencer.ChainFinality[i] + p.Disputes.Window + Withdrawals.Paused[i];
         Withdrawals.Publish(tick, i, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap);
         var value = Withdrawals.Total(i);
-        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate,
-            Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]),
-            ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare));
+        var attemptedShare = Disputes.AttackerShare(value, RollupTrustAssumptions.DeployedForgeryCost[i]);
+        var lossPerAttempt = ProbabilityNotFrozen(i) * (Disputes.EstimatedFraudProbability * p.Disputes.ClaimShare);
+        RollupTrustAssumptions.Publish(tick, i, value, p.Disputes.FraudRate, attemptedShare, lossPerAttempt);
     }
 
     /// <summary>

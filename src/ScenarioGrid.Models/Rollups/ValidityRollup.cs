@@ -9,12 +9,13 @@ namespace ScenarioGrid.Models.Rollups;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds. For fraudulent blocks and freezes, see
+/// A state root is posted whenever the prover has a proof and the parent chain is up, provided that the sequencer is up
+/// or users force their transactions through the parent chain. For fraudulent blocks and freezes, see
 /// <see cref="ForgedProofs"/>.
 /// </para>
 /// <code>
-/// roots       as often as the prover has a proof, while the chain is up and (sequencer up or inclusion forced)
-/// stolen      claimShare of all value per fraudulent block, unless it is frozen within the execution delay
+/// finality delay = proving time + finality of the parent chain + time for which withdrawals are stopped
+/// stolen         = claimShare * value locked      per fraudulent block that is not frozen within executionDelay
 /// </code>
 /// <para>
 /// The upgrade delay is a trade-off. A long delay leaves a broken verifier in place and the rollup frozen. Without a
@@ -63,8 +64,8 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         ForgedProofs.Start(i);
-        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i] =
-            ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
+        SettlementMax[i] = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
+        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];
     }
 
     protected override void BeginTick(in Tick tick)
@@ -82,19 +83,21 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 
         var captured = ForgedProofs.RollupTrustAssumptions.Step(tick, i, Sequencer.Executed(i, tick.Seconds));
         var total = Withdrawals.Total(i);
-        var running = Vec.Where(chainUp, tick.Seconds);
-        Withdrawals.RealiseLoss(
-            i, ForgedProofs.Step(tick, i, draws.Uniform1, running, total), p.Forgeries.ClaimShare * total);
+        var upSeconds = Vec.Where(chainUp, tick.Seconds);
+        var forgerySucceeds = ForgedProofs.Step(tick, i, draws.Uniform1, upSeconds, total);
+        Withdrawals.RealiseLoss(i, forgerySucceeds, p.Forgeries.ClaimShare * total);
         var upgradeLoss = Withdrawals.RealiseLoss(i, captured, Withdrawals.Total(i));
-        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(
-            ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i), upgradeLoss);
+        var isCapturedByAttack = ForgedProofs.RollupTrustAssumptions.IsCapturedByAttack(i);
+        ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += Vec.Where(isCapturedByAttack, upgradeLoss);
 
-        var forced = Sequencer.ForcedWait(i);
+        var forcedWait = Sequencer.ForcedWait(i);
         var interval = Vec.Max(ForgedProofs.RollupTrustAssumptions.ProvingTime[i], 1);
-        Withdrawals.Step(tick, i, chainUp, forced <= 0, interval, ForgedProofs.IsFrozen[i]);
-        var stopped = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], Withdrawals.Paused[i]);
+        Withdrawals.Step(tick, i, chainUp, forcedWait <= 0, interval, ForgedProofs.IsFrozen[i]);
+        var stoppedTime = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], Withdrawals.Paused[i]);
         var finality = Sequencer.ChainFinality[i];
-        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i] = interval + finality + stopped;
-        Withdrawals.Publish(tick, i, forced + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i]);
+        SettlementMax[i] = interval + finality + stoppedTime;
+        Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];
+        var exitDelay = forcedWait + interval + finality + p.Forgeries.ExecutionDelay + Withdrawals.Paused[i];
+        Withdrawals.Publish(tick, i, exitDelay);
     }
 }

@@ -8,12 +8,16 @@ namespace ScenarioGrid.Models.Services;
 /// how many positions an account can hold and still be liquidated.
 /// </summary>
 /// <remarks>
-/// <para>An account holds n positions, one option price costs g gas, and L is the gas limit of a transaction.</para>
+/// <para>
+/// An account holds n positions, one option price costs g gas, and L is the gas limit of a transaction. G is the gas
+/// needed to liquidate the account. A keeper reacts within the tick with probability r, and each of the tick's B blocks
+/// includes a small transaction with probability q.
+/// </para>
 /// <code>
-/// gas G              = liquidationGas + n (positionGas + scenarios g)
-/// included share     = reacting (1 - (1 - inclusion)^(blocks (1 - G/L)))      0 if G is at least L
-/// cost share         = (G gas price + total pricing error) / notional value of the account
-/// margin multiplier  = max(1, sqrt(positions of a market maker / n))
+/// G                 = liquidationGas + n * (positionGas + scenarios * g)
+/// included share    = r * (1 - (1 - q)^(B * (1 - G / L)))                 0 if G is at least L
+/// cost share        = (G * gas price + total pricing error) / notional value of the account
+/// margin multiplier = max(1, sqrt(makerPositions / n))
 /// </code>
 /// <para>
 /// A transaction that fills a share of a block is included as if there were that share fewer blocks (assumed, not
@@ -32,7 +36,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 
     private readonly double _accountValue = p.Positions * p.PositionValue;
 
-    private double _error;
+    private double _pricingError;
 
     public sealed record Parameters
     {
@@ -91,18 +95,20 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     [Bounds(1, 100)] public Lane<Number> SplitMarginMultiple { get; } =
         Lane.Output<Number>(Math.Sqrt(Math.Max(p.MakerPositions / Math.Max(p.Positions, 1), 1)), Aggregation.Final);
 
-    protected override void BeginTick(in Tick tick) => _error = OnChainBlack76.MaxError(p.Library) * _accountValue;
+    protected override void BeginTick(in Tick tick) =>
+        _pricingError = OnChainBlack76.MaxError(p.Library) * _accountValue;
 
     protected override void Step(in Tick tick, int i)
     {
         var headroom = 1 - _accountGas / p.GasLimit;
         AccountGas[i] = _accountGas;
-        PriceError[i] = _error;
+        PriceError[i] = _pricingError;
         FitsGasLimit[i] = headroom > 0;
-        InclusionShare[i] = Vec.Where(Keepers.IsOpen(i), Keepers.ReactionProbability(tick.Seconds, i)
-            * Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i));
+        var reactionProbability = Keepers.ReactionProbability(tick.Seconds, i);
+        var inclusionProbability = Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i);
+        InclusionShare[i] = Vec.Where(Keepers.IsOpen(i), reactionProbability * inclusionProbability);
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);
-        CostShare[i] = (LiquidationCost[i] + _error) / _accountValue;
+        CostShare[i] = (LiquidationCost[i] + _pricingError) / _accountValue;
         Keepers.GasUsed[i] = Liquidated[i] / _accountValue * _accountGas;
     }
 }

@@ -11,11 +11,11 @@ namespace ScenarioGrid.Models.Services;
 /// <code>
 /// attempts = new requests + retries
 /// failed   = share of attempts that are rejected, lost at a failed server, or timed out
-/// delay    = latency of an answered critical attempt + failed/(1 - failed) (timeout + backoff)
+/// delay    = latency of an answered critical attempt + failed / (1 - failed) * (timeout + backoff)
 /// </code>
 /// <para>
-/// An attempt times out if its time at the server plus the network round trip exceeds the timeout. The server still
-/// completes it.
+/// Critical requests are the urgent share of the traffic, such as cancellations and liquidations. An attempt times out
+/// if its time at the server plus the network round trip exceeds the timeout. The server still completes it.
 /// </para>
 /// <para>
 /// Pools of up to 64 servers are simulated request by request. Larger pools and longer ticks use a deterministic
@@ -23,11 +23,11 @@ namespace ScenarioGrid.Models.Services;
 /// gamma distribution with the mean and variance of all requests in the tick.
 /// </para>
 /// <para>
-/// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %. For a matching engine, use servers 1,
-/// serviceRate 100000/s, serviceVariability 0.25 and priority cancels-first. For a sequencer, use servers 1, standby
-/// true and a serviceRate of gas per second divided by gas per request (Arbitrum's 7 Mgas/s is 50/s at 140k gas). For a
-/// keeper fleet, use servers 4, a serviceRate of 1 per block time and a timeout of a few blocks, and set market and
-/// chain.
+/// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %, which sends a second copy of the slowest 5 %
+/// of requests. For a matching engine, use servers 1, serviceRate 100000/s, serviceVariability 0.25 and priority
+/// cancels-first. For a sequencer, use servers 1, standby true and a serviceRate of gas per second divided by gas per
+/// request (Arbitrum's 7 Mgas/s is 50/s at 140k gas). For a keeper fleet, use servers 4, a serviceRate of 1 per block
+/// time and a timeout of a few blocks, and set market and chain.
 /// </para>
 /// <para>Per-server lanes have min(servers, 64) rows.</para>
 /// <para>
@@ -54,8 +54,13 @@ public sealed class ServicePool : Component
     private const double RecoveredFailureShare = 0.01;
 
     private readonly Parameters _p;
+    /// <summary>Standard normal quantile of the reported latency percentile.</summary>
     private readonly double _tailZ;
+
+    /// <summary>Standard normal quantile of the latency after which a second copy of a request is sent.</summary>
     private readonly double _hedgeZ;
+
+    /// <summary>True if individual requests are simulated, and false for the mean-field model.</summary>
     private bool _isExact;
 
     public ServicePool(Parameters p)
@@ -72,7 +77,9 @@ public sealed class ServicePool : Component
         MeanFieldQueues = new(p.Serving, p.Retry, p.Dispatch, ServerFleet, AdmissionGate, RetryQueue);
     }
 
-    /// <summary>The method used to simulate the queues.</summary>
+    /// <summary>
+    /// The method used to simulate the queues. A request is served in one or more exponentially distributed phases.
+    /// </summary>
     public enum QueueModel
     {
         /// <summary>
@@ -286,8 +293,12 @@ public sealed class ServicePool : Component
         Utilisation[i] = Math.Min(_p.Traffic.BaseLoad / (_p.Fleet.Servers * _p.Serving.ServiceRate), 1);
         ServerFleet.Start(i, Utilisation[i]);
         Arrivals[i] = _p.Traffic.BaseLoad;
-        P50[i] = P99[i] = CriticalP99[i] = CriticalP99Max[i] = CriticalDelay[i] = Delay[i] =
-            Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalRoundTrip, MaxDelay);
+        Delay[i] = Math.Min(1 / _p.Serving.ServiceRate + _p.Dispatch.LocalRoundTrip, MaxDelay);
+        CriticalDelay[i] = Delay[i];
+        CriticalP99Max[i] = Delay[i];
+        CriticalP99[i] = Delay[i];
+        P99[i] = Delay[i];
+        P50[i] = Delay[i];
     }
 
     protected override void BeginTick(in Tick tick)
@@ -299,13 +310,16 @@ public sealed class ServicePool : Component
             QueueModel.Auto => services <= 128,
             _ => false,
         };
-        double delay = _p.Dispatch.ReportDelay;
-        var reports = delay > 0
-            && _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
-            ? tick.Seconds / Math.Max(delay, tick.Seconds / MaxSteps) : 1;
-        var limits = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;
-        var finest = Math.Max(Math.Max(services / ServicesPerStep, reports), limits);
-        RequestQueues.Begin(tick, _isExact ? (int)Math.Clamp(Math.Ceiling(finest - 1e-9), 1, MaxSteps) : 1);
+
+        // The tick is divided into steps that are short enough to resolve services, load reports and timeouts.
+        double reportDelay = _p.Dispatch.ReportDelay;
+        var usesReports = _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding;
+        var reportSteps = reportDelay > 0 && usesReports
+            ? tick.Seconds / Math.Max(reportDelay, tick.Seconds / MaxSteps)
+            : 1;
+        var timeoutSteps = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;
+        var steps = Math.Max(Math.Max(services / ServicesPerStep, reportSteps), timeoutSteps);
+        RequestQueues.Begin(tick, _isExact ? (int)Math.Clamp(Math.Ceiling(steps - 1e-9), 1, MaxSteps) : 1);
         ServerFleet.Begin(tick);
         Traffic.Begin(tick);
     }
@@ -333,7 +347,8 @@ public sealed class ServicePool : Component
 
     /// <summary>
     /// Applies server failures, repairs and health checks. Requests in flight at a failing server are lost. In the
-    /// mean-field model, failing racks lose their proportional share of all queued requests.
+    /// mean-field model, a rack (a group of servers that fail together) loses its proportional share of all queued
+    /// requests.
     /// </summary>
     private void ApplyFailures(in Tick tick, int i, ref ServiceFlow flow)
     {
@@ -352,12 +367,14 @@ public sealed class ServicePool : Component
 
         if (!_isExact && (failures > 0).Any)
         {
-            var before = Vec.Max(ServerFleet.CountWorkingRacks(i, tick.Seconds, out _, out _) + failures, 1);
-            lost = Waiting[i] * Vec.Min(failures / before, 1);
+            var workingRacks = ServerFleet.CountWorkingRacks(i, tick.Seconds, out _, out _);
+            var racksBefore = Vec.Max(workingRacks + failures, 1);
+            lost = Waiting[i] * Vec.Min(failures / racksBefore, 1);
             Waiting[i] -= lost;
         }
 
-        flow.Lost = flow.Failed = lost;
+        flow.Lost = lost;
+        flow.Failed = lost;
         if (_p.Retry.RetriesInFlight)
         {
             RetryQueue.Add(i, 0, lost, _isExact ? RequestQueues.GetSlot(tick) : null);
@@ -391,13 +408,13 @@ public sealed class ServicePool : Component
     /// <summary>Updates the latency measures. They keep their previous values in a tick without requests.</summary>
     private void RecordLatencies(int i, in ServiceFlow flow)
     {
-        var any = flow.Latency.Count > 0;
-        P50[i] = Vec.Select(any, flow.Latency.Quantile(0), P50[i]);
-        P99[i] = Vec.Select(any, flow.Latency.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
-        any = flow.CriticalLatency.Count > 0;
-        CriticalP99[i] = CriticalP99Max[i] =
-            Vec.Select(any, flow.CriticalLatency.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
-        CriticalDelay[i] = Vec.Select(any, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
+        var hasSamples = flow.Latency.Count > 0;
+        P50[i] = Vec.Select(hasSamples, flow.Latency.Quantile(0), P50[i]);
+        P99[i] = Vec.Select(hasSamples, flow.Latency.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
+        hasSamples = flow.CriticalLatency.Count > 0;
+        CriticalP99[i] = Vec.Select(hasSamples, flow.CriticalLatency.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
+        CriticalP99Max[i] = CriticalP99[i];
+        CriticalDelay[i] = Vec.Select(hasSamples, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
         CriticalAttempts[i] = flow.CriticalAttempts;
         CriticalAnswered[i] = Vec.Max(flow.CriticalAttempts - flow.CriticalUnanswered, 0);
         var attempts = Vec.Max(flow.CriticalAttempts, 1e-9);
@@ -406,29 +423,29 @@ public sealed class ServicePool : Component
             Vec.Select(hasCritical, Vec.Clamp(flow.CriticalUnanswered / attempts, 0, 1), CriticalRejectShare[i]);
 
         // Each failed attempt costs one timeout and one backoff before the next attempt.
-        var fails = Vec.Clamp(flow.CriticalFailed / attempts, 0, 1 - 1e-5);
-        var failing = fails / (1 - fails) * RetryQueue.GetRetryDelay(0);
-        Delay[i] = Vec.Select(hasCritical, Vec.Min(CriticalDelay[i] + failing, MaxDelay), Delay[i]);
+        var failedShare = Vec.Clamp(flow.CriticalFailed / attempts, 0, 1 - 1e-5);
+        var retryTime = failedShare / (1 - failedShare) * RetryQueue.GetRetryDelay(0);
+        Delay[i] = Vec.Select(hasCritical, Vec.Min(CriticalDelay[i] + retryTime, MaxDelay), Delay[i]);
         StaleLoss[i] = StaleQuote.MeanMove(Vec.Max(Traffic.MarketVolatility[i], 0), Delay[i]);
     }
 
     /// <summary>Updates the measures of recovery from the last shock and of self-sustaining retries.</summary>
     private void TrackRecovery(in Tick tick, int i, Mask isUp, in ServiceFlow flow)
     {
-        ref var since = ref TimeSinceShock[i];
-        var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0)
-            | !ChainIsUp[i];
-        var wasShocked = isShocked | (since >= 0);
+        ref var sinceShock = ref TimeSinceShock[i];
+        var isShocked = (Traffic.LoadMultiple[i] > 1.0 + 1e-9) | (ServerFleet.ServersDown[i] > 0) | !ChainIsUp[i];
+        var wasShocked = isShocked | (sinceShock >= 0);
         var hasRetries = flow.Retries > flow.NewRequests * MaxRetryShare;
-        since = Vec.Where(!isShocked, Vec.Select(wasShocked, since + tick.Seconds, since));
+        sinceShock = Vec.Where(!isShocked, Vec.Select(wasShocked, sinceShock + tick.Seconds, sinceShock));
         IsRecovered[i] &= !isShocked;
-        RecoveryTime[i] = Vec.Select(wasShocked & !IsRecovered[i], since, Vec.Where(wasShocked, RecoveryTime[i]));
+        var previousRecoveryTime = Vec.Where(wasShocked, RecoveryTime[i]);
+        RecoveryTime[i] = Vec.Select(wasShocked & !IsRecovered[i], sinceShock, previousRecoveryTime);
         var isHealthy = !hasRetries & (Availability[i] >= 1 - RecoveredFailureShare);
         IsRecovered[i] |= wasShocked & !isShocked & isHealthy;
-        Metastable[i] = wasShocked & (since >= MetastableAfterSeconds) & hasRetries;
+        Metastable[i] = wasShocked & (sinceShock >= MetastableAfterSeconds) & hasRetries;
         var backlog = RetryQueue.Backlog(i, Waiting[i]);
-        var slack = Vec.Where(isUp, flow.Capacity * _p.Serving.EffectiveRate) - flow.Rate;
-        DrainTime[i] = Vec.Where(backlog > 0,
-            Vec.Select(slack > 0, Vec.Min(backlog / Vec.Max(slack, 1e-9), MaxDelay), MaxDelay));
+        var spareRate = Vec.Where(isUp, flow.Capacity * _p.Serving.EffectiveRate) - flow.Rate;
+        var drainTime = Vec.Select(spareRate > 0, Vec.Min(backlog / Vec.Max(spareRate, 1e-9), MaxDelay), MaxDelay);
+        DrainTime[i] = Vec.Where(backlog > 0, drainTime);
     }
 }

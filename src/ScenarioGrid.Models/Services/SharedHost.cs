@@ -30,7 +30,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
     private const int ClockDraw = 0;
     private const int IdDraw = 1;
-    private const int MaxEvents = 8;
+    private const int MaxEventsPerTick = 8;
 
     public sealed record Parameters
     {
@@ -96,9 +96,8 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     public Lane<PerYear> Takeovers { get; } = Lane.Output<PerYear>(p.TakeoverRate);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> FalseDataShare { get; } =
-        Lane.Output<Fraction>(
-            p.TakeoverRate * p.DetectionTime / (Tick.SecondsPerYear + p.TakeoverRate * p.DetectionTime));
+    [Bounds(0, 1)] public Lane<Fraction> FalseDataShare { get; } = Lane.Output<Fraction>(
+        p.TakeoverRate * p.DetectionTime / (Tick.SecondsPerYear + p.TakeoverRate * p.DetectionTime));
 
     /// <summary>Fee that each dependent system pays in one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Output<Usd>();
@@ -111,15 +110,15 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Vec remaining = tick.Years;
-        for (var draw = 0; draw < MaxEvents; draw++)
+        Vec remainingYears = tick.Years;
+        for (var draw = 0; draw < MaxEventsPerTick; draw++)
         {
             // The host is in exactly one of three states: healthy, down or compromised.
             var recoveryRate = IsInOutage[i].ToIndicator() * (Tick.SecondsPerYear / p.OutageTime)
                 + IsRandomlyCompromised[i].ToIndicator() * (Tick.SecondsPerYear / p.DetectionTime);
             var isHealthy = recoveryRate <= 0;
             var hazard = Vec.Select(isHealthy, p.OutageRate + p.TakeoverRate, recoveryRate);
-            var fires = Clock.NextEvent(tick, i, draw, hazard, ref remaining, out var selector);
+            var fires = Clock.NextEvent(tick, i, draw, hazard, ref remainingYears, out var selector);
             if (fires.None)
             {
                 break;

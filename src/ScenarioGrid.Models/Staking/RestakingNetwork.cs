@@ -5,18 +5,25 @@ namespace ScenarioGrid.Models.Staking;
 
 /// <summary>Operators who secure other services with stake that already secures a chain.</summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; R = restaked stake in dollars, V = value of the services:</para>
+/// <para>
+/// The equations apply per path and tick of h years. R is the restaked stake in dollars, and V the value of the
+/// services. For any coalition of operators, divide its share of R by the share of V that it can attack. The lowest
+/// such ratio is c.
+/// </para>
 /// <code>
-/// buffer   = cheapest R/V - 1             cheapest = lowest ratio of stake share to the value share it can attack
-/// reward   = payment V / (all stake)
-/// attacks  = attackRate / (1 + (1 + buffer)^4)          per year. The first attack takes all value.
-/// expected = losses to these attacks at their rate + losses to cascades on the path
-/// net      = expected + h operatorFaults R - h payment V
-/// fault      An operator is slashed. Coalitions then attack, and are slashed, for as long as any can profit.
-/// bound    = (1 + 1/buffer) / operators   maximum share of the stake lost in the cascade after one fault
+/// buffer       = c * R / V - 1
+/// reward       = payment * V / (value of all stake)
+/// attack rate  = attackRate / (1 + (1 + buffer)^4)        the first attack takes all value
+/// expectedLoss = losses to these attacks at their rate + losses to cascades on the path
+/// netLoss      = expectedLoss + h * operatorFaults * R - h * payment * V
+/// lossBound    = (1 + 1 / buffer) / operators             maximum share of R lost in the cascade after one fault
 /// </code>
 /// <para>
-/// The operators form a ring. Service j is run by consecutive operators, starting at index j x operators / services.
+/// In a fault, one operator is slashed. A cascade follows: coalitions attack, and are slashed, for as long as any of
+/// them can profit.
+/// </para>
+/// <para>
+/// The operators form a ring. Service j is run by consecutive operators, starting at index j * operators / services.
 /// Neighbouring services therefore share operators, and one coalition can attack several of them. Stake slashed in a
 /// fault is also lost to the base chain.
 /// </para>
@@ -130,31 +137,31 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         Burned[i] = 0;
-        var words = tick.Words(FaultDraw, i);
-        var faults = (words.Uniform0 < _faultProbability) & (Value[i] > 0);
-        var stolen = faults.Any ? RunCascade(i, faults, Vec.Floor(words.Uniform1 * p.Operators)) : 0;
+        var draws = tick.Words(FaultDraw, i);
+        var faults = (draws.Uniform0 < _faultProbability) & (Value[i] > 0);
+        var stolen = faults.Any ? RunCascade(i, faults, Vec.Floor(draws.Uniform1 * p.Operators)) : 0;
         Publish(i, tick.Years, stolen);
     }
 
     /// <summary>Slashes one operator and simulates the cascade of attacks that then become profitable.</summary>
     /// <returns>The value stolen.</returns>
-    private Vec RunCascade(int i, Mask faults, Vec slashed)
+    private Vec RunCascade(int i, Mask faults, Vec faultyOperator)
     {
-        Span<double> stake = stackalloc double[Vec.Width];
-        Span<double> value = stackalloc double[Vec.Width];
+        Span<double> slashedShares = stackalloc double[Vec.Width];
+        Span<double> stolenShares = stackalloc double[Vec.Width];
         var isFaulty = faults.ToIndicator();
-        var ratio = Value[i] / Vec.Max(Restaked(i), 1e-9);
+        var valuePerStake = Value[i] / Vec.Max(Restaked(i), 1e-9);
         for (var path = 0; path < Vec.Width; path++)
         {
-            (stake[path], value[path]) =
-                isFaulty[path] > 0 ? _graph.Cascade(1 << (int)slashed[path], ratio[path]) : (0, 0);
+            (slashedShares[path], stolenShares[path]) =
+                isFaulty[path] > 0 ? _graph.Cascade(1 << (int)faultyOperator[path], valuePerStake[path]) : (0, 0);
         }
 
-        var taken = Vec.Load(value, 0);
-        Burned[i] = Vec.Load(stake, 0) * p.RestakedShare;
-        Stolen[i] += taken * Value[i];
-        RemainingShare[i] = Vec.Max(RemainingShare[i] * (1 - taken), 0);
-        return taken * Value[i];
+        var stolenShare = Vec.Load(stolenShares, 0);
+        Burned[i] = Vec.Load(slashedShares, 0) * p.RestakedShare;
+        Stolen[i] += stolenShare * Value[i];
+        RemainingShare[i] = Vec.Max(RemainingShare[i] * (1 - stolenShare), 0);
+        return stolenShare * Value[i];
     }
 
     private void Publish(int i, double years, Vec stolen)
@@ -162,12 +169,12 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         var restaked = Restaked(i);
         Value[i] = p.Value * RemainingShare[i];
         Reward[i] = Value[i] * p.Payment / Vec.Max(Staked[i] * Price[i], 1);
-        var cover = Vec.Min(_graph.MinAttackCostRatio * restaked / Vec.Max(Value[i], 1e-9), 1e6);
-        Buffer[i] = cover - 1;
+        var costToGain = Vec.Min(_graph.MinAttackCostRatio * restaked / Vec.Max(Value[i], 1e-9), 1e6);
+        Buffer[i] = costToGain - 1;
         LossBound[i] = Vec.Where(Value[i] > 0, RestakingGraph.CascadeLossBound(Buffer[i], 1 / p.Operators));
-        ExpectedTheft.Accumulate(i, Value[i], LogitAttackChoice.Share(cover, 1) * p.AttackRate, years, stolen);
-        NetLoss[i] = ExpectedTheft.ExpectedLoss[i]
-            + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
+        var attackRate = LogitAttackChoice.Share(costToGain, 1) * p.AttackRate;
+        ExpectedTheft.Accumulate(i, Value[i], attackRate, years, stolen);
+        NetLoss[i] = ExpectedTheft.ExpectedLoss[i] + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
     }
 
     /// <summary>Returns the restaked stake in dollars.</summary>
@@ -178,8 +185,9 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         var operators = (int)p.Operators;
         var services = (int)p.Services;
         var stakes = Enumerable.Repeat(1.0 / operators, operators).ToArray();
-        return new(stakes, [.. Enumerable.Range(0, services)
-            .Select(service => new RestakedService(1.0 / services, p.Threshold.Value, OperatorMask(service)))]);
+        var restakedServices = Enumerable.Range(0, services)
+            .Select(service => new RestakedService(1.0 / services, p.Threshold.Value, OperatorMask(service)));
+        return new(stakes, [.. restakedServices]);
 
         // Returns one bit for each operator of the service.
         int OperatorMask(int service) => Enumerable.Range(0, (int)p.OperatorsPerService)

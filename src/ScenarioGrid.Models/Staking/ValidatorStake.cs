@@ -7,31 +7,38 @@ namespace ScenarioGrid.Models.Staking;
 /// third of the stake exceeds the value that it could steal.
 /// </summary>
 /// <remarks>
-/// <para>Per path and tick of h seconds; S staked tokens, P their price, s the slashed share, U the unbonding
-/// time:</para>
+/// <para>
+/// The equations apply per path and tick of length h, with all times in years. S is the number of staked tokens, P
+/// their price, s is slashedShare and U is unbondingTime. S starts at the level at which the yield equals the required
+/// yield minus any restaking reward.
+/// </para>
 /// <code>
-/// yield       = issuance / sqrt(S) + fees / S
-/// penalty(x)  = min(1, 3 s x)                                             per validator, if a share x is slashed
-/// required    = requiredYield + discountRate U + faultRate faultShare penalty(faultShare)   - restaking reward
-/// S           starts at the level at which yield = required
-/// fall        = 1 - P / (mean of the last 30 days),                        at least 0
-/// leaving'    = leaving + (S - leaving) (1 - exp(-flight fall h)) - left
-/// left        = min(leaving (1 - exp(-h/U)), exitLimit h S)               votes until it has left, and is then sold
-/// joined      = S h/year (yield/required - 1) (1 - fall)                   at least 0
-/// caught      = 1 - exp(-U/evidenceTime)                                  attackers join the exit queue in advance
-/// cost        = S/3 P s caught                                             cost of corrupting the chain
-/// at stake    = securedValue + value of rollups and restaked services
-/// attacks     = attackRate / (1 + (cost / at stake)^4)                     per year. The first takes all value.
-/// expected    = losses to these attacks at their rate + losses to bribed validators on the path
-/// votes       = online / (online + offline remaining)                      finality needs 2/3
-/// remaining   = exp(-t^2 / 2^25)                                           after t epochs without finality
-/// S'          = S - loss of the offline stake                              inactivity leak, until finality resumes
+/// yield          = issuance / sqrt(S) + fees / S
+/// penalty(x)     = min(1, 3 * s * x)                       per validator, if a share x of the stake is slashed
+/// required yield = requiredYield + discountRate * U + faultRate * faultShare * penalty(faultShare)
+/// drawdown       = max(1 - P / (mean price of the last 30 days), 0)
+/// new exits      = (S - exit queue) * (1 - exp(-exitSensitivity * drawdown * h))
+/// unstaked       = min(exit queue * (1 - exp(-h / U)), exitLimit * h * S)        these tokens are sold
+/// newly staked   = S * h * max((yield + restaking reward) / required yield - 1, 0) * (1 - drawdown)
+/// Pr(caught)     = 1 - exp(-U / evidenceTime)              attackers join the exit queue in advance
+/// cost           = S / 3 * P * s * Pr(caught)              cost of corrupting the chain
+/// atStake        = securedValue + value of rollups and restaked services
+/// corruptionRate = attackRate / (1 + (cost / atStake)^4)   the first attack takes all value
+/// expectedLoss   = losses to these attacks at their rate + losses to bribed validators on the path
+/// remaining      = exp(-t^2 / 2^25)                        share of offline stake left after t stalled epochs
+/// participation  = online / (online + offline * remaining) finality needs 2/3
 /// </code>
-/// <para>After a corruption nothing is left to protect. Cost and cover price keep their last values, the corruption
-/// rate is averaged over the time before, and the remaining time counts as uncovered. The leak does not eject
-/// validators. It runs while a chain that names this stake does not finalise; without a chain, while the votes are
-/// below 2/3. It burns only the stake that is offline here, so it does not end a stall that the chain's own
-/// participation or attackerShare causes alone.</para>
+/// <para>
+/// The inactivity leak burns offline stake until finality resumes, and does not eject validators. It runs while a chain
+/// that names this stake does not finalise or, without a chain, while participation is below 2/3. It burns only the
+/// stake that is offline here. It therefore does not end a stall that is caused only by the chain's own participation
+/// or attackerShare.
+/// </para>
+/// <para>
+/// After a corruption nothing is left to protect. The measures cost and coverPrice keep their last values, and
+/// corruptionRate is averaged over the time before. The remaining time counts as uncovered, which means that the stake
+/// does not cover the secured value.
+/// </para>
 /// <para>
 /// Stake is measured in tokens and the secured value in dollars, so a falling token price reduces security but not the
 /// value at risk. Shapes: every lane is [paths]. An attacker is assumed to be able to buy or bribe a third of the
@@ -69,10 +76,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private readonly double _faultLoss = p.FaultShare * Penalty(p.FaultShare, p.SlashedShare)[0];
 
-    private readonly double _caught = -LaneMath.Expm1(-p.UnbondingTime / p.EvidenceTime);
+    private readonly double _caughtProbability = -LaneMath.Expm1(-p.UnbondingTime / p.EvidenceTime);
 
     private double _averageWeight;
-    private double _release;
+    private double _unbondedShare;
     private double _faultProbability;
 
     public sealed record Parameters
@@ -252,13 +259,14 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public FlagLane IsCorrupted { get; } = FlagLane.Output(false, Aggregation.Final);
 
     /// <summary>Yield that holders require at a stable price.</summary>
-    private double HurdleYield => p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.SecondsPerYear)
-        + p.FaultRate * _faultLoss;
+    private double HurdleYield =>
+        p.RequiredYield + p.DiscountRate * (p.UnbondingTime / Tick.SecondsPerYear) + p.FaultRate * _faultLoss;
 
     protected override void Start(in Tick tick, int i)
     {
         var required = Vec.Max(HurdleYield - ServiceReward[i], 1e-4);
-        Staked[i] = StakeAtStart[i] = StakeAt(required, p.Issuance, p.Fees);
+        StakeAtStart[i] = StakeAt(required, p.Issuance, p.Fees);
+        Staked[i] = StakeAtStart[i];
         MeanPrice[i] = MarketPrice[i];
         Publish(i, years: 0, stolen: 0);
     }
@@ -266,7 +274,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     protected override void BeginTick(in Tick tick)
     {
         _averageWeight = -LaneMath.Expm1(-tick.Seconds / AveragingTime);
-        _release = p.UnbondingTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.UnbondingTime) : 1;
+        _unbondedShare = p.UnbondingTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.UnbondingTime) : 1;
         _faultProbability = -LaneMath.Expm1(-p.FaultRate * tick.Years);
     }
 
@@ -274,16 +282,16 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     {
         var stolen = Slash(tick, i);
         MeanPrice[i] += (MarketPrice[i] - MeanPrice[i]) * _averageWeight;
-        var fall = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
-        Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(fall * (-p.ExitSensitivity * tick.Years));
-        var left = Vec.Min(Leaving[i] * _release, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
-        var gain = (Yield[i] + ServiceReward[i]) / HurdleYield - 1;
-        var joined = Staked[i] * Vec.Max(gain, 0) * (1 - fall) * tick.Years;
-        Leaving[i] = Vec.Max(Leaving[i] - left, 0);
-        Staked[i] += joined - left;
-        Sold[i] += left - joined;
+        var drawdown = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
+        Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(drawdown * (-p.ExitSensitivity * tick.Years));
+        var unstaked = Vec.Min(Leaving[i] * _unbondedShare, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
+        var excessYield = (Yield[i] + ServiceReward[i]) / HurdleYield - 1;
+        var newlyStaked = Staked[i] * Vec.Max(excessYield, 0) * (1 - drawdown) * tick.Years;
+        Leaving[i] = Vec.Max(Leaving[i] - unstaked, 0);
+        Staked[i] += newlyStaked - unstaked;
+        Sold[i] += unstaked - newlyStaked;
         Pressure[i] = Vec.Max(Sold[i], 0) / StakeAtStart[i] * -p.SaleImpact;
-        Vote(tick, i);
+        UpdateParticipation(tick, i);
         Publish(i, tick.Years, stolen);
     }
 
@@ -291,16 +299,17 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <returns>The value that bribed validators stole in this tick.</returns>
     private Vec Slash(in Tick tick, int i)
     {
-        var faulty = Vec.Where(tick.Uniform(FaultDraw, i) < _faultProbability, _faultLoss);
+        var faultyShare = Vec.Where(tick.Uniform(FaultDraw, i) < _faultProbability, _faultLoss);
         var corrupts = Bribed.IsOn(i) & !IsCorrupted[i];
         var stolen = Vec.Where(corrupts, AtStake[i]);
         Stolen[i] += stolen;
         IsCorrupted[i] |= corrupts;
         IsIntact[i] = !IsCorrupted[i];
-        var lost = faulty + Burned[i] + Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
-        Slashed[i] = faulty * Staked[i] * MarketPrice[i];
+        var corruptShare = Vec.Where(corrupts, Vec.Min(Cost[i] / (Staked[i] * MarketPrice[i]), 1));
+        var lostShare = faultyShare + Burned[i] + corruptShare;
+        Slashed[i] = faultyShare * Staked[i] * MarketPrice[i];
         ExpectedFaults[i] = p.FaultRate * tick.Years * _faultLoss * Staked[i] * MarketPrice[i];
-        Staked[i] *= 1 - Vec.Min(lost, 0.9);
+        Staked[i] *= 1 - Vec.Min(lostShare, 0.9);
         Leaving[i] = Vec.Min(Leaving[i], Staked[i]);
         return stolen;
     }
@@ -308,7 +317,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>
     /// Computes participation and applies the inactivity leak to offline stake while the chain does not finalise.
     /// </summary>
-    private void Vote(in Tick tick, int i)
+    private void UpdateParticipation(in Tick tick, int i)
     {
         var offline = Vec.Clamp(Vec.Max(Offline[i], IsCorrupted[i].ToIndicator() * OfflineAfterCorruption), 0, 1);
         var online = 1 - offline;
@@ -336,12 +345,13 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         Yield[i] = ComputeYield(Staked[i], p.Issuance, p.Fees);
         ExitDelay[i] = p.UnbondingTime + Leaving[i] / Staked[i] * (Tick.SecondsPerYear / p.ExitLimit);
         Discount[i] = -LaneMath.Expm1(ExitDelay[i] * (-p.DiscountRate / Tick.SecondsPerYear));
-        var perDollar = Staked[i] * CostOfCorruption(CorruptingShare, _caught, p.SlashedShare);
+        var tokensAtRisk = Staked[i] * CostOfCorruption(CorruptingShare, _caughtProbability, p.SlashedShare);
         var isIntact = !IsCorrupted[i];
-        Cost[i] = Vec.Select(isIntact, perDollar * MarketPrice[i], Cost[i]);
+        Cost[i] = Vec.Select(isIntact, tokensAtRisk * MarketPrice[i], Cost[i]);
         var secured = p.SecuredValue + RollupValue[i] + ServiceValue[i];
         AtStake[i] = Vec.Where(isIntact, secured);
-        CoverPrice[i] = Vec.Select(isIntact, Vec.Min(secured / Vec.Max(perDollar, 1e-6), 1e12), CoverPrice[i]);
+        var coverPrice = Vec.Min(secured / Vec.Max(tokensAtRisk, 1e-6), 1e12);
+        CoverPrice[i] = Vec.Select(isIntact, coverPrice, CoverPrice[i]);
         IsUncovered[i] = !isIntact | (Cost[i] < secured);
         CorruptionRate[i] = Vec.Where(isIntact, p.AttackRate * LogitAttackChoice.Share(Cost[i], secured));
         ExpectedTheft.Accumulate(i, AtStake[i], CorruptionRate[i], years, stolen);

@@ -16,7 +16,7 @@ public class BridgeKeyCompromiseTests
             Rational = false,
         };
         var attack = new BridgeKeyCompromise(p) { Onset = 2 * Day };
-        var harness = new Harness(attack, 8, Day);
+        var harness = new Harness(attack, paths: 8, Day);
         var hazards = new List<double>();
         harness.Step(8, _ => hazards.Add(attack.Hazard.Span[0]));
         Assert.Equal([0, 0, 0, 8, 8, 8, 4, 0], hazards);
@@ -33,7 +33,7 @@ public class BridgeKeyCompromiseTests
             Spending = new(1000 / Day), For = new(100 * Day), Rational = false,
         };
         var attack = new BridgeKeyCompromise(p) { Onset = 2 * Day };
-        var harness = new Harness(attack, 8, Day);
+        var harness = new Harness(attack, paths: 8, Day);
         harness.Set(attack.TargetStolen, 50).Step(4).Set(attack.TargetStolen, 9050).Step(3);
         Assert.Equal(2000, attack.Cost.Span[0], 1e-9);
         Assert.Equal(7000, attack.Profit.Span[0], 1e-9);
@@ -45,7 +45,7 @@ public class BridgeKeyCompromiseTests
     public void The_attack_stops_when_its_duration_ends()
     {
         var attack = new BridgeKeyCompromise(new() { For = new(3 * Day), Spending = new(0), Rational = false });
-        var harness = new Harness(attack, 8, Day).Step(3);
+        var harness = new Harness(attack, paths: 8, Day).Step(3);
         Assert.Equal(5, attack.Hazard.Span[0]);
         harness.Step();
         Assert.Equal(0, attack.Hazard.Span[0]);
@@ -53,48 +53,56 @@ public class BridgeKeyCompromiseTests
     }
 
     /// <summary>
-    /// Ten days at 1000 USD a day compromise at least one of ten keys with probability 1 - 0.76^10 = 0.935.
+    /// The attack costs 10,000 USD, and compromises at least one of ten keys with probability 1 - 0.76^10 = 0.935. It
+    /// therefore breaks even at a prize of about 10,700 USD.
     /// </summary>
     [Theory]
     [InlineData(10_600, 0)]
     [InlineData(10_800, 1)]
-    public void A_rational_attacker_starts_only_if_the_expected_gain_exceeds_the_cost(double prize, double begins)
+    public void A_rational_attacker_starts_only_if_the_expected_gain_exceeds_the_cost(double prize, double attempted)
     {
         var attack = new BridgeKeyCompromise(new()
         {
             AddedBreachRate = new(10), For = new(10 * Day), Spending = new(1000 / Day), Budget = new(1e9),
         });
-        var harness = new Harness(attack, 8, Day).Set(attack.TargetIntactOrganisations, 10).Set(
-            attack.TargetBreachesNeeded, 1);
+        var harness = new Harness(attack, paths: 8, Day)
+            .Set(attack.TargetIntactOrganisations, 10)
+            .Set(attack.TargetBreachesNeeded, 1);
         harness.Set(attack.TargetPrize, prize).Step(20);
 
-        Assert.Equal(begins, attack.Attempted.Span[0]);
-        Assert.Equal(10_000 * begins, attack.Cost.Span[0], 1e-6);
+        Assert.Equal(attempted, attack.Attempted.Span[0]);
+        Assert.Equal(10_000 * attempted, attack.Cost.Span[0], 1e-6);
     }
 
     [Fact]
     public void The_success_rate_equals_the_probability_of_compromising_a_quorum()
     {
-        // Each of five keys is compromised with probability 1 - exp(-effort T). Three allow an immediate theft.
+        // Each of five keys is compromised with probability 1 - exp(-breach rate * duration). Three allow a theft.
         const int Paths = 8192;
         const int Days = 10;
         var bridge = new MultisigBridge(new()
         {
-            Keys = new() { Signers = new(5), Threshold = new(3), KeyCompromise = new(0), KeyRotation = new(0),
-                CommonCause = new(0) },
+            Keys = new()
+            {
+                Signers = new(5),
+                Threshold = new(3),
+                KeyCompromise = new(0),
+                KeyRotation = new(0),
+                CommonCause = new(0),
+            },
             Theft = new() { LaunchRate = new(1e9), TheftCost = new(0) },
             Escrow = new() { Inflow = new(0), Outflow = new(0) },
         });
         var attack = new BridgeKeyCompromise(
             new() { AddedBreachRate = new(15), For = new(Days * Day), Budget = new(1e9), Rational = false });
-        var bridgeTicks = new Harness(bridge, Paths, Day)
+        var bridgeHarness = new Harness(bridge, Paths, Day)
             .Set(bridge.Escrow.ChainIsUp, 1).Set(bridge.Escrow.Price, 1).Start();
-        var attackTicks = new Harness(attack, Paths, Day);
+        var attackHarness = new Harness(attack, Paths, Day);
         for (var day = 0; day <= Days + 1; day++)
         {
-            bridgeTicks.Step();
+            bridgeHarness.Step();
             bridge.Theft.StolenFunds.Stolen.Span.CopyTo(attack.TargetStolen.Span);
-            attackTicks.Step();
+            attackHarness.Step();
             attack.Hazard.Span.CopyTo(bridge.KeyHolders.CompromiseRate.Span);
         }
 

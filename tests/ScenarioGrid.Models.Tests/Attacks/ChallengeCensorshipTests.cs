@@ -13,11 +13,11 @@ public class ChallengeCensorshipTests
     [Theory]
     [InlineData(1.05, 1)]
     [InlineData(0.95, 0)]
-    public void Censorship_wins_above_the_defenders_budget_times_blocks_per_move(double share, double wins)
+    public void Censorship_wins_above_the_defenders_budget_times_blocks_per_move(double budgetMultiple, double wins)
     {
-        // CW-6: the attack succeeds iff A >= D T / k.
-        var budget = share * DefenderBudget * ChallengeCensorship.BribeRatio(Window, Moves)[0];
-        var run = new Scenario(new() { Budget = new(budget), Claim = new(3e8) }, 10).Play();
+        // The attack succeeds if its budget is at least the defender's budget * blocks in the window / moves.
+        var budget = budgetMultiple * DefenderBudget * ChallengeCensorship.BribeRatio(Window, Moves)[0];
+        var run = new Scenario(new() { Budget = new(budget), Claim = new(3e8) }, blocksPerTick: 10).Play();
         Assert.Equal(wins, run.Attack.Success.Span[0]);
         Assert.Equal(wins * 3e8, run.Rollup.Withdrawals.Stolen.Span[0]);
         Assert.Equal(wins * 3e8 - run.Attack.Cost.Span[0], run.Attack.Profit.Span[0]);
@@ -29,16 +29,16 @@ public class ChallengeCensorshipTests
     [Fact]
     public void The_price_of_a_block_is_the_larger_of_payment_and_tip()
     {
-        var expensive = new Scenario(new() { PaymentPerBlock = new(5000) }, 10).Play();
+        var expensive = new Scenario(new() { PaymentPerBlock = new(5000) }, blocksPerTick: 10).Play();
         Assert.Equal(5000, expensive.Attack.Paid.Span[0] / expensive.Attack.BlocksCensored.Span[0], 1e-6);
-        var cheap = new Scenario(new() { PaymentPerBlock = new(1) }, 10).Play();
+        var cheap = new Scenario(new() { PaymentPerBlock = new(1) }, blocksPerTick: 10).Play();
         Assert.Equal(DefenderBudget / Moves, cheap.Attack.Paid.Span[0] / cheap.Attack.BlocksCensored.Span[0], 1e-6);
     }
 
     [Fact]
     public void Payments_stop_when_the_claim_is_decided()
     {
-        var run = new Scenario(new() { Budget = new(1e9) }, 10).Play();
+        var run = new Scenario(new() { Budget = new(1e9) }, blocksPerTick: 10).Play();
         Assert.Equal(1, run.Attack.Success.Span[0]);
         Assert.InRange(run.Attack.BlocksCensored.Span[0], Window, Window + 20);
     }
@@ -46,7 +46,7 @@ public class ChallengeCensorshipTests
     [Fact]
     public void Honest_inclusion_lists_break_censorship()
     {
-        var run = new Scenario(new() { Budget = new(1e9), HonestIncluders = new(0.05) }, 10);
+        var run = new Scenario(new() { Budget = new(1e9), HonestIncluders = new(0.05) }, blocksPerTick: 10);
         run.Play();
         Assert.Equal(0, run.Attack.Success.Span[0]);
         Assert.True(run.Attack.Profit.Span[0] < -7e6);
@@ -86,7 +86,7 @@ public class ChallengeCensorshipTests
     [Fact]
     public void Nothing_happens_before_the_onset()
     {
-        var run = new Scenario(new(), 10);
+        var run = new Scenario(new(), blocksPerTick: 10);
         run.Attack.Onset = 1e6;
         run.Play(50);
         Assert.Equal((0, 0), (run.Attack.Cost.Span[0], run.Attack.BlocksCensored.Span[0]));
@@ -98,16 +98,26 @@ public class ChallengeCensorshipTests
         private readonly Harness _rollup;
         private readonly Harness _attack;
 
-        public Scenario(ChallengeCensorship.Parameters p, int blocks, bool isRational = false, double availability = 1)
+        public Scenario(
+            ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double availability = 1)
         {
             Rollup = new OptimisticRollup(new()
             {
                 Disputes = new()
                 {
-                    Window = new(Window * Slot), Moves = new(Moves), ClockExtension = new(0), StallTime = new(0),
-                    Watchers = new(1), Availability = new(availability), CommonCause = new(0), DetectionTime = new(0),
-                    DisputeErrorProbability = new(0), CensorshipOnset = new(0), FraudRate = new(0), GriefRate = new(
-                        0), Bond = new(7e6),
+                    Window = new(Window * Slot),
+                    Moves = new(Moves),
+                    ClockExtension = new(0),
+                    StallTime = new(0),
+                    Watchers = new(1),
+                    Availability = new(availability),
+                    CommonCause = new(0),
+                    DetectionTime = new(0),
+                    DisputeErrorProbability = new(0),
+                    CensorshipOnset = new(0),
+                    FraudRate = new(0),
+                    GriefRate = new(0),
+                    Bond = new(7e6),
                 },
                 Airgap = new(0),
             });
@@ -115,10 +125,11 @@ public class ChallengeCensorshipTests
             {
                 DefenderBudget = new(DefenderBudget), Rational = isRational,
             });
-            _rollup = new Harness(Rollup, 8, blocks * Slot)
-                .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocks);
+            _rollup = new Harness(Rollup, paths: 8, blocksPerTick * Slot)
+                .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocksPerTick);
             _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
-            _attack = new Harness(Attack, 8, blocks * Slot).Set(Attack.Blocks, blocks).Set(Attack.TargetMoves, Moves);
+            _attack = new Harness(Attack, paths: 8, blocksPerTick * Slot)
+                .Set(Attack.Blocks, blocksPerTick).Set(Attack.TargetMoves, Moves);
         }
 
         public OptimisticRollup Rollup { get; }

@@ -11,32 +11,32 @@ public class DoubleSpendTests
     private const double Reward = 200_000;
 
     /// <summary>
-    /// Rosenfeld's success probabilities are 1.7 % and 0.06 %. Renting hash power for three blocks costs 147,000 USD at
-    /// the default rent.
+    /// The success probabilities of 1.7 % and 0.06 % are from Rosenfeld (arXiv:1402.2009). For each honest block, the
+    /// attacker must mine 0.1 / 0.9 = 1/9 of a block, and pays its reward as rent.
     /// </summary>
     [Theory]
     [InlineData(3, 0.01712, 1, AttackBlocker.None)]
     [InlineData(6, 5.9141216e-4, 0, AttackBlocker.Cost)]
     [InlineData(80, 0, 0, AttackBlocker.Unreachable)]
     public void The_attack_is_profitable_only_with_few_confirmations(
-        int depth, double probability, double engaged, AttackBlocker obstacle)
+        int depth, double probability, double attempted, AttackBlocker blocker)
     {
         var (attack, _) = Run(new() { Rent = new(1) }, depth, probability);
-        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Attempted), Value(attack.BlockedBy)));
+        Assert.Equal((attempted, (double)(int)blocker), (Value(attack.Attempted), Value(attack.BlockedBy)));
         Assert.Equal(depth * Reward / 9, Value(attack.ExpectedCost), 1e-6);
     }
 
     [Theory]
     [InlineData(10_000, AttackBlocker.InsufficientBudget)]
     [InlineData(15e6, AttackBlocker.None)]
-    public void The_attacker_needs_capital_for_the_deposit(double budget, AttackBlocker obstacle) => Assert.Equal(
-        (int)obstacle, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.BlockedBy));
+    public void The_attacker_needs_capital_for_the_deposit(double budget, AttackBlocker blocker) => Assert.Equal(
+        (int)blocker, Value(Run(new() { Budget = new(budget), Rent = new(1) }, 3, 0.01712).Attack.BlockedBy));
 
     [Fact]
     public void Deposits_at_other_venues_can_make_the_attack_profitable()
     {
         var alone = new DoubleSpend.Parameters { Budget = new(400e6), Rent = new(1) };
-        Assert.Equal(0, Value(Run(alone, 6, 5.9141216e-4).Attack.Attempted));
+        Assert.Equal(0, Value(Run(alone, depth: 6, probability: 5.9141216e-4).Attack.Attempted));
         Assert.Equal(1, Value(Run(alone with { OtherDeposits = new(300e6) }, 6, 5.9141216e-4).Attack.Attempted));
     }
 
@@ -46,7 +46,7 @@ public class DoubleSpendTests
     {
         const int Paths = 8192;
         const double Probability = 0.2;
-        var (attack, harness) = Run(new(), 1, Probability, Paths);
+        var (attack, harness) = Run(new(), depth: 1, Probability, Paths);
         harness.Step();
         var reorgDepths = attack.Reorg.Span.ToArray();
         Assert.All(reorgDepths, depth => Assert.True(depth is 0 or 2));
@@ -55,7 +55,7 @@ public class DoubleSpendTests
         Assert.All(attack.DoubleSpent.Span.ToArray().Zip(reorgDepths),
             pair => Assert.Equal(pair.Second > 0, pair.First > 0));
 
-        // An attacker who loses the race has paid only for the hash power.
+        // An attacker who loses the race has paid only for the hash power, at the default rent of 2.2.
         var loser = Array.IndexOf(reorgDepths, 0);
         Assert.Equal(-2.2 * Reward / 9, attack.Profit.Span[loser], 2.2 * Reward / 9 + 1e-6);
         Assert.True(attack.Cost.Span[loser] >= 2.2 * Reward / 9);
@@ -70,16 +70,22 @@ public class DoubleSpendTests
     public void The_cost_of_a_rented_majority_matches_the_Ethereum_Classic_attack()
     {
         const double Proceeds = 5.6e6;
-        const double Block = 3.2 * 7.14;
-        const double PerBlock = 12_028 * 13.1 / 3600;
-        var attack = new DoubleSpend(new() { RetainedShare = new(1), Rent = new(PerBlock / Block) });
-        var harness = Prepare(attack, 3693, 1, 8).Set(attack.AttackerBlockShare, 0.51).Set(attack.BlockReward, Block)
-            .Set(attack.Prize, Proceeds).Set(attack.Blocks, 3693).Start().Step(2);
+        const double BlockReward = 3.2 * 7.14;
+        const double RentPerBlock = 12_028 * 13.1 / 3600;
+        var attack = new DoubleSpend(new() { RetainedShare = new(1), Rent = new(RentPerBlock / BlockReward) });
+        var harness = Prepare(attack, depth: 3693, probability: 1, paths: 8)
+            .Set(attack.AttackerBlockShare, 0.51)
+            .Set(attack.BlockReward, BlockReward)
+            .Set(attack.Prize, Proceeds)
+            .Set(attack.Blocks, 3693)
+            .Start()
+            .Step(2);
         Assert.Equal((Proceeds, 3694), (Value(attack.DoubleSpent), Value(attack.Reorg)));
         Assert.Equal(204_000, Value(attack.Cost), 0.25 * 204_000);
         harness.Set(attack.Stolen, Proceeds).Set(attack.Prize, 0).Step();
         Assert.Equal(1, Value(attack.Success));
-        Assert.Equal(Proceeds - Value(attack.Cost) + 3693 * Block * 0.51 / 0.49, Value(attack.Profit), 1);
+        var minedRewards = 3693 * BlockReward * 0.51 / 0.49;
+        Assert.Equal(Proceeds - Value(attack.Cost) + minedRewards, Value(attack.Profit), 1);
     }
 
     private static double Value(Lane lane) => lane.Span[0];
@@ -92,7 +98,11 @@ public class DoubleSpendTests
     }
 
     private static Harness Prepare(DoubleSpend attack, double depth, double probability, int paths) =>
-        new Harness(attack, paths, 3600).Set(attack.Depth, depth).Set(attack.SuccessProbability, probability).Set(
-            attack.Prize, 10e6)
-            .Set(attack.AttackerBlockShare, 0.1).Set(attack.BlockReward, Reward).Set(attack.Blocks, 6);
+        new Harness(attack, paths, seconds: 3600)
+            .Set(attack.Depth, depth)
+            .Set(attack.SuccessProbability, probability)
+            .Set(attack.Prize, 10e6)
+            .Set(attack.AttackerBlockShare, 0.1)
+            .Set(attack.BlockReward, Reward)
+            .Set(attack.Blocks, 6);
 }

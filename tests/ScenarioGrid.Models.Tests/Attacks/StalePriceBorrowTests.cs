@@ -8,10 +8,10 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 /// <summary>Tests the attack against a venue that fills every order and a lender that grants every loan.</summary>
 public class StalePriceBorrowTests
 {
-    private const double Market = 0.01;
-    private const double Frozen = 0.107;
+    private const double MarketPrice = 0.01;
+    private const double StalePrice = 0.107;
     private const double LoanToValue = 0.55;
-    private const double Quote = 1e6;
+    private const double QuoteReserve = 1e6;
     private const double Fee = 0.003;
 
     private static readonly Parameters Fast = new()
@@ -20,49 +20,50 @@ public class StalePriceBorrowTests
     };
 
     [Theory]
-    [InlineData(Market / LoanToValue / (1 - Fee) * 0.9999, 0)]
-    [InlineData(Market / LoanToValue / (1 - Fee) * 1.0001, 1)]
-    public void The_attack_starts_once_the_loan_per_token_exceeds_its_price(double oracle, double acts)
+    [InlineData(MarketPrice / LoanToValue / (1 - Fee) * 0.9999, 0)]
+    [InlineData(MarketPrice / LoanToValue / (1 - Fee) * 1.0001, 1)]
+    public void The_attack_starts_once_the_loan_per_token_exceeds_its_price(double oracle, double attempted)
     {
         var scene = new Scene(Fast, oracle, cash: 1e7);
         scene.Step(5);
-        Assert.Equal(acts, Value(scene.Attack.Attempted));
+        Assert.Equal(attempted, Value(scene.Attack.Attempted));
     }
 
     // LUNA at Venus: borrowing 11.2M USD at 0.107 USD and 55 % LTV needs 190M tokens, which cost 1.9M USD at 0.01 USD.
     [Fact]
     public void The_attacker_drains_the_lender_for_the_cost_of_the_collateral()
     {
-        var scene = new Scene(Fast, Frozen, cash: 11.2e6);
+        var scene = new Scene(Fast, StalePrice, cash: 11.2e6);
         scene.Step(200);
-        var tokens = 11.2e6 / (LoanToValue * Frozen);
+        var tokens = 11.2e6 / (LoanToValue * StalePrice);
         Assert.Equal(0, scene.Cash, 1e-6 * 11.2e6);
         Assert.Equal(11.2e6, Value(scene.Attack.Borrowed), 1e-6 * 11.2e6);
         Assert.InRange(Value(scene.Attack.StrategicDefault.LenderPorts.Posted), tokens, 1.03 * tokens);
-        Assert.InRange(Value(scene.Attack.Cost), tokens * Market / (1 - Fee), 1.06 * tokens * Market);
+        Assert.InRange(Value(scene.Attack.Cost), tokens * MarketPrice / (1 - Fee), 1.06 * tokens * MarketPrice);
         var profit = 11.2e6 - Value(scene.Attack.Cost);
-        Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * Market);
+        Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * MarketPrice);
         Assert.Equal(1, Value(scene.Attack.Success));
     }
 
     [Fact]
     public void Loans_granted_to_other_attackers_are_not_counted()
     {
-        Scene alone = new(Fast, Frozen, cash: 1e6);
-        Scene one = new(Fast, Frozen, cash: 1e6) { Attackers = 3 };
+        Scene alone = new(Fast, StalePrice, cash: 1e6);
+        Scene oneOfThree = new(Fast, StalePrice, cash: 1e6) { Attackers = 3 };
         alone.Step(50);
-        one.Step(50);
-        Assert.Equal(Value(alone.Attack.Borrowed), Value(one.Attack.Borrowed), tolerance: 1e-3);
-        Assert.Equal(Value(alone.Attack.Profit), Value(one.Attack.Profit), tolerance: 1e-3);
+        oneOfThree.Step(50);
+        Assert.Equal(Value(alone.Attack.Borrowed), Value(oneOfThree.Attack.Borrowed), tolerance: 1e-3);
+        Assert.Equal(Value(alone.Attack.Profit), Value(oneOfThree.Attack.Profit), tolerance: 1e-3);
     }
 
     [Fact]
     public void A_supply_cap_limits_the_loan_to_the_cap_times_the_loan_to_value_ratio()
     {
-        var scene = new Scene(Fast, Frozen, cash: 11.2e6, supplyCap: 2e6);
+        var scene = new Scene(Fast, StalePrice, cash: 11.2e6, supplyCap: 2e6);
         scene.Step(200);
         Assert.Equal(LoanToValue * 2e6, Value(scene.Attack.Borrowed), 1e-6 * 2e6);
-        Assert.Equal(2e6 / Frozen, Value(scene.Attack.StrategicDefault.LenderPorts.Posted), 1e-6 * 2e6 / Frozen);
+        Assert.Equal(
+            2e6 / StalePrice, Value(scene.Attack.StrategicDefault.LenderPorts.Posted), 1e-6 * 2e6 / StalePrice);
     }
 
     [Theory]
@@ -73,19 +74,20 @@ public class StalePriceBorrowTests
     public void Spending_is_limited_by_budget_speed_and_liquidity(double budget, double speed, double impact)
     {
         var scene = new Scene(
-            Fast with { Budget = new(budget), Speed = new(speed), BuyImpact = new(impact) }, Frozen, cash: 1e8);
+            Fast with { Budget = new(budget), Speed = new(speed), BuyImpact = new(impact) }, StalePrice, cash: 1e8);
         scene.Step(1);
-        var reach = Quote * (Math.Sqrt(1 + impact) - 1) / (1 - Fee);
-        var expected = Math.Min(Math.Min(budget, speed * 12), reach);
+        var liquidityLimit = QuoteReserve * (Math.Sqrt(1 + impact) - 1) / (1 - Fee);
+        var expected = Math.Min(Math.Min(budget, speed * 12), liquidityLimit);
         Assert.Equal(expected, Value(scene.Attack.Purchases.Order), 1e-12 * expected);
     }
 
-    // A ladder sampled from a constant product pool reproduces the pool's closed form.
+    // A liquidity ladder lists the liquidity per price range. One sampled from a constant product pool reproduces the
+    // pool's closed form.
     [Fact]
     public void A_liquidity_ladder_gives_the_same_order_as_the_pool_it_describes()
     {
-        var pool = new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8);
-        var ladder = new Scene(Fast with { Budget = new(1e9) }, Frozen, 1e8, hasLadder: true);
+        var pool = new Scene(Fast with { Budget = new(1e9) }, StalePrice, cash: 1e8);
+        var ladder = new Scene(Fast with { Budget = new(1e9) }, StalePrice, cash: 1e8, hasLadder: true);
         pool.Step(1);
         ladder.Step(1);
         var expected = Value(pool.Attack.Purchases.Order);
@@ -96,7 +98,7 @@ public class StalePriceBorrowTests
     [Fact]
     public void Holdings_change_only_by_inflows_and_outflows()
     {
-        var scene = new Scene(Fast with { StepGas = new(500_000) }, Frozen, cash: 1e6);
+        var scene = new Scene(Fast with { StepGas = new(500_000) }, StalePrice, cash: 1e6);
         var attack = scene.Attack;
         for (var tick = 0; tick < 60; tick++)
         {
@@ -116,7 +118,7 @@ public class StalePriceBorrowTests
     [Fact]
     public void Nothing_happens_before_the_onset_or_after_the_end()
     {
-        var scene = new Scene(Fast with { For = new(120) }, Frozen, cash: 1e8, onset: 120);
+        var scene = new Scene(Fast with { For = new(120) }, StalePrice, cash: 1e8, onset: 120);
         scene.Step(10);
         Assert.Equal(0, Value(scene.Attack.Purchases.Order) + Value(scene.Attack.Cost));
         scene.Step(10);
@@ -129,7 +131,7 @@ public class StalePriceBorrowTests
     [Fact]
     public void A_purchase_that_does_not_cover_its_gas_is_not_made()
     {
-        var scene = new Scene(Fast with { Budget = new(100), StepGas = new(10_000_000) }, Frozen, cash: 1e8);
+        var scene = new Scene(Fast with { Budget = new(100), StepGas = new(10_000_000) }, StalePrice, cash: 1e8);
         scene.Step(5);
         Assert.Equal(0, Value(scene.Attack.Cost));
     }
@@ -137,7 +139,7 @@ public class StalePriceBorrowTests
     [Fact]
     public void Results_match_the_pinned_values()
     {
-        var scene = new Scene(new(), Frozen, cash: 1e7);
+        var scene = new Scene(new(), StalePrice, cash: 1e7);
         scene.Step(100);
         Assert.Equal(
             [8202563.8272175826, 1797436.1727824197], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Cost) });
@@ -150,7 +152,7 @@ public class StalePriceBorrowTests
         private readonly Harness _harness;
         private readonly double _oracle;
         private readonly double _supplyCap;
-        private double _asked;
+        private double _requested;
         private double _posted;
         private double _owed;
         private double _ordered;
@@ -166,23 +168,27 @@ public class StalePriceBorrowTests
             _harness = new Harness(Attack);
             foreach (var (lane, value) in new (Lane, double)[]
             {
-                (Attack.StrategicDefault.OraclePrice, oracle), (Attack.StrategicDefault.LenderPorts.BorrowLimit,
-                    LoanToValue),
-                    (Attack.Purchases.Reserve, Quote),
-                (Attack.Purchases.Fee, Fee), (Attack.Purchases.Spot, Market), (Attack.MarketPrice, Market),
-                    (Attack.Purchases.IsUp, 1),
-                (Attack.Purchases.Latency, 1), (Attack.GasCost.GasPrice, 20), (Attack.GasCost.NativePrice, 2000),
-                (Attack.Purchases.HasLadder, hasLadder ? 1 : 0), (Attack.StrategicDefault.LenderPorts.SupplyRoom,
-                    supplyCap / oracle),
+                (Attack.StrategicDefault.OraclePrice, oracle),
+                (Attack.StrategicDefault.LenderPorts.BorrowLimit, LoanToValue),
+                (Attack.StrategicDefault.LenderPorts.SupplyRoom, supplyCap / oracle),
+                (Attack.Purchases.Reserve, QuoteReserve),
+                (Attack.Purchases.Fee, Fee),
+                (Attack.Purchases.Spot, MarketPrice),
+                (Attack.Purchases.IsUp, 1),
+                (Attack.Purchases.Latency, 1),
+                (Attack.Purchases.HasLadder, hasLadder ? 1 : 0),
+                (Attack.MarketPrice, MarketPrice),
+                (Attack.GasCost.GasPrice, 20),
+                (Attack.GasCost.NativePrice, 2000),
             })
             {
                 _harness.Set(lane, value);
             }
 
-            for (var knot = 0; knot < LiquidityLadder.Bins; knot++)
+            for (var bin = 0; bin < LiquidityLadder.Bins; bin++)
             {
-                _harness.Set(Attack.Purchases.Depths, knot, Quote
-                    * (Math.Sqrt(LiquidityLadder.BuyPrices[knot]) - 1));
+                var depth = QuoteReserve * (Math.Sqrt(LiquidityLadder.BuyPrices[bin]) - 1);
+                _harness.Set(Attack.Purchases.Depths, bin, depth);
             }
 
             _harness.Start();
@@ -207,16 +213,17 @@ public class StalePriceBorrowTests
             for (var tick = 0; tick < ticks; tick++)
             {
                 _harness.Set(Attack.Purchases.Fill, 1)
-                    .Set(Attack.Purchases.AveragePrice, _ordered > 0 ? _ordered / Bought(_ordered) : Market)
+                    .Set(Attack.Purchases.AveragePrice, _ordered > 0 ? _ordered / Bought(_ordered) : MarketPrice)
                     .Set(Attack.StrategicDefault.LenderPorts.Lendable, Cash).Step();
-                var granted = Math.Max(Math.Min(Math.Min(_asked, _posted * _oracle * LoanToValue - _owed), Cash), 0);
+                var borrowable = _posted * _oracle * LoanToValue - _owed;
+                var granted = Math.Max(Math.Min(Math.Min(_requested, borrowable), Cash), 0);
                 Cash -= granted;
                 _owed += granted;
                 _harness.Set(Attack.StrategicDefault.LenderPorts.Granted, granted * Attackers)
-                    .Set(Attack.StrategicDefault.LenderPorts.TotalRequested, _asked * Attackers)
+                    .Set(Attack.StrategicDefault.LenderPorts.TotalRequested, _requested * Attackers)
                     .Set(Attack.StrategicDefault.LenderPorts.SupplyRoom, _supplyCap / _oracle - _posted);
                 _posted += Value(Attack.StrategicDefault.LenderPorts.AttackCollateral);
-                _asked = Value(Attack.StrategicDefault.LenderPorts.AttackDebt);
+                _requested = Value(Attack.StrategicDefault.LenderPorts.AttackDebt);
                 _ordered = Value(Attack.Purchases.Order);
             }
         }
@@ -224,7 +231,7 @@ public class StalePriceBorrowTests
         private static double Bought(double spent)
         {
             var net = spent * (1 - Fee);
-            return Quote / Market * net / (Quote + net);
+            return QuoteReserve / MarketPrice * net / (QuoteReserve + net);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Tests.Attacks;
 public class StolenFundsSaleTests
 {
     private const double Price = 2000;
-    private const double Base = 10_000;
+    private const double TokenReserve = 10_000;
     private const double Fee = 0.003;
     private const double Seconds = 12;
 
@@ -38,11 +38,13 @@ public class StolenFundsSaleTests
                     sold += Value(scene.Attack.Sold);
                 }
 
+                // Nine of the 60 ticks have a theft.
                 Assert.Equal(9 * stolen / Price, taken, 1e-9 * taken);
                 Assert.Equal(taken, sold + Value(scene.Attack.Held) + Value(scene.Attack.Frozen), 1e-9 * taken);
             }, iter: 50);
 
-    // Constant product: s' = s (X / (X + dx))^2, so dx = X (1 / sqrt(1 - impact) - 1) moves it by the impact.
+    // Selling dx tokens into a constant product pool of X tokens multiplies its price by (X / (X + dx))^2. The price
+    // therefore falls by the impact for dx = X * (1 / sqrt(1 - impact) - 1).
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -50,7 +52,7 @@ public class StolenFundsSaleTests
     {
         var scene = new Scene(Fast, hasLadder: hasLadder);
         scene.Step(stolen: 1e9);
-        var expected = Base * (1 / Math.Sqrt(0.98) - 1) / (1 - Fee);
+        var expected = TokenReserve * (1 / Math.Sqrt(0.98) - 1) / (1 - Fee);
         Assert.Equal(expected, Value(scene.Attack.Sales.Order), 1e-9 * expected);
         Assert.Equal(0.02, Value(scene.Attack.Impact), 1e-9);
     }
@@ -152,21 +154,21 @@ public class StolenFundsSaleTests
     {
         private readonly Harness _harness;
         private readonly Queue<(double Sold, double Paid)> _orders = new();
-        private readonly (double Limit, double Room, double Cash) _lender;
+        private readonly (double LoanToValue, double SupplyCap, double Cash) _lender;
         private double _stolen;
         private double _lent;
-        private double _asked;
+        private double _requested;
 
         public Scene(Parameters parameters, double latency = 1, bool hasLadder = false, double onset = 0,
-            (double Limit, double Room, double Cash) lender = default)
+            (double LoanToValue, double SupplyCap, double Cash) lender = default)
         {
             Attack = new(parameters) { Onset = onset };
             _harness = new Harness(Attack, seconds: Seconds);
-            _harness.Set(Attack.Sales.Reserve, Base).Set(Attack.Sales.Fee, Fee).Set(Attack.Sales.IsUp, 1)
+            _harness.Set(Attack.Sales.Reserve, TokenReserve).Set(Attack.Sales.Fee, Fee).Set(Attack.Sales.IsUp, 1)
                 .Set(Attack.Sales.Latency, latency).Set(Attack.Sales.HasLadder, hasLadder ? 1 : 0);
-            for (var knot = 0; knot < LiquidityLadder.ExtendedBins; knot++)
+            for (var bin = 0; bin < LiquidityLadder.ExtendedBins; bin++)
             {
-                _harness.Set(Attack.Sales.Depths, knot, Base * (LiquidityLadder.SellRoots[knot] - 1));
+                _harness.Set(Attack.Sales.Depths, bin, TokenReserve * (LiquidityLadder.SellRoots[bin] - 1));
             }
 
             for (var tick = 0; tick < latency; tick++)
@@ -176,7 +178,7 @@ public class StolenFundsSaleTests
 
             _lender = lender;
             _harness.Set(Attack.StrategicDefault.OraclePrice, Price)
-                .Set(Attack.StrategicDefault.LenderPorts.BorrowLimit, lender.Limit).Start();
+                .Set(Attack.StrategicDefault.LenderPorts.BorrowLimit, lender.LoanToValue).Start();
         }
 
         public StolenFundsSale Attack { get; }
@@ -190,18 +192,19 @@ public class StolenFundsSaleTests
             var (sold, paid) = _orders.Dequeue();
             // The lender processes a request one tick later and reports the result in the tick after that.
             var loan = Attack.StrategicDefault;
-            var granted = Math.Min(_asked, _lender.Cash - _lent);
+            var granted = Math.Min(_requested, _lender.Cash - _lent);
             _lent += granted;
-            _harness.Set(
-                loan.LenderPorts.SupplyRoom, Math.Max(_lender.Room / Price - Value(loan.LenderPorts.Posted), 0))
-                .Set(loan.LenderPorts.Lendable, _lender.Cash - _lent).Set(loan.LenderPorts.Granted, granted)
-                .Set(loan.LenderPorts.TotalRequested, _asked);
-            _asked = Value(loan.LenderPorts.AttackDebt);
+            var supplyRoom = Math.Max(_lender.SupplyCap / Price - Value(loan.LenderPorts.Posted), 0);
+            _harness.Set(loan.LenderPorts.SupplyRoom, supplyRoom)
+                .Set(loan.LenderPorts.Lendable, _lender.Cash - _lent)
+                .Set(loan.LenderPorts.Granted, granted)
+                .Set(loan.LenderPorts.TotalRequested, _requested);
+            _requested = Value(loan.LenderPorts.AttackDebt);
             _harness.Set(Attack.TargetStolen, _stolen).Set(Attack.TargetIsDraining, isDraining ? 1 : 0)
                 .Set(Attack.MarketPrice, price).Set(Attack.Sales.Spot, price)
                 .Set(Attack.Sales.Fill, 1).Set(Attack.Sales.AveragePrice, sold > 0 ? paid / sold : price).Step();
             var net = Value(Attack.Sales.Order) * (1 - Fee);
-            _orders.Enqueue((Value(Attack.Sales.Order), price * Base * net / (Base + net)));
+            _orders.Enqueue((Value(Attack.Sales.Order), price * TokenReserve * net / (TokenReserve + net)));
         }
     }
 }

@@ -18,16 +18,16 @@ public partial class TwapManipulationTests
         Assert.Equal(0.95 * Price, Value(scene.Oracle.OracleAnswer.Price), 1e-9 * Price);
         Assert.Equal(-Math.Log(0.95), Value(scene.Attack.OracleShift), 1e-9);
 
-        // 10 of 150 blocks: 0.95^15, and 15 0.95 - 14 = 1/4.
-        var q = mean == TwapOracle.Average.Geometric ? Math.Pow(0.95, 15) : 0.25;
-        Assert.Equal(q, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12);
+        // The hold is 1/15 of the window, so the spot multiple is 0.95^15, or 1 + 15 * (0.95 - 1) = 1/4.
+        var spotMultiple = mean == TwapOracle.Average.Geometric ? Math.Pow(0.95, 15) : 0.25;
+        Assert.Equal(spotMultiple, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12);
     }
 
     [Fact]
     public void A_short_position_gains_from_the_fall_in_the_oracle_price()
     {
         var scene = new Scene(Down with { Exposure = new(100) }, TwapOracle.Average.Geometric);
-        scene.Lend(1e8, 0.8);
+        scene.Lend(cash: 1e8, limit: 0.8);
         scene.Step(1);
         Assert.Equal(100 * 0.05 * Price, Value(scene.Attack.PotentialGain), 1e-9 * Price);
         scene.Step(10);
@@ -40,13 +40,13 @@ public partial class TwapManipulationTests
     [InlineData(1e5, 1e5, 0)]
     [InlineData(10, 1e9, 0)]
     public void A_rational_downward_push_needs_a_profit_and_enough_tokens(
-        double exposure, double budget, double engaged)
+        double exposure, double budget, double attempted)
     {
         var scene = new Scene(
             Down with { Rational = true, Exposure = new(exposure), Push = Down.Push with { Budget = new(budget) } },
             TwapOracle.Average.Geometric);
         scene.Step(1);
-        Assert.Equal(engaged, Value(scene.Attack.Attempted));
+        Assert.Equal(attempted, Value(scene.Attack.Attempted));
     }
 
     [Fact]

@@ -10,23 +10,23 @@ public partial class TwapManipulationTests
 {
     private const int Paths = 4096;
 
-    // T15: with a block share of 10 %, the first two consecutive proposals end after 110 slots on average.
+    // With a block share of 10 %, the first two consecutive proposals end after 110 blocks on average.
     [Theory]
     [InlineData(0.1, 2)]
     [InlineData(0.3, 3)]
-    public void The_wait_for_consecutive_proposals_matches_the_exact_Markov_chain(double share, int run)
+    public void The_wait_for_consecutive_proposals_matches_the_exact_Markov_chain(double share, int runLength)
     {
         const int Horizon = 32;
-        var (attack, harness) = CreateProposer(share, 12 * (run - 1));
-        harness.Step(Horizon - run + 1);
-        var early = attack.Attempted.Span.ToArray().Average();
-        var probability = SuccessRuns.Probability(share, run, Horizon);
-        Assert.Equal(probability, early, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
+        var (attack, harness) = CreateProposer(share, 12 * (runLength - 1));
+        harness.Step(Horizon - runLength + 1);
+        var startedShare = attack.Attempted.Span.ToArray().Average();
+        var probability = SuccessRuns.Probability(share, runLength, Horizon);
+        Assert.Equal(probability, startedShare, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         harness.Step(3000);
-        var begun = attack.StartTick.Span.ToArray();
-        Assert.All(begun, b => Assert.True(b >= 0));
-        var mean = SuccessRuns.MeanTrials(share, run);
-        Assert.Equal(mean, begun.Average() + run, 4 * mean / Math.Sqrt(Paths));
+        var startTicks = attack.StartTick.Span.ToArray();
+        Assert.All(startTicks, b => Assert.True(b >= 0));
+        var mean = SuccessRuns.MeanTrials(share, runLength);
+        Assert.Equal(mean, startTicks.Average() + runLength, 4 * mean / Math.Sqrt(Paths));
     }
 
     [Fact]
@@ -56,12 +56,12 @@ public partial class TwapManipulationTests
     public void A_truncated_mean_is_moved_to_the_target_at_a_higher_cost()
     {
         var attack = Unconditional with { Push = Unconditional.Push with { HoldTime = new(240) } };
-        var free = new Scene(attack, TwapOracle.Average.Geometric);
-        var bound = new Scene(attack, TwapOracle.Average.Geometric, truncation: 1000);
-        free.Step(21);
-        bound.Step(21);
-        Assert.Equal(1.1 * Price, Value(bound.Oracle.OracleAnswer.Price), 1e-6 * Price);
-        Assert.True(Value(bound.Attack.Cost) > Value(free.Attack.Cost));
+        var untruncated = new Scene(attack, TwapOracle.Average.Geometric);
+        var truncated = new Scene(attack, TwapOracle.Average.Geometric, truncation: 1000);
+        untruncated.Step(21);
+        truncated.Step(21);
+        Assert.Equal(1.1 * Price, Value(truncated.Oracle.OracleAnswer.Price), 1e-6 * Price);
+        Assert.True(Value(truncated.Attack.Cost) > Value(untruncated.Attack.Cost));
     }
 
     [Fact]
@@ -69,12 +69,13 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(Unconditional with { Exposure = new(1000) }, TwapOracle.Average.Geometric);
         scene.Step(1);
-        var q = Formula.GeometricSpot(1.1, 150, 10);
+        var spotMultiple = Formula.GeometricSpot(1.1, 150, 10);
         var gain = 1000 * 0.1 * Price;
         Assert.Equal(gain, Value(scene.Attack.PotentialGain), 1e-9 * gain);
         Assert.Equal(Value(scene.Attack.ExpectedCost) / gain, Value(scene.Attack.SecurityMargin), 1e-12);
-        Assert.Equal(Formula.RequiredReserve(gain / 10, q), Value(scene.Attack.MinimumLiquidity), 1e-9 * gain);
-        Assert.True(Value(scene.Attack.ExpectedCost) >= 10 * Formula.Loss(Quote, q));
+        Assert.Equal(
+            Formula.RequiredReserve(gain / 10, spotMultiple), Value(scene.Attack.MinimumLiquidity), 1e-9 * gain);
+        Assert.True(Value(scene.Attack.ExpectedCost) >= 10 * Formula.Loss(Quote, spotMultiple));
     }
 
     [Fact]
@@ -97,7 +98,7 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
-        scene.Lend(1e8, 0.8, lenderPrice: 1.3 * Price);
+        scene.Lend(cash: 1e8, limit: 0.8, lenderPrice: 1.3 * Price);
         scene.Step(11);
         Assert.Equal(0.8 * 2000 * 1.3 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
     }
@@ -108,7 +109,7 @@ public partial class TwapManipulationTests
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
-        scene.Lend(1e8, 0.8);
+        scene.Lend(cash: 1e8, limit: 0.8);
         scene.Step(10);
         Assert.Equal((2000, 1e8),
             (Value(scene.Attack.LenderPorts.AttackCollateral), Value(scene.Attack.LenderPorts.AttackDebt)));
@@ -129,7 +130,7 @@ public partial class TwapManipulationTests
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6), Bundled = true },
             TwapOracle.Average.Geometric);
-        scene.Lend(1e8, 0.8);
+        scene.Lend(cash: 1e8, limit: 0.8);
         scene.Step(11);
         scene.Grant(18e6, askedByOthers: 3e8);
         scene.Step(1);
@@ -139,17 +140,18 @@ public partial class TwapManipulationTests
     [Fact]
     public void The_wait_for_consecutive_proposals_does_not_depend_on_the_tick_length()
     {
-        double Early(double seconds)
+        double StartedShare(double seconds)
         {
-            var (attack, harness) = CreateProposer(0.5, 60, seconds);
+            var (attack, harness) = CreateProposer(share: 0.5, hold: 60, seconds);
             harness.Step((int)(1200 / seconds));
             return attack.Attempted.Span.ToArray().Average();
         }
 
-        // The probability that six consecutive proposals start within 100 slots is just over 1 - (1 - s^6)(1 - s^7)^99.
-        var blocks = Early(12);
-        Assert.InRange(blocks, 0.5, 0.6);
-        Assert.Equal(blocks, Early(60), 0.04);
+        // For the block share s = 0.5, the probability that six consecutive proposals start within 100 blocks is just
+        // over 1 - (1 - s^6) * (1 - s^7)^99.
+        var withBlockTicks = StartedShare(12);
+        Assert.InRange(withBlockTicks, 0.5, 0.6);
+        Assert.Equal(withBlockTicks, StartedShare(60), 0.04);
     }
 
     /// <summary>Creates an attacker who waits for enough consecutive proposals to cover the hold.</summary>

@@ -64,9 +64,8 @@ public partial class TwapManipulationTests
             .Set(Attack.LenderPorts.Lendable, cash).Set(Attack.LenderPorts.SupplyRoom, 1e15)
             .Set(Attack.LenderPorts.BorrowLimit, limit).Set(Attack.LenderPrice, lenderPrice);
 
-        public void Grant(double loan, double askedByOthers = 0) => _attack
-            .Set(Attack.LenderPorts.Granted, loan).Set(
-                Attack.LenderPorts.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
+        public void Grant(double loan, double askedByOthers = 0) => _attack.Set(Attack.LenderPorts.Granted, loan)
+            .Set(Attack.LenderPorts.TotalRequested, Value(Attack.LoanRequested) + askedByOthers);
 
         public void SetBudget(double cash) => _attack.Set(Attack.SpotManipulation.Trader.Cash, cash);
 

@@ -11,6 +11,10 @@ public partial class TwapManipulationTests
     internal const double Price = 2000;
     internal const double Quote = 5e5;
 
+    /// <summary>
+    /// An attack that starts whether or not it is profitable. It raises the oracle price by 10 % with a hold of ten
+    /// blocks.
+    /// </summary>
     internal static readonly Parameters Unconditional = new()
     {
         Rational = false,
@@ -19,7 +23,8 @@ public partial class TwapManipulationTests
         Bundled = false,
     };
 
-    // Systems row 7 (b): the oracle reaches the target multiple, which is m^(k/W) or 1 + (m - 1) k/W.
+    // Holding the spot at q times the fair price for 10 of the window's 150 blocks moves a geometric mean to q^(10 /
+    // 150) times that price, and an arithmetic mean to 1 + (q - 1) * 10 / 150 times.
     [Theory]
     [InlineData(TwapOracle.Average.Geometric)]
     [InlineData(TwapOracle.Average.Arithmetic)]
@@ -29,10 +34,10 @@ public partial class TwapManipulationTests
         scene.Step(11);
         Assert.Equal(1.1 * Price, Value(scene.Oracle.OracleAnswer.Price), 1e-9 * Price);
         Assert.Equal(Math.Log(1.1), Value(scene.Attack.OracleShift), 1e-9);
-        var q = mean == TwapOracle.Average.Geometric
+        var spotMultiple = mean == TwapOracle.Average.Geometric
             ? Formula.GeometricSpot(1.1, 150, 10)
             : Formula.ArithmeticSpot(1.1, 150, 10);
-        Assert.Equal(q, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12 * q);
+        Assert.Equal(spotMultiple, Value(scene.Attack.SpotManipulation.SpotMultiple), 1e-12 * spotMultiple);
     }
 
     [Theory]
@@ -47,13 +52,17 @@ public partial class TwapManipulationTests
                     Unconditional with
                     {
                         TargetMultiple = new(target),
-                        Push = Unconditional.Push with { HoldTime = new(12 * blocks), Regime = regime,
+                        Push = Unconditional.Push with
+                        {
+                            HoldTime = new(12 * blocks),
+                            Regime = regime,
                             Financing = new(0.1),
-                            ProposerShare = new(0.5) },
+                            ProposerShare = new(0.5),
+                        },
                         Exposure = new(100),
                     },
                     TwapOracle.Average.Geometric, fee);
-                scene.Lend(1e7, 0.8);
+                scene.Lend(cash: 1e7, limit: 0.8);
                 var before = scene.Wealth();
                 scene.Step(blocks + 200);
                 Assert.Equal(scene.Wealth() - before, Value(scene.Attack.Profit), 1e-9 * 1e9);
@@ -69,22 +78,18 @@ public partial class TwapManipulationTests
                 Exposure = new(10),
             },
             TwapOracle.Average.Geometric, 0.003);
-        scene.Lend(1e7, 0.9);
-        var attack = scene.Attack;
+        scene.Lend(cash: 1e7, limit: 0.9);
+        var trader = scene.Attack.SpotManipulation.Trader;
+        double Cash() => Value(trader.Cash) + Value(trader.Purchases.Open);
+        double Tokens() => Value(scene.Attack.Pledge) + Value(trader.Inventory) + Value(trader.Sales.Open);
         for (var tick = 0; tick < 60; tick++)
         {
-            var usd = Value(attack.SpotManipulation.Trader.Cash) + Value(attack.SpotManipulation.Trader.Purchases.Open);
-            var coins = Value(attack.Pledge) + Value(attack.SpotManipulation.Trader.Inventory)
-                + Value(attack.SpotManipulation.Trader.Sales.Open);
+            var cashBefore = Cash();
+            var tokensBefore = Tokens();
             scene.Step(1);
-            var usdIn = Value(attack.SpotManipulation.Trader.Received);
-            var change = Value(attack.SpotManipulation.Trader.Cash) + Value(
-                attack.SpotManipulation.Trader.Purchases.Open) - usd;
-            Assert.Equal(usdIn - Value(attack.SpotManipulation.Trader.Paid), change, 1e-12 * 1e9);
-            var coinsOut = Value(attack.SpotManipulation.Trader.Sold) + Value(attack.LenderPorts.AttackCollateral);
-            change = Value(attack.Pledge) + Value(attack.SpotManipulation.Trader.Inventory)
-                + Value(attack.SpotManipulation.Trader.Sales.Open) - coins;
-            Assert.Equal(Value(attack.SpotManipulation.Trader.Bought) - coinsOut, change, 1e-9);
+            Assert.Equal(Value(trader.Received) - Value(trader.Paid), Cash() - cashBefore, 1e-12 * 1e9);
+            var tokensOut = Value(trader.Sold) + Value(scene.Attack.LenderPorts.AttackCollateral);
+            Assert.Equal(Value(trader.Bought) - tokensOut, Tokens() - tokensBefore, 1e-9);
         }
     }
 
@@ -93,7 +98,7 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
-        scene.Lend(1e8, 0.8);
+        scene.Lend(cash: 1e8, limit: 0.8);
         scene.Step(11);
         Assert.Equal(2000, Value(scene.Attack.LenderPorts.AttackCollateral), 1e-9);
         Assert.Equal(0.8 * 2000 * 1.5 * Price, Value(scene.Attack.LenderPorts.AttackDebt), 1);
@@ -103,7 +108,7 @@ public partial class TwapManipulationTests
         scene.Step(1);
         Assert.Equal(0.8 * 1.5 * 4e6 - 4e6, Value(scene.Attack.Gain), 1);
         var modest = new Scene(Unconditional, TwapOracle.Average.Geometric);
-        modest.Lend(1e8, 0.8);
+        modest.Lend(cash: 1e8, limit: 0.8);
         modest.Step(11);
         Assert.Equal(0, Value(modest.Attack.LenderPorts.AttackDebt));
     }
@@ -113,7 +118,7 @@ public partial class TwapManipulationTests
     {
         var scene = new Scene(
             Unconditional with { TargetMultiple = new(1.5), Collateral = new(4e6) }, TwapOracle.Average.Geometric);
-        scene.Lend(4.1e6, 0.8);
+        scene.Lend(cash: 4.1e6, limit: 0.8);
         scene.Step(11);
         Assert.Equal(4.1e6, Value(scene.Attack.LenderPorts.AttackDebt));
     }
@@ -122,14 +127,14 @@ public partial class TwapManipulationTests
     public void A_rational_attacker_acts_only_for_a_profit_within_the_budget()
     {
         var cost = 10 * Formula.Loss(Quote, Formula.GeometricSpot(1.1, 150, 10));
-        var exposure = cost / (0.1 * Price);
-        bool Engages(double share, double budget)
+        var breakEvenExposure = cost / (0.1 * Price);
+        bool Attacks(double multiple, double budget)
         {
             var scene = new Scene(
                 Unconditional with
                 {
                     Rational = true,
-                    Exposure = new(share * exposure),
+                    Exposure = new(multiple * breakEvenExposure),
                     Push = Unconditional.Push with { Budget = new(budget) },
                 },
                 TwapOracle.Average.Geometric);
@@ -137,9 +142,9 @@ public partial class TwapManipulationTests
             return Value(scene.Attack.Attempted) == 1;
         }
 
-        Assert.False(Engages(0.99, 1e9));
-        Assert.True(Engages(1.1, 1e9));
-        Assert.False(Engages(1.1, 1e5));
+        Assert.False(Attacks(multiple: 0.99, budget: 1e9));
+        Assert.True(Attacks(multiple: 1.1, budget: 1e9));
+        Assert.False(Attacks(multiple: 1.1, budget: 1e5));
     }
 
     [Fact]

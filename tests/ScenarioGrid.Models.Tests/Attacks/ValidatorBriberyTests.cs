@@ -10,11 +10,11 @@ public class ValidatorBriberyTests
     [InlineData(4.5e9, 10e9, AttackBlocker.None)]
     [InlineData(4.5e9, 2.1e9, AttackBlocker.InsufficientBudget)]
     public void The_attack_starts_if_the_retained_value_and_the_budget_exceed_the_bribe(
-        double value, double budget, AttackBlocker obstacle)
+        double value, double budget, AttackBlocker blocker)
     {
         var (attack, harness) = Run(new() { Budget = new(budget) }, value);
-        var bribes = obstacle == AttackBlocker.None ? 1 : 0;
-        Assert.Equal(((double)(int)obstacle, bribes, bribes),
+        var bribes = blocker == AttackBlocker.None ? 1 : 0;
+        Assert.Equal(((double)(int)blocker, bribes, bribes),
             (Value(attack.BlockedBy), Value(attack.Attempted), Value(attack.Bribed)));
         harness.Set(attack.Stolen, bribes * value).Step();
         Assert.Equal((bribes, 0), (Value(attack.Success), Value(attack.Bribed)));

@@ -3,17 +3,24 @@ using ScenarioGrid.Models.Attacks;
 namespace ScenarioGrid.Models.Tests.Attacks;
 
 /// <summary>
-/// GV-4: 400,000 tokens at 50 USD. Reference values come from an independent script with 40-digit precision.
+/// The attacker buys 400,000 tokens at 50 USD. Reference values come from an independent script with 40-digit
+/// precision.
 /// </summary>
 public class VoteBuyingPriceTests
 {
     [Fact]
-    public void Buying_two_fifths_of_a_pool_costs_two_thirds_more_than_the_spot_value() =>
-        Assert.Equal(33_433_634.236, VoteBuying.SingleOrderCost(4e5, 1e6, 5e7, 0.997)[0], 1e-3);
+    public void Buying_two_fifths_of_a_pool_costs_two_thirds_more_than_the_spot_value()
+    {
+        var cost = VoteBuying.SingleOrderCost(tokens: 4e5, reserveBase: 1e6, reserveQuote: 5e7, gamma: 0.997);
+        Assert.Equal(33_433_634.236, cost[0], 1e-3);
+    }
 
     [Fact]
-    public void Buying_two_days_of_volume_adds_the_square_root_of_two_daily_deviations() =>
-        Assert.Equal(21_414_213.5624, VoteBuying.GradualCost(4e5, 50, 2, 0.05, 1)[0], 1e-3);
+    public void Buying_two_days_of_volume_adds_the_square_root_of_two_daily_deviations()
+    {
+        var cost = VoteBuying.GradualCost(tokens: 4e5, price: 50, days: 2, deviation: 0.05, gamma: 1);
+        Assert.Equal(21_414_213.5624, cost[0], 1e-3);
+    }
 
     [Fact]
     public void The_average_price_impact_along_the_purchase_equals_the_impact_paid()
@@ -25,6 +32,9 @@ public class VoteBuyingPriceTests
     }
 
     [Fact]
-    public void A_purchase_of_the_whole_pool_is_unaffordable() =>
-        Assert.Equal(VoteBuying.Unaffordable, VoteBuying.SingleOrderCost(1e6, 1e6, 5e7, 1)[0]);
+    public void A_purchase_of_the_whole_pool_is_unaffordable()
+    {
+        var cost = VoteBuying.SingleOrderCost(tokens: 1e6, reserveBase: 1e6, reserveQuote: 5e7, gamma: 1);
+        Assert.Equal(VoteBuying.Unaffordable, cost[0]);
+    }
 }

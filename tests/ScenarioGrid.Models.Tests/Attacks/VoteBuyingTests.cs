@@ -34,10 +34,10 @@ public class VoteBuyingTests
     [InlineData(0.05, 0, AttackBlocker.Cost)]
     [InlineData(0.2, 1, AttackBlocker.None)]
     public void The_attack_is_profitable_only_if_guardians_are_likely_to_miss_it(
-        double passProbability, double engaged, AttackBlocker obstacle)
+        double passProbability, double attempted, AttackBlocker blocker)
     {
         var (attack, _) = Run(Buyer, passProbability);
-        Assert.Equal((engaged, (double)(int)obstacle), (Value(attack.Attempted), Value(attack.BlockedBy)));
+        Assert.Equal((attempted, (double)(int)blocker), (Value(attack.Attempted), Value(attack.BlockedBy)));
     }
 
     [Fact]
@@ -49,10 +49,11 @@ public class VoteBuyingTests
     [InlineData(1, AttackBlocker.None, Votes)]
     [InlineData(0, AttackBlocker.Unreachable, 0)]
     public void Borrowed_votes_need_no_capital_and_work_only_if_they_count_immediately(
-        double atOnce, AttackBlocker obstacle, double votes)
+        double atOnce, AttackBlocker blocker, double votes)
     {
-        var (attack, harness) = Run(Buyer with { Source = VoteSource.Borrowed, Budget = new(1e6) }, 1, atOnce);
-        Assert.Equal(((double)(int)obstacle, votes, 0),
+        var (attack, harness) = Run(
+            Buyer with { Source = VoteSource.Borrowed, Budget = new(1e6) }, passProbability: 1, atOnce);
+        Assert.Equal(((double)(int)blocker, votes, 0),
             (Value(attack.BlockedBy), Value(attack.AttackVotes), Value(attack.Capital)));
         harness.Step();
         Assert.Equal(0, Value(attack.AttackVotes));
@@ -66,8 +67,8 @@ public class VoteBuyingTests
         Assert.Equal(-0.06 * Votes * Price, Value(attack.Profit), 1e-6);
         harness.Set(attack.IsPending, 1).Step(10);
         Assert.Equal(Votes, Value(attack.AttackVotes));
-        var (poor, _) = Run(Buyer with { Source = VoteSource.Bribed, Budget = new(1.8e6) });
-        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(poor.BlockedBy));
+        var (underfunded, _) = Run(Buyer with { Source = VoteSource.Bribed, Budget = new(1.8e6) });
+        Assert.Equal((int)AttackBlocker.InsufficientBudget, Value(underfunded.BlockedBy));
     }
 
     [Fact]
@@ -88,18 +89,20 @@ public class VoteBuyingTests
     }
 
     /// <summary>
-    /// GV-4 and GV-9: 400,000 votes at 50 USD, bought either in one order from a pool of 1M tokens, or over ten days at
-    /// a fifth of a daily volume of 200,000. Reference values come from an independent script with 40-digit precision.
+    /// The attacker needs 400,000 votes at 50 USD. They are bought either in one order from a pool of 1M tokens, or
+    /// over ten days at a fifth of a daily volume of 200,000. Reference values come from an independent script with
+    /// 40-digit precision.
     /// </summary>
     [Theory]
     [InlineData(9, 33_433_634.236, 0.2, 21_253_092.6112)]
     [InlineData(10, 21_414_213.5624 / 0.997, 0.2, 48e6 - 0.8 * 21_414_213.5624 / 0.997)]
-    public void The_cheapest_timely_purchase_method_is_chosen(double days, double price, double left, double gain)
+    public void The_cheapest_timely_purchase_method_is_chosen(
+        double days, double capital, double resaleShare, double gain)
     {
-        var fall = 1 - left * price / (400_000 * 50 * 0.997);
+        var fall = 1 - resaleShare * capital / (400_000 * 50 * 0.997);
         var parameters = Attacker with { Fall = new(fall), MaxWait = new(days * 86_400) };
         var (attack, harness) = Run(parameters, set: SetUpMarket);
-        Assert.Equal(price, Value(attack.Capital), 1e-3);
+        Assert.Equal(capital, Value(attack.Capital), 1e-3);
         Assert.Equal(gain, Value(attack.PotentialGain) - Value(attack.ExpectedCost), 1e-3);
         Fill(attack, harness, 1);
         Assert.Equal(days < 10, Value(attack.Trader.Cash) < 60e6 - 33e6);

@@ -9,8 +9,11 @@ public class CustodianTests
     /// <summary>A custodian that misappropriates a fifth of 1bn USD, with no loss chasing and no leaks.</summary>
     private static readonly Custodian.Parameters Baseline = new()
     {
-        Liabilities = new(1e9), MisappropriatedShare = new(0.2), LossChasingRate = new(0), LeakRate = new(
-            0), ProofInterval = new(10 * Day),
+        Liabilities = new(1e9),
+        MisappropriatedShare = new(0.2),
+        LossChasingRate = new(0),
+        LeakRate = new(0),
+        ProofInterval = new(10 * Day),
     };
 
     [Fact]
@@ -43,8 +46,12 @@ public class CustodianTests
     {
         double Lost(double days)
         {
-            var p = Baseline with { VerifyingShare = new(1), LossChasingRate = new(12),
-                ProofInterval = new(days * Day) };
+            var p = Baseline with
+            {
+                VerifyingShare = new(1),
+                LossChasingRate = new(12),
+                ProofInterval = new(days * Day),
+            };
             var (custodian, harness) = Run(p);
             harness.Step(120, tick => harness.Set(custodian.MarketPrice, 100 * Math.Exp(-0.02 * tick)));
             return Value(custodian.Lost);

@@ -6,7 +6,7 @@ public class ExchangeDepositsTests
 {
     private const double Hour = 3600;
 
-    /// <summary>BC-3: Rosenfeld, arXiv:1402.2009; values by independent evaluation.</summary>
+    /// <summary>The formula is from Rosenfeld, arXiv:1402.2009. The values were evaluated independently.</summary>
     [Theory]
     [InlineData(0.1, 1, 0.2)]
     [InlineData(0.1, 2, 0.056)]
@@ -15,27 +15,28 @@ public class ExchangeDepositsTests
     [InlineData(0.3, 6, 0.15644958192)]
     [InlineData(0.49, 6, 0.94589545143)]
     [InlineData(0.3, 80, 1.33779452306e-7)]
-    public void The_success_probability_matches_Rosenfeld_BC_3(double share, int confirmations, double expected)
+    public void The_success_probability_matches_Rosenfelds_formula(
+        double attackerShare, int confirmations, double expected)
     {
-        var (desk, _) = Run(new() { Confirmations = new(confirmations) }, share);
-        Assert.Equal(expected, Value(desk.DoubleSpendProbability), 1e-10 * expected);
+        var (exchange, _) = Run(new() { Confirmations = new(confirmations) }, attackerShare);
+        Assert.Equal(expected, Value(exchange.DoubleSpendProbability), 1e-10 * expected);
     }
 
     /// <summary>
-    /// BC-8: with 1.5 times the honest hash power, overtaking six blocks takes 7.839 block times on average.
+    /// With 1.5 times the honest hash power, overtaking six blocks takes 7.839 block times on average.
     /// </summary>
     [Fact]
-    public void The_secured_value_equals_the_cost_of_a_majority_attack_BC_8()
+    public void The_secured_value_equals_the_cost_of_a_majority_attack()
     {
-        var (desk, _) = Run(new() { Confirmations = new(6) }, 0.1);
-        Assert.Equal(1.5 * 7.8392589271 * 200_000, Value(desk.SecuredValue), 1e-3);
+        var (exchange, _) = Run(new() { Confirmations = new(6) }, attackerShare: 0.1);
+        Assert.Equal(1.5 * 7.8392589271 * 200_000, Value(exchange.SecuredValue), 1e-3);
     }
 
     [Fact]
     public void Fewer_confirmations_raise_the_expected_loss_even_without_a_simulated_theft()
     {
-        var six = Run(new() { Confirmations = new(6) }, 0.1).Desk;
-        var nine = Run(new() { Confirmations = new(9) }, 0.1).Desk;
+        var six = Run(new() { Confirmations = new(6) }, attackerShare: 0.1).Exchange;
+        var nine = Run(new() { Confirmations = new(9) }, attackerShare: 0.1).Exchange;
         Assert.Equal((0, 0), (Value(six.Stolen), Value(nine.Stolen)));
         Assert.True(Value(six.ExpectedLoss) > 10 * Value(nine.ExpectedLoss));
         Assert.True(Value(nine.ExpectedLoss) > 0);
@@ -47,33 +48,37 @@ public class ExchangeDepositsTests
     [Fact]
     public void The_expected_loss_is_the_attempt_rate_times_the_probability_times_the_limit()
     {
-        var (desk, harness) = Run(new()
+        var (exchange, harness) = Run(new()
         {
             Confirmations = new(3), DepositLimit = new(1e6), PauseTime = new(0),
         }, 0.1);
-        harness.Set(desk.BlockReward, 0).Step();
-        Assert.Equal(365 * 0.01712 * 1e6 / 8760, Value(desk.ExpectedLoss), 1e-6);
+        harness.Set(exchange.BlockReward, 0).Step();
+        Assert.Equal(365 * 0.01712 * 1e6 / 8760, Value(exchange.ExpectedLoss), 1e-6);
     }
 
     /// <summary>Deposits are paused for a week after each theft, so the limit is lost at most once a week.</summary>
     [Fact]
     public void The_pause_after_a_theft_caps_the_expected_loss()
     {
-        var p = new ExchangeDeposits.Parameters { Confirmations = new(3), DepositLimit = new(1e6),
-            DoubleSpends = new(1e6) };
-        var (desk, harness) = Run(p, 0.1);
-        harness.Set(desk.BlockReward, 0).Step();
-        Assert.InRange(Value(desk.ExpectedLoss), 0.99e6 / 168, 1e6 / 168);
+        var p = new ExchangeDeposits.Parameters
+        {
+            Confirmations = new(3),
+            DepositLimit = new(1e6),
+            DoubleSpends = new(1e6),
+        };
+        var (exchange, harness) = Run(p, attackerShare: 0.1);
+        harness.Set(exchange.BlockReward, 0).Step();
+        Assert.InRange(Value(exchange.ExpectedLoss), 0.99e6 / 168, 1e6 / 168);
     }
 
     [Fact]
     public void Final_blocks_are_safe_from_attackers_and_accidents()
     {
-        var (desk, harness) = Run(new() { Confirmations = new(80) }, 0.4);
-        harness.Set(desk.Accidents, 10).Set(desk.UnfinalisedBlocks, 81).Step();
-        Assert.True(Value(desk.ExpectedLoss) > 0);
-        harness.Set(desk.UnfinalisedBlocks, 80).Step();
-        Assert.Equal((0, 0), (Value(desk.ExpectedLoss), Value(desk.DoubleSpendProbability)));
+        var (exchange, harness) = Run(new() { Confirmations = new(80) }, attackerShare: 0.4);
+        harness.Set(exchange.Accidents, 10).Set(exchange.UnfinalisedBlocks, 81).Step();
+        Assert.True(Value(exchange.ExpectedLoss) > 0);
+        harness.Set(exchange.UnfinalisedBlocks, 80).Step();
+        Assert.Equal((0, 0), (Value(exchange.ExpectedLoss), Value(exchange.DoubleSpendProbability)));
     }
 
     [Theory]
@@ -81,21 +86,21 @@ public class ExchangeDepositsTests
     [InlineData(6, 2e6)]
     public void A_double_spend_succeeds_only_if_the_reorg_reaches_the_confirmation_depth(double depth, double stolen)
     {
-        var (desk, harness) = Run(new() { PauseTime = new(24 * Hour) }, 0.1);
-        harness.Set(desk.ReorgDepth, depth).Set(desk.DoubleSpent, 2e6).Step();
-        Assert.Equal((stolen, stolen > 0 ? 1 : 0), (Value(desk.Stolen), Value(desk.IsExploited)));
-        harness.Set(desk.DoubleSpent, 0).Set(desk.ReorgDepth, 0).Step();
-        Assert.Equal(stolen > 0 ? 0 : 10e6, Value(desk.Prize));
+        var (exchange, harness) = Run(new() { PauseTime = new(24 * Hour) }, attackerShare: 0.1);
+        harness.Set(exchange.ReorgDepth, depth).Set(exchange.DoubleSpent, 2e6).Step();
+        Assert.Equal((stolen, stolen > 0 ? 1 : 0), (Value(exchange.Stolen), Value(exchange.IsExploited)));
+        harness.Set(exchange.DoubleSpent, 0).Set(exchange.ReorgDepth, 0).Step();
+        Assert.Equal(stolen > 0 ? 0 : 10e6, Value(exchange.Prize));
         harness.Step(30);
-        Assert.Equal((10e6, stolen), (Value(desk.Prize), Value(desk.Stolen)));
+        Assert.Equal((10e6, stolen), (Value(exchange.Prize), Value(exchange.Stolen)));
     }
 
     [Fact]
     public void A_theft_is_capped_at_the_deposit_limit()
     {
-        var (desk, harness) = Run(new(), 0.1);
-        harness.Set(desk.ReorgDepth, 9).Set(desk.DoubleSpent, 1e9).Step();
-        Assert.Equal(10e6, Value(desk.Stolen));
+        var (exchange, harness) = Run(new(), attackerShare: 0.1);
+        harness.Set(exchange.ReorgDepth, 9).Set(exchange.DoubleSpent, 1e9).Step();
+        Assert.Equal(10e6, Value(exchange.Stolen));
     }
 
     /// <summary>
@@ -106,9 +111,9 @@ public class ExchangeDepositsTests
     public void An_accidental_reorg_causes_a_loss_if_it_is_not_detected_in_time()
     {
         const int Paths = 8192;
-        var (desk, harness) = Run(new() { DetectionTime = new(Hour) }, 0, Paths);
-        harness.Set(desk.ReorgDepth, 24).Step();
-        var lost = desk.ReorgLoss.Span.ToArray();
+        var (exchange, harness) = Run(new() { DetectionTime = new(Hour) }, attackerShare: 0, Paths);
+        harness.Set(exchange.ReorgDepth, 24).Step();
+        var lost = exchange.ReorgLoss.Span.ToArray();
         Assert.All(lost, x => Assert.True(x is 0 or 1e6));
         Assert.Equal(Math.Exp(-1) * 1e6, lost.Average(), 4 * 1e6 * 0.49 / Math.Sqrt(Paths));
     }
@@ -117,24 +122,27 @@ public class ExchangeDepositsTests
     public void Deposits_above_the_limit_wait_for_days()
     {
         // 20M USD arrive and 10M are credited per day, plus an initial 10M. After ten days, 90M are waiting.
-        var (desk, harness) = Run(new()
+        var (exchange, harness) = Run(new()
         {
             DepositLimit = new(10e6), Inflow = new(20e6 / 86_400), DepositSize = new(1),
         }, 0);
         harness.Step(239);
-        Assert.Equal(90e6, Value(desk.Queue), 5e5);
-        Assert.Equal(9 * 24 * Hour + 500 + 5 * 600, Value(desk.Delay), 0.01 * 9 * 24 * Hour);
+        Assert.Equal(90e6, Value(exchange.Queue), 5e5);
+
+        // The delay is nine days in the queue, 500 s until inclusion and five more blocks.
+        Assert.Equal(9 * 24 * Hour + 500 + 5 * 600, Value(exchange.Delay), 0.01 * 9 * 24 * Hour);
     }
 
     private static double Value(Lane lane) => lane.Span[0];
 
-    private static (ExchangeDeposits Desk, Harness Harness) Run(
-        ExchangeDeposits.Parameters p, double share, int paths = 8)
+    private static (ExchangeDeposits Exchange, Harness Harness) Run(
+        ExchangeDeposits.Parameters p, double attackerShare, int paths = 8)
     {
-        var desk = new ExchangeDeposits(p);
-        var harness = new Harness(desk, paths, Hour).Set(desk.BlockInterval, 600).Set(desk.ChainDelay, 500)
-            .Set(desk.UnfinalisedBlocks, 1e12).Set(desk.AttackerBlockShare, share).Set(desk.BlockReward, 200_000)
-            .Set(desk.AccidentBlocks, 24);
-        return (desk, harness.Start().Step());
+        var exchange = new ExchangeDeposits(p);
+        var harness = new Harness(exchange, paths, Hour).Set(exchange.BlockInterval, 600).Set(exchange.ChainDelay, 500)
+            .Set(exchange.UnfinalisedBlocks, 1e12)
+            .Set(exchange.AttackerBlockShare, attackerShare).Set(exchange.BlockReward, 200_000)
+            .Set(exchange.AccidentBlocks, 24);
+        return (exchange, harness.Start().Step());
     }
 }

@@ -49,11 +49,16 @@ public class LightClientBridgeTests
     {
         var (bridge, harness) = Run(Quiet);
         harness.Set(bridge.Gas.GasPrice, 10).Set(bridge.Gas.NativePrice, 2000).Step();
+
+        // An hour has three headers of 600,000 gas each, at 10 gwei and 2000 USD per token.
         Assert.Equal(3 * 600_000 * 10e-9 * 2000, bridge.Escrow.RunningCost.Span[0], tolerance: 1e-9);
-        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Set(
-            bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
-            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14).Set(
-                bridge.ForgedProofs.RollupTrustAssumptions.ProverLoad, 6 * 600_000).Step();
+        harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600)
+            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20)
+            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingCost, 14)
+            .Set(bridge.ForgedProofs.RollupTrustAssumptions.ProverLoad, 6 * 600_000)
+            .Step();
+
+        // The bridge submits half of the prover's load, so it pays half of the proving cost.
         Assert.Equal(7, bridge.Escrow.RunningCost.Span[0]);
         Assert.Equal(3 * 600_000, bridge.ForgedProofs.RollupTrustAssumptions.Work.Span[0], tolerance: 1e-6);
     }
@@ -66,8 +71,8 @@ public class LightClientBridgeTests
         harness.Set(broken.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
         Assert.Equal(300e6, broken.StolenFunds.Stolen.Span[0]);
 
-        var (captured, other) = Run(Quiet);
-        other.Set(captured.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
+        var (captured, capturedHarness) = Run(Quiet);
+        capturedHarness.Set(captured.ForgedProofs.RollupTrustAssumptions.Captures, 1).Step();
         Assert.Equal(300e6, captured.StolenFunds.Stolen.Span[0]);
     }
 
@@ -75,8 +80,10 @@ public class LightClientBridgeTests
     public void A_forgery_takes_its_share_and_corrupt_validators_take_all()
     {
         var (bridge, harness) =
-            Run(Quiet with { Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000),
-                ClaimShare = new(0.01) } });
+            Run(Quiet with
+            {
+                Forgeries = Quiet.Forgeries with { FraudulentBlockRate = new(100_000), ClaimShare = new(0.01) },
+            });
         harness.Set(bridge.ForgedProofs.RollupTrustAssumptions.ProvingTime, 600).Step(2);
         Assert.Equal(3e6, bridge.StolenFunds.Stolen.Span[0]);
         harness.Set(bridge.IsCorrupted, 1).Step(5);

@@ -42,7 +42,7 @@ public class MultisigBridgeTests
             Keys = Quiet.Keys with { Signers = new(5), Threshold = new(4) },
             Attendance = Quiet.Attendance with { Availability = new(0.8) },
         };
-        var bridge = new Run(p, 3600, 64).Ticks(1).Bridge;
+        var bridge = new Run(p, seconds: 3600, paths: 64).Ticks(1).Bridge;
         double[] online = [.. bridge.SignerAvailability.SignersOnline.Span];
         Assert.Equal(online.Select(n => n < 4 ? 3600.0 : 0), bridge.Escrow.Downtime.Span.ToArray());
         Assert.Equal(bridge.SignerAvailability.TimeToQuorum.Span.ToArray().Select(t => 960 + t),
@@ -55,7 +55,7 @@ public class MultisigBridgeTests
     public void A_detected_theft_leads_to_a_pause_and_new_keys()
     {
         var p = SingleKey with { Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
-        var bridge = new Run(p, 600, 8).CompromiseAllKeys().Bridge;
+        var bridge = new Run(p, seconds: 600, paths: 8).CompromiseAllKeys().Bridge;
         Assert.Equal((1, 1, 0), (bridge.Theft.StolenFunds.IsExploited.Span[0], bridge.Escrow.IsPaused.Span[0],
             bridge.KeyHolders.KeysCompromised.Span[0]));
     }
@@ -67,15 +67,24 @@ public class MultisigBridgeTests
             {
                 var p = new MultisigBridge.Parameters
                 {
-                    Keys = new() { Signers = new(7), Threshold = new(3), LargestOrganisation = new(3), KeyCompromise =
-                        new(hazard) },
-                    Escrow = new() { Inflow = new(flow), Outflow = new(flow), Limits =
-                        new() { Limit = (Limiter)limiter, BucketCapacity = new(flow * 1000) } },
+                    Keys = new()
+                    {
+                        Signers = new(7),
+                        Threshold = new(3),
+                        LargestOrganisation = new(3),
+                        KeyCompromise = new(hazard),
+                    },
+                    Escrow = new()
+                    {
+                        Inflow = new(flow),
+                        Outflow = new(flow),
+                        Limits = new() { Limit = (Limiter)limiter, BucketCapacity = new(flow * 1000) },
+                    },
                     Theft = new() { LaunchRate = new(1e5) },
                     Attendance = new() { Availability = new(0.8) },
                 };
-                var run = new Run(p, seconds, 8, (ulong)seed);
-                var books = new BalanceChecker(run.Bridge, "usd", 8);
+                var run = new Run(p, seconds, paths: 8, (ulong)seed);
+                var balances = new BalanceChecker(run.Bridge, "usd", 8);
                 var random = new Random(seed);
                 for (var tick = 0; tick < 60; tick++)
                 {
@@ -83,7 +92,7 @@ public class MultisigBridgeTests
                     run.Harness.Set(run.Bridge.Escrow.ChainIsUp, random.Next(6) > 0 ? 1 : 0);
                     run.Harness.Set(run.Bridge.Escrow.Confirmations.ReorgDepth, random.Next(20) > 0 ? 0 : 200);
                     run.Harness.Step();
-                    books.Check();
+                    balances.Check();
                     AssertCovered(run.Bridge);
                 }
             }, iter: 25);
@@ -105,11 +114,16 @@ public class MultisigBridgeTests
     {
         var p = new MultisigBridge.Parameters
         {
-            Keys = new() { Signers = new(9), Threshold = new(5), LargestOrganisation = new(4), KeyCompromise =
-                new(20) },
+            Keys = new()
+            {
+                Signers = new(9),
+                Threshold = new(5),
+                LargestOrganisation = new(4),
+                KeyCompromise = new(20),
+            },
             Theft = new() { DetectionTime = new(86_400) },
         };
-        var run = new Run(p, 600, 8, 7).Ticks(144 * 40);
+        var run = new Run(p, seconds: 600, paths: 8, seed: 7).Ticks(144 * 40);
         Assert.Equal(28484491.548534598, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
         Assert.Equal(293700000, run.Bridge.Escrow.Locked.Span[2]);
         Assert.Equal(40412.1347031982, run.Bridge.Escrow.LivenessCost.Span[1]);
@@ -120,14 +134,14 @@ public class MultisigBridgeTests
     {
         var theft = SingleKey.Theft with { DetectionTime = new(86_400), ResponseTime = new(3600) };
         var p = SingleKey with { Theft = theft };
-        var bridge = new Run(p, 600, 8).CompromiseAllKeys().Bridge;
+        var bridge = new Run(p, seconds: 600, paths: 8).CompromiseAllKeys().Bridge;
         Assert.Equal(1, bridge.Theft.IsDraining.Span[0]);
         Assert.True(bridge.Escrow.Backing.Span[0] < 1);
         Assert.Equal(1, bridge.Escrow.KnownBacking.Span[0]);
 
-        var open = new Run(p with { Theft = p.Theft with { DetectionTime = new(0), ResponseTime = new(0) } }, 600,
-            8).CompromiseAllKeys().Bridge;
-        Assert.Equal(open.Escrow.Backing.Span[0], open.Escrow.KnownBacking.Span[0]);
+        var instantDetection = p with { Theft = p.Theft with { DetectionTime = new(0), ResponseTime = new(0) } };
+        var detected = new Run(instantDetection, seconds: 600, paths: 8).CompromiseAllKeys().Bridge;
+        Assert.Equal(detected.Escrow.Backing.Span[0], detected.Escrow.KnownBacking.Span[0]);
     }
 
     [Fact]
@@ -138,7 +152,9 @@ public class MultisigBridgeTests
             Theft = SingleKey.Theft with { DetectionTime = new(0), ResponseTime = new(0) },
             Escrow = SingleKey.Escrow with { PauseTime = new(86_400) },
         };
-        var run = new Run(p, 600, 8).CompromiseAllKeys();
+        var run = new Run(p, seconds: 600, paths: 8).CompromiseAllKeys();
+
+        // The delay is 960 s of finality, 30 s of signing and the remaining pause.
         Assert.Equal(960 + 30 + 86_400, run.Bridge.Escrow.Delay.Span[0], 1e-6);
         run.Ticks(72);
         Assert.Equal(960 + 30 + 43_200, run.Bridge.Escrow.Delay.Span[0], 1e-6);

@@ -59,10 +59,17 @@ public class OptimisticBridgeTests
         {
             Disputes = Quiet.Disputes with
             {
-                FraudRate = new(365), Rationality = new(0), Watchers = new(1), Availability = new(0.9),
-                CommonCause = new(0), DisputeErrorProbability = new(0), DetectionTime = new(0), CensorshipOnset = new(
-                    0),
-                WaitsForCensorship = false, Bond = new(1), ClaimShare = new(share),
+                FraudRate = new(365),
+                Rationality = new(0),
+                Watchers = new(1),
+                Availability = new(0.9),
+                CommonCause = new(0),
+                DisputeErrorProbability = new(0),
+                DetectionTime = new(0),
+                CensorshipOnset = new(0),
+                WaitsForCensorship = false,
+                Bond = new(1),
+                ClaimShare = new(share),
             },
             Escrow = Quiet.Escrow with
             {

@@ -56,20 +56,20 @@ public partial class ProofOfStakeChainTests
             Auction = BlockAuction.FirstPrice, BidConfidence = new(0.9), AdaptiveBidders = new(0.6),
         });
         var harness = new Harness(chain).Start().Step();
-        var above = Math.Exp(1.2815515655446004);
+
+        // A bid with 90 % confidence lies 1.28 standard deviations above the clearing price.
+        var bidMarkup = Math.Exp(1.2815515655446004);
         Assert.Equal((0.0, 0.0), (chain.GasMarket.BaseFee.Span[0], chain.FeesBurned.Span[0]));
-        Assert.Equal(20 * above, chain.ChainPorts.GasPrice.Span[0], 1e-9);
+        Assert.Equal(20 * bidMarkup, chain.ChainPorts.GasPrice.Span[0], 1e-9);
         Assert.Equal(1, chain.GasMarket.Utilisation.Span[0], 1e-12);
 
         harness.Set(chain.GasMarket.DemandMultiple, Math.Sqrt(6)).Step();
-        Assert.Equal(120 * above, chain.ChainPorts.GasPrice.Span[0], 1e-8);
-        var byRule = Cdf(Math.Log(2 * above / 6));
-        Assert.Equal(byRule, chain.ChainPorts.StaticInclusion.Span[0], 1e-3);
+        Assert.Equal(120 * bidMarkup, chain.ChainPorts.GasPrice.Span[0], 1e-8);
+        var fixedInclusion = Gaussian.Cdf(Math.Log(2 * bidMarkup / 6));
+        Assert.Equal(fixedInclusion, chain.ChainPorts.StaticInclusion.Span[0], 1e-3);
         Assert.Equal(0.6 * 0.9 + 0.4 * chain.ChainPorts.StaticInclusion.Span[0], chain.ChainPorts.Inclusion.Span[0],
             1e-12);
         Assert.Equal(12 / chain.ChainPorts.Inclusion.Span[0], chain.ChainPorts.Delay.Span[0], 1e-9);
-
-        static double Cdf(double x) => Gaussian.Cdf(x);
     }
 
     [Fact]
@@ -89,23 +89,23 @@ public partial class ProofOfStakeChainTests
     public void The_blob_maximum_must_exceed_the_blob_target()
     {
         Assert.Empty(new ProofOfStakeChain.Parameters().Check());
-        var broken = new ProofOfStakeChain.Parameters { MaxBlobs = new(6) }.Check();
-        Assert.Equal(("maxBlobs", "maxBlobs is 6; it must be above blobTarget, which is 6"), broken.Single());
+        var errors = new ProofOfStakeChain.Parameters { MaxBlobs = new(6) }.Check();
+        Assert.Equal(("maxBlobs", "maxBlobs is 6; it must be above blobTarget, which is 6"), errors.Single());
     }
 
     [Fact]
     public void The_blob_fee_is_one_wei_without_demand_and_otherwise_clears_at_the_target()
     {
-        var none = new ProofOfStakeChain(Exact);
-        var some = new ProofOfStakeChain(Exact with { BlobDemand = new(0.8) });
-        new Harness(none).Start().Set(none.GasMarket.DemandMultiple, 5).Step(100);
-        Assert.Equal(1e-9, none.BlobFee.Span[0]);
+        var withoutBlobs = new ProofOfStakeChain(Exact);
+        var withBlobs = new ProofOfStakeChain(Exact with { BlobDemand = new(0.8) });
+        new Harness(withoutBlobs).Start().Set(withoutBlobs.GasMarket.DemandMultiple, 5).Step(100);
+        Assert.Equal(1e-9, withoutBlobs.BlobFee.Span[0]);
 
-        var harness = new Harness(some, seconds: 120).Start();
-        Assert.Equal(0.64, some.BlobFee.Span[0], 1e-9);
-        harness.Set(some.GasMarket.DemandMultiple, 3).Step(200);
-        Assert.Equal(2.4 * 2.4, some.BlobFee.Span[0], 1e-6);
-        harness.Set(some.ChainPorts.Halted, 1).Step(10);
-        Assert.Equal(2.4 * 2.4, some.BlobFee.Span[0], 1e-6);
+        var harness = new Harness(withBlobs, seconds: 120).Start();
+        Assert.Equal(0.64, withBlobs.BlobFee.Span[0], 1e-9);
+        harness.Set(withBlobs.GasMarket.DemandMultiple, 3).Step(200);
+        Assert.Equal(2.4 * 2.4, withBlobs.BlobFee.Span[0], 1e-6);
+        harness.Set(withBlobs.ChainPorts.Halted, 1).Step(10);
+        Assert.Equal(2.4 * 2.4, withBlobs.BlobFee.Span[0], 1e-6);
     }
 }

@@ -36,7 +36,7 @@ public partial class ProofOfStakeChainTests
         Assert.Equal(0, chain.ChainPorts.HaltTime.Span[0]);
     }
 
-    /// <summary>Row BC-12: 2.5 epochs of 32 slots of 12 s are 960 s; finality needs two thirds of the votes.</summary>
+    /// <summary>2.5 epochs of 32 slots of 12 s are 960 s. Finality needs two thirds of the votes.</summary>
     [Theory]
     [InlineData(0.67, 1, 0, true)]
     [InlineData(0.66, 1, 0, false)]

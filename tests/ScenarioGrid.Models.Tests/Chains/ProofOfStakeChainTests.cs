@@ -2,6 +2,9 @@ using ScenarioGrid.Models.Chains;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 
+/// <summary>
+/// Tests of the proof-of-stake chain. The reference case E17 is in src/ScenarioGrid.Models/References/gas-fees.txt.
+/// </summary>
 public partial class ProofOfStakeChainTests
 {
     private const double Epoch = 384;
@@ -51,27 +54,27 @@ public partial class ProofOfStakeChainTests
     [InlineData(10_800)]
     public void Long_and_short_ticks_give_the_same_fees(double seconds)
     {
-        var slow = new ProofOfStakeChain(Exact);
-        var fast = new ProofOfStakeChain(Exact);
-        var slowRun = new Harness(slow, seconds: 12).Start();
-        var fastRun = new Harness(fast, seconds: seconds).Start();
+        var shortTicks = new ProofOfStakeChain(Exact);
+        var longTicks = new ProofOfStakeChain(Exact);
+        var shortRun = new Harness(shortTicks, seconds: 12).Start();
+        var longRun = new Harness(longTicks, seconds: seconds).Start();
         foreach (var demand in (double[])[1.02, 0.9, 3, 12, 1, 0.98])
         {
             double burned = 0;
             double used = 0;
-            slowRun.Set(slow.GasMarket.DemandMultiple, demand);
+            shortRun.Set(shortTicks.GasMarket.DemandMultiple, demand);
             for (var slot = 0; slot < seconds / 12; slot++)
             {
-                slowRun.Step();
-                burned += slow.FeesBurned.Span[0];
-                used += slow.GasMarket.Utilisation.Span[0] * 12 / seconds;
+                shortRun.Step();
+                burned += shortTicks.FeesBurned.Span[0];
+                used += shortTicks.GasMarket.Utilisation.Span[0] * 12 / seconds;
             }
 
-            fastRun.Set(fast.GasMarket.DemandMultiple, demand).Step();
-            var expectedFee = slow.GasMarket.BaseFee.Span[0];
-            Assert.Equal(expectedFee, fast.GasMarket.BaseFee.Span[0], 1e-4 * expectedFee);
-            Assert.Equal(burned, fast.FeesBurned.Span[0], 1e-4 * burned);
-            Assert.Equal(used, fast.GasMarket.Utilisation.Span[0], 1e-4);
+            longRun.Set(longTicks.GasMarket.DemandMultiple, demand).Step();
+            var expectedFee = shortTicks.GasMarket.BaseFee.Span[0];
+            Assert.Equal(expectedFee, longTicks.GasMarket.BaseFee.Span[0], 1e-4 * expectedFee);
+            Assert.Equal(burned, longTicks.FeesBurned.Span[0], 1e-4 * burned);
+            Assert.Equal(used, longTicks.GasMarket.Utilisation.Span[0], 1e-4);
         }
     }
 
@@ -116,22 +119,22 @@ public partial class ProofOfStakeChainTests
     [Fact]
     public void A_tick_shorter_than_a_slot_makes_a_block_when_the_slot_ends()
     {
-        var fine = new ProofOfStakeChain(Exact);
-        var whole = new ProofOfStakeChain(Exact);
-        var fineRun = new Harness(fine, seconds: 3).Start().Set(fine.GasMarket.DemandMultiple, 2);
-        new Harness(whole, seconds: 12).Start().Set(whole.GasMarket.DemandMultiple, 2).Step(7);
+        var subSlot = new ProofOfStakeChain(Exact);
+        var perSlot = new ProofOfStakeChain(Exact);
+        var subSlotRun = new Harness(subSlot, seconds: 3).Start().Set(subSlot.GasMarket.DemandMultiple, 2);
+        new Harness(perSlot, seconds: 12).Start().Set(perSlot.GasMarket.DemandMultiple, 2).Step(7);
         var blocks = new List<double>();
         var burned = 0.0;
         for (var tick = 0; tick < 28; tick++)
         {
-            fineRun.Step();
-            blocks.Add(fine.ChainPorts.Blocks.Span[0]);
-            burned += fine.FeesBurned.Span[0];
+            subSlotRun.Step();
+            blocks.Add(subSlot.ChainPorts.Blocks.Span[0]);
+            burned += subSlot.FeesBurned.Span[0];
         }
 
         Assert.Equal(Enumerable.Range(0, 28).Select(t => t % 4 == 3 ? 1.0 : 0.0), blocks);
-        Assert.Equal(whole.GasMarket.BaseFee.Span[0], fine.GasMarket.BaseFee.Span[0]);
-        Assert.True(burned > 7 * whole.FeesBurned.Span[0] * 0.4);
+        Assert.Equal(perSlot.GasMarket.BaseFee.Span[0], subSlot.GasMarket.BaseFee.Span[0]);
+        Assert.True(burned > 7 * perSlot.FeesBurned.Span[0] * 0.4);
     }
 
     [Fact]
@@ -246,10 +249,10 @@ public partial class ProofOfStakeChainTests
 
     [Fact]
     public void More_demand_never_lowers_the_base_fee() =>
-        Gen.Select(Gen.Double[0.1, 8], Gen.Double[1, 2], Gen.Int[1, 40]).Sample((demand, more, ticks) =>
+        Gen.Select(Gen.Double[0.1, 8], Gen.Double[1, 2], Gen.Int[1, 40]).Sample((demand, factor, ticks) =>
         {
             var low = Run(demand);
-            var high = Run(demand * more);
+            var high = Run(demand * factor);
             Assert.True(high.GasMarket.BaseFee.Span[0] >= low.GasMarket.BaseFee.Span[0] * (1 - 1e-12));
 
             ProofOfStakeChain Run(double multiple)

@@ -12,30 +12,30 @@ public class ProofOfWorkChainTests
     };
 
     /// <summary>
-    /// BC-4 and BC-13, exact row: confirmations after which the reorg probability is below 1e-3 and 1e-4.
+    /// The expected values are the numbers of confirmations after which the exact reorg probability is below the risk.
     /// </summary>
     [Theory]
     [InlineData(0.1, 1e-3, 6)]
     [InlineData(0.3, 1e-3, 32)]
     [InlineData(0.45, 1e-3, 539)]
     [InlineData(0.2, 1e-4, 18)]
-    public void Finality_is_the_time_until_a_reorg_is_unlikely_BC_4(double share, double risk, int blocks)
+    public void Finality_is_the_time_until_a_reorg_is_unlikely(double share, double risk, int blocks)
     {
         var (chain, _) = Run(Calm with { RentableHash = new(share / (1 - share)), MaxReorgProbability = new(risk) });
         Assert.Equal(share, Value(chain.Reorgs.AttackerBlockShare), 1e-12);
         Assert.Equal(blocks * 600, Value(chain.ChainPorts.FinalityDelay), 1e-6);
     }
 
+    /// <summary>The chain reports a million blocks of 600 s if no number of confirmations is enough.</summary>
     [Fact]
     public void Nothing_is_final_against_a_majority() => Assert.Equal(
         6e8, Value(Run(Calm with { RentableHash = new(1.1) }).Chain.ChainPorts.FinalityDelay));
 
     /// <summary>
-    /// BC-6: if the network delay equals the block time, an attacker with a share of 0.38 is as strong as the honest
-    /// miners.
+    /// If the network delay equals the block time, an attacker with a share of 0.38 is as strong as the honest miners.
     /// </summary>
     [Fact]
-    public void Network_delay_strengthens_an_attacker_BC_6()
+    public void Network_delay_strengthens_an_attacker()
     {
         const double Tolerated = 0.381966011250;
         var (chain, _) = Run(Calm with

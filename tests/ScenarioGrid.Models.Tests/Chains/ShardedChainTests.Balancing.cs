@@ -13,20 +13,21 @@ public partial class ShardedChainTests
         {
             Balancer = Exact.Balancer with { Assignment = Assignment.Split, MigrationDelay = new(0) },
         };
-        var one = Run(0);
-        var some = Run(0.6);
-        var all = Run(1);
-        var hot = 30 * Share(0, 64);
-        var sum = 1 - Share(0, 64) + hot;
+        var indivisible = Run(0);
+        var partlySplit = Run(0.6);
+        var fullySplit = Run(1);
+        var hotTraffic = 30 * Share(0, 64);
+        var totalTraffic = 1 - Share(0, 64) + hotTraffic;
         for (var path = 0; path < 8; path++)
         {
             // The account alone has a load of 0.5 * 8 * hot, even if all other traffic is moved away.
-            Assert.True(one.ShardBalancer.Imbalance.Span[path] >= 8 * hot / sum);
-            Assert.True(one.GasMarket.BaseFee.Span[path] >= 0.99 * 20 * Math.Pow(4 * hot, 2));
-            Assert.True(some.ShardBalancer.Imbalance.Span[path] >= 8 * (0.4 * hot + 0.6 * hot / 8) / sum - 1e-12);
-            Assert.True(some.GasMarket.BaseFee.Span[path] < one.GasMarket.BaseFee.Span[path]);
-            Assert.True(all.GasMarket.BaseFee.Span[path] < some.GasMarket.BaseFee.Span[path]);
-            Assert.InRange(all.ShardBalancer.Imbalance.Span[path], 1, 1.5);
+            Assert.True(indivisible.ShardBalancer.Imbalance.Span[path] >= 8 * hotTraffic / totalTraffic);
+            Assert.True(indivisible.GasMarket.BaseFee.Span[path] >= 0.99 * 20 * Math.Pow(4 * hotTraffic, 2));
+            var hotShardTraffic = 0.4 * hotTraffic + 0.6 * hotTraffic / 8;
+            Assert.True(partlySplit.ShardBalancer.Imbalance.Span[path] >= 8 * hotShardTraffic / totalTraffic - 1e-12);
+            Assert.True(partlySplit.GasMarket.BaseFee.Span[path] < indivisible.GasMarket.BaseFee.Span[path]);
+            Assert.True(fullySplit.GasMarket.BaseFee.Span[path] < partlySplit.GasMarket.BaseFee.Span[path]);
+            Assert.InRange(fullySplit.ShardBalancer.Imbalance.Span[path], 1, 1.5);
         }
 
         ShardedChain Run(double divisible)
@@ -44,8 +45,13 @@ public partial class ShardedChainTests
         {
             Gas = new() { DemandDeviation = new(0) },
             HotDeviation = new(0),
-            Balancer = new() { Assignment = Assignment.Dynamic, Shards = new(4), MigrationDelay = new(600),
-                CostPerApp = new(1000) },
+            Balancer = new()
+            {
+                Assignment = Assignment.Dynamic,
+                Shards = new(4),
+                MigrationDelay = new(600),
+                CostPerApp = new(1000),
+            },
         });
         var harness = new Harness(chain, paths: 64, seconds: 60).Start().Step(60);
         Assert.Equal(0, chain.ShardBalancer.Migrations.Span[0]);
@@ -67,11 +73,11 @@ public partial class ShardedChainTests
         harness.Step();
         Assert.NotEqual(before, chain.ShardBalancer.Placement.AllRows.ToArray());
 
-        // The hot app outweighs all other apps together, so it ends up alone on its shard with a load of 0.5 * 4 * 30 w
-        // gas targets.
+        // The hot app outweighs all other apps together, so it ends up alone on its shard. Its load in gas targets is
+        // 0.5 (load) * 4 (shards) * 30 (multiple) * its normal share of the traffic.
         harness.Step(600);
         Assert.All(chain.ShardBalancer.Placement.Row(5).ToArray().Zip(chain.ShardBalancer.Placement.Row(0).ToArray()),
-            at => Assert.NotEqual(at.First, at.Second));
+            shards => Assert.NotEqual(shards.First, shards.Second));
         var load = 60 / Enumerable.Range(1, 64).Sum(k => Math.Pow(k, -0.8));
         Assert.All(chain.HottestBaseFee.Span.ToArray(), fee => Assert.Equal(20 * load * load, fee, 0.01 * fee));
         Assert.All(chain.GasMarket.BaseFee.Span.ToArray(), fee => Assert.True(fee < 20));
@@ -108,8 +114,13 @@ public partial class ShardedChainTests
     {
         var p = Exact with
         {
-            Balancer = Exact.Balancer with { Assignment = Assignment.Split, Divisible = new(1), Threshold = new(1),
-                Release = new(1) },
+            Balancer = Exact.Balancer with
+            {
+                Assignment = Assignment.Split,
+                Divisible = new(1),
+                Threshold = new(1),
+                Release = new(1),
+            },
         };
         var chain = new ShardedChain(p);
         new Harness(chain).Start().Step();
@@ -120,12 +131,12 @@ public partial class ShardedChainTests
     [Fact]
     public void A_full_shard_delays_messages_and_makes_some_fail()
     {
-        var soon = Run(2);
-        var late = Run(200);
-        Assert.Equal(soon.CrossShardDelay.Span.ToArray(), late.CrossShardDelay.Span.ToArray());
-        Assert.True(soon.CrossShardDelay.Span[0] > 3 * 12);
-        Assert.True(soon.FailedMessages.Span[0] > 10 * late.FailedMessages.Span[0]);
-        Assert.True(soon.ChainPorts.Delay.Span[0] > late.ChainPorts.Delay.Span[0]);
+        var shortTimeout = Run(2);
+        var longTimeout = Run(200);
+        Assert.Equal(shortTimeout.CrossShardDelay.Span.ToArray(), longTimeout.CrossShardDelay.Span.ToArray());
+        Assert.True(shortTimeout.CrossShardDelay.Span[0] > 3 * 12);
+        Assert.True(shortTimeout.FailedMessages.Span[0] > 10 * longTimeout.FailedMessages.Span[0]);
+        Assert.True(shortTimeout.ChainPorts.Delay.Span[0] > longTimeout.ChainPorts.Delay.Span[0]);
 
         static ShardedChain Run(int timeout)
         {

@@ -3,6 +3,9 @@ using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 
+/// <summary>
+/// Tests of the sharded chain. The reference case E17 is in src/ScenarioGrid.Models/References/gas-fees.txt.
+/// </summary>
 public partial class ShardedChainTests
 {
     /// <summary>A chain that is deterministic except for the hash assignment of apps.</summary>
@@ -33,7 +36,7 @@ public partial class ShardedChainTests
     public void One_shard_matches_an_unsharded_chain() =>
         Gen.Select(Gen.Double[0.1, 12], Gen.Double[0, 3], Gen.Int[1, 25]).Sample((demand, volatility, blocks) =>
         {
-            var whole = new ProofOfStakeChain(new()
+            var unsharded = new ProofOfStakeChain(new()
             {
                 Gas = new() { DemandDeviation = new(0) },
                 Participation = new(1),
@@ -44,19 +47,19 @@ public partial class ShardedChainTests
                 Balancer = Exact.Balancer with { Shards = new(1) },
                 Load = new(1),
             });
-            var wholeRun = new Harness(whole).Set(whole.GasMarket.MarketVolatility, volatility).Start();
+            var unshardedRun = new Harness(unsharded).Set(unsharded.GasMarket.MarketVolatility, volatility).Start();
             var shardedRun = new Harness(sharded).Set(sharded.GasMarket.MarketVolatility, volatility).Start();
-            wholeRun.Set(whole.GasMarket.DemandMultiple, demand).Step(blocks);
+            unshardedRun.Set(unsharded.GasMarket.DemandMultiple, demand).Step(blocks);
             shardedRun.Set(sharded.GasMarket.DemandMultiple, demand).Step(blocks);
 
-            Assert.Equal(whole.GasMarket.BaseFee.Span[0], sharded.GasMarket.BaseFee.Span[0], 1e-12
-                * whole.GasMarket.BaseFee.Span[0]);
-            Assert.Equal(whole.GasMarket.Tip.Span[0], sharded.GasMarket.Tip.Span[0], 1e-9
-                * whole.GasMarket.Tip.Span[0]);
-            Assert.Equal(whole.ChainPorts.Inclusion.Span[0], sharded.ChainPorts.Inclusion.Span[0], 1e-12);
-            Assert.Equal(whole.ChainPorts.Delay.Span[0], sharded.ChainPorts.Delay.Span[0],
-                1e-9 * whole.ChainPorts.Delay.Span[0]);
-            Assert.Equal(whole.GasMarket.Utilisation.Span[0], sharded.GasMarket.Utilisation.Span[0], 1e-12);
+            var baseFee = unsharded.GasMarket.BaseFee.Span[0];
+            var tip = unsharded.GasMarket.Tip.Span[0];
+            Assert.Equal(baseFee, sharded.GasMarket.BaseFee.Span[0], 1e-12 * baseFee);
+            Assert.Equal(tip, sharded.GasMarket.Tip.Span[0], 1e-9 * tip);
+            Assert.Equal(unsharded.ChainPorts.Inclusion.Span[0], sharded.ChainPorts.Inclusion.Span[0], 1e-12);
+            Assert.Equal(unsharded.ChainPorts.Delay.Span[0], sharded.ChainPorts.Delay.Span[0],
+                1e-9 * unsharded.ChainPorts.Delay.Span[0]);
+            Assert.Equal(unsharded.GasMarket.Utilisation.Span[0], sharded.GasMarket.Utilisation.Span[0], 1e-12);
             Assert.Equal(1, sharded.ShardBalancer.Imbalance.Span[0]);
         }, iter: 50);
 
@@ -70,8 +73,8 @@ public partial class ShardedChainTests
         {
             Assert.Equal(0, chain.ShardBalancer.Placement.Row(5)[path]);
             var load = 0.5 * 8 * (hot + chain.ShardBalancer.ShardShare.Row(0)[path]);
-            Assert.Equal(20 * load * load, chain.GasMarket.BaseFee.Span[path], 1e-3
-                * chain.GasMarket.BaseFee.Span[path]);
+            var baseFee = chain.GasMarket.BaseFee.Span[path];
+            Assert.Equal(20 * load * load, baseFee, 1e-3 * baseFee);
             Assert.Equal(1, chain.GasMarket.Utilisation.Span[path], 1e-3);
         }
     }
@@ -112,8 +115,8 @@ public partial class ShardedChainTests
                     Balancer = Exact.Balancer with { Shards = new(shards), Assignment = assignment },
                 });
                 var harness = new Harness(chain, seconds: 36).Start();
-                harness.Set(chain.GasMarket.DemandMultiple, Math.Pow(10, demand)).Set(chain.HotAppMultiple,
-                    Math.Pow(10, hot));
+                harness.Set(chain.GasMarket.DemandMultiple, Math.Pow(10, demand));
+                harness.Set(chain.HotAppMultiple, Math.Pow(10, hot));
                 for (var tick = 0; tick < 20; tick++)
                 {
                     harness.Step();
@@ -122,8 +125,14 @@ public partial class ShardedChainTests
 
                 var surge = new ShardedChain(Exact with
                 {
-                    Balancer = Exact.Balancer with { Divisible = new(1), Assignment = Assignment.Split, Shards =
-                        new(shards), Threshold = new(1), Release = new(1) },
+                    Balancer = Exact.Balancer with
+                    {
+                        Divisible = new(1),
+                        Assignment = Assignment.Split,
+                        Shards = new(shards),
+                        Threshold = new(1),
+                        Release = new(1),
+                    },
                 });
                 new Harness(surge).Start().Set(surge.GasMarket.DemandMultiple, 1e6).Step();
                 Assert.Equal(1, surge.Throughput.Span[0]);
@@ -131,10 +140,10 @@ public partial class ShardedChainTests
 
     [Fact]
     public void More_demand_for_the_hot_app_never_lowers_its_shards_fee() =>
-        Gen.Select(Gen.Double[0.1, 30], Gen.Double[1, 4], Gen.Int[1, 40]).Sample((hot, more, ticks) =>
+        Gen.Select(Gen.Double[0.1, 30], Gen.Double[1, 4], Gen.Int[1, 40]).Sample((hot, factor, ticks) =>
         {
             var low = Run(hot);
-            var high = Run(hot * more);
+            var high = Run(hot * factor);
             for (var path = 0; path < 8; path++)
             {
                 Assert.True(high.GasMarket.BaseFee.Span[path] >= low.GasMarket.BaseFee.Span[path] * (1 - 1e-12));
@@ -152,24 +161,24 @@ public partial class ShardedChainTests
     [Fact]
     public void Long_and_short_ticks_give_the_same_fees()
     {
-        var slow = new ShardedChain(Exact);
-        var fast = new ShardedChain(Exact);
-        var slowRun = new Harness(slow, seconds: 12).Start();
-        var fastRun = new Harness(fast, seconds: 1200).Start();
+        var shortTicks = new ShardedChain(Exact);
+        var longTicks = new ShardedChain(Exact);
+        var shortRun = new Harness(shortTicks, seconds: 12).Start();
+        var longRun = new Harness(longTicks, seconds: 1200).Start();
         foreach (var hot in (double[])[1, 3, 20, 4, 1])
         {
             var dropped = 0.0;
-            slowRun.Set(slow.HotAppMultiple, hot);
+            shortRun.Set(shortTicks.HotAppMultiple, hot);
             for (var slot = 0; slot < 100; slot++)
             {
-                slowRun.Step();
-                dropped += slow.DroppedTransactions.Span[0];
+                shortRun.Step();
+                dropped += shortTicks.DroppedTransactions.Span[0];
             }
 
-            fastRun.Set(fast.HotAppMultiple, hot).Step();
-            Assert.Equal(slow.GasMarket.BaseFee.Span[0], fast.GasMarket.BaseFee.Span[0], 2e-3
-                * slow.GasMarket.BaseFee.Span[0]);
-            Assert.Equal(dropped, fast.DroppedTransactions.Span[0], 1e-4 * (1 + dropped));
+            longRun.Set(longTicks.HotAppMultiple, hot).Step();
+            var baseFee = shortTicks.GasMarket.BaseFee.Span[0];
+            Assert.Equal(baseFee, longTicks.GasMarket.BaseFee.Span[0], 2e-3 * baseFee);
+            Assert.Equal(dropped, longTicks.DroppedTransactions.Span[0], 1e-4 * (1 + dropped));
         }
     }
 
@@ -192,19 +201,19 @@ public partial class ShardedChainTests
     [Fact]
     public void A_tick_shorter_than_a_slot_makes_a_block_when_the_slot_ends()
     {
-        var fine = new ShardedChain(Exact);
-        var whole = new ShardedChain(Exact);
-        var fineRun = new Harness(fine, seconds: 3).Start().Set(fine.HotAppMultiple, 9);
-        new Harness(whole).Start().Set(whole.HotAppMultiple, 9).Step(7);
+        var subSlot = new ShardedChain(Exact);
+        var perSlot = new ShardedChain(Exact);
+        var subSlotRun = new Harness(subSlot, seconds: 3).Start().Set(subSlot.HotAppMultiple, 9);
+        new Harness(perSlot).Start().Set(perSlot.HotAppMultiple, 9).Step(7);
         var blocks = new List<double>();
         for (var tick = 0; tick < 28; tick++)
         {
-            fineRun.Step();
-            blocks.Add(fine.ChainPorts.Blocks.Span[0]);
+            subSlotRun.Step();
+            blocks.Add(subSlot.ChainPorts.Blocks.Span[0]);
         }
 
         Assert.Equal(Enumerable.Range(0, 28).Select(t => t % 4 == 3 ? 1.0 : 0.0), blocks);
-        Assert.Equal(whole.GasMarket.BaseFee.Span[0], fine.GasMarket.BaseFee.Span[0]);
+        Assert.Equal(perSlot.GasMarket.BaseFee.Span[0], subSlot.GasMarket.BaseFee.Span[0]);
     }
 
     [Fact]
@@ -219,8 +228,8 @@ public partial class ShardedChainTests
     public void Fees_match_the_pinned_values()
     {
         var chain = new ShardedChain(new() { Balancer = new() { Assignment = Assignment.Dynamic } });
-        new Harness(chain, seconds: 60).Set(chain.GasMarket.MarketVolatility, 2).Start().Set(chain.HotAppMultiple,
-            20).Step(5);
+        var harness = new Harness(chain, seconds: 60).Set(chain.GasMarket.MarketVolatility, 2).Start();
+        harness.Set(chain.HotAppMultiple, 20).Step(5);
         Assert.Equal(PinnedFees, chain.GasMarket.BaseFee.Span[..4].ToArray());
         Assert.Equal(PinnedDelays, chain.ChainPorts.Delay.Span[..4].ToArray());
     }
@@ -228,7 +237,8 @@ public partial class ShardedChainTests
     private static readonly double[] PinnedFees =
         [186.74005900427716, 186.74005900427724, 186.74005900427724, 186.74005900427716];
     private static readonly double[] PinnedDelays =
-    [900.26187430869436, 911.76599490037677, 910.51797997631752, 891.04989484910902];
+        [900.26187430869436, 911.76599490037677, 910.51797997631752, 891.04989484910902];
 
+    /// <summary>Returns an app's share of the normal traffic under Zipf's law.</summary>
     private static double Share(int app, int apps) => 1.0 / (app + 1) / Enumerable.Range(1, apps).Sum(k => 1.0 / k);
 }

@@ -4,7 +4,7 @@ using static ScenarioGrid.Testing.StandardErrors;
 
 namespace ScenarioGrid.Models.Tests.Cryptography;
 
-/// <summary>Rows CR-9 and CR-10 (Amdahl's law), and properties of the proving queue.</summary>
+/// <summary>Tests of the proving speed, the queue and the cost of forgery.</summary>
 public class ProverFleetTests
 {
     private const double Minute = 60;
@@ -18,22 +18,22 @@ public class ProverFleetTests
         Provers = new(1000), ProverSpeed = new(4000), ParallelShare = new(1), BreakRate = new(0),
     };
 
-    /// <summary>CR-9: a billion dollars is enough to break 91.77 bits of security.</summary>
+    /// <summary>A billion dollars is enough to break 91.77 bits of security.</summary>
     [Fact]
     public void The_forgery_cost_follows_the_bits_of_security()
     {
-        var lost = ProofScheme.From(ProofSystem.Groth).Bits - 91.7745207222;
-        Assert.Equal(1e9, ProofScheme.From(ProofSystem.Groth).ForgeryUsd(lost)[0], 1.0);
+        var bitsLost = ProofScheme.From(ProofSystem.Groth).Bits - 91.7745207222;
+        Assert.Equal(1e9, ProofScheme.From(ProofSystem.Groth).ForgeryUsd(bitsLost)[0], 1.0);
         var fleet = new ProverFleet(Ideal);
-        new Harness(fleet, 8, Minute).Start().Set(fleet.BitsLost, lost).Step();
+        new Harness(fleet, paths: 8, Minute).Start().Set(fleet.BitsLost, bitsLost).Step();
         Assert.Equal(1e9, fleet.ForgeryCost.Span[0], 1.0);
     }
 
-    /// <summary>CR-10: 64 machines give a speed-up of 15.42 if a twentieth of the work is serial.</summary>
+    /// <summary>64 machines give a speed-up of 15.42 if a twentieth of the work is serial.</summary>
     [Fact]
     public void The_speed_up_follows_Amdahls_law()
     {
-        var (fleet, harness) = Run(Ideal with { Provers = new(64), ParallelShare = new(0.95) }, 0);
+        var (fleet, harness) = Run(Ideal with { Provers = new(64), ParallelShare = new(0.95) }, load: 0);
         harness.Set(fleet.Work, 1e9).Step(10).Set(fleet.Work, 0).Step(10);
         var before = fleet.Queue.Span[0];
         harness.Step();
@@ -71,8 +71,8 @@ public class ProverFleetTests
     [Fact]
     public void A_second_proof_doubles_the_work_and_only_joint_breaks_count()
     {
-        var one = Ideal with { BreakRate = new(2), BreakCorrelation = new(0) };
-        var (fleet, harness) = Run(one with { SecondProof = ProofSystem.Stark }, Load);
+        var singleProof = Ideal with { BreakRate = new(2), BreakCorrelation = new(0) };
+        var (fleet, harness) = Run(singleProof with { SecondProof = ProofSystem.Stark }, Load);
         harness.Step(11);
         Assert.Equal(2 * Load * 600 - 4e6 * 2 * Minute, fleet.Queue.Span[0], 1.0);
         Assert.Equal(2 * 2 * (1 - Math.Exp(-2.0 / 365)), fleet.Breaks.Span[0], 1e-12);
@@ -96,27 +96,27 @@ public class ProverFleetTests
     {
         const int Paths = 8192;
         var fleet = new ProverFleet(Ideal with { BreakRate = new(50), RepairTime = new(6 * 3600) });
-        new Harness(fleet, Paths, 3600).Start().Step(200);
-        var open = fleet.ForgeryCost.Span.ToArray().Count(c => c <= 0) / (double)Paths;
-        AssertShare(1 - Math.Exp(-50 * 6 / 8760.0), open, Paths);
+        new Harness(fleet, Paths, seconds: 3600).Start().Step(200);
+        var brokenShare = fleet.ForgeryCost.Span.ToArray().Count(c => c <= 0) / (double)Paths;
+        AssertShare(1 - Math.Exp(-50 * 6 / 8760.0), brokenShare, Paths);
     }
 
     /// <summary>
-    /// CR-9: a batch costs 20 USD, there are 5 transactions a second, and waiting costs 1e-5 USD a second. The cheapest
-    /// batch size is 4,472, at 0.00894 USD per transaction.
+    /// A batch costs 20 USD, there are 5 transactions a second, and waiting costs 1e-5 USD a second. The cheapest batch
+    /// size is 4,472, at 0.00894 USD per transaction.
     /// </summary>
     [Fact]
     public void The_cheapest_batch_size_balances_proof_cost_against_waiting_cost()
     {
         const double Rate = 5;
-        const double Wait = 1e-5;
+        const double WaitingCost = 1e-5;
         double Cost(double size)
         {
             var p = Ideal with { BatchInterval = new(size / Rate), ProverCost = new(0) };
-            var (fleet, harness) = Run(p, 0, size / Rate);
+            var (fleet, harness) = Run(p, load: 0, size / Rate);
             var gas = ProofScheme.From(ProofSystem.Groth).Gas;
             harness.Set(fleet.Gas.NativePrice, 1).Set(fleet.Gas.GasPrice, 20 / (gas * 1e-9)).Step();
-            return fleet.ProvingCost.Span[0] / size + Wait * size / Rate / 2;
+            return fleet.ProvingCost.Span[0] / size + WaitingCost * size / Rate / 2;
         }
 
         Assert.Equal(0.00894427191, Cost(4472.135955), 1e-11);
@@ -127,6 +127,6 @@ public class ProverFleetTests
         ProverFleet.Parameters p, double load, double seconds = Minute)
     {
         var fleet = new ProverFleet(p);
-        return (fleet, new Harness(fleet, 8, seconds).Start().Set(fleet.Work, load * seconds));
+        return (fleet, new Harness(fleet, paths: 8, seconds).Start().Set(fleet.Work, load * seconds));
     }
 }

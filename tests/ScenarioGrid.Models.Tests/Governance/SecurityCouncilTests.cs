@@ -67,7 +67,10 @@ public class SecurityCouncilTests
         Assert.Equal(3e9 * captures, council.Stolen.Span[0]);
     }
 
-    /// <summary>Twelve organisations with a key each: a birth-death chain gives the mean time.</summary>
+    /// <summary>
+    /// Twelve organisations hold one key each, so the first breach occurs at 1.2 a year. The rate for two keys is the
+    /// inverse of the mean first passage time of a birth-death chain.
+    /// </summary>
     [Fact]
     public void More_signatures_make_thefts_rarer()
     {

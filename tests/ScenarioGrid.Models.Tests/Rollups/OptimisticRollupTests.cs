@@ -11,10 +11,20 @@ public class OptimisticRollupTests
     private static OptimisticRollup.Parameters Bare { get; } = new()
     {
         Airgap = new(0),
-        Disputes = new() { Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(1),
-            Availability = new(1), CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(
-                0), CensorshipOnset =
-                new(0), FraudRate = new(0), GriefRate = new(0) },
+        Disputes = new()
+        {
+            Moves = new(1),
+            ClockExtension = new(0),
+            StallTime = new(0),
+            Watchers = new(1),
+            Availability = new(1),
+            CommonCause = new(0),
+            DetectionTime = new(0),
+            DisputeErrorProbability = new(0),
+            CensorshipOnset = new(0),
+            FraudRate = new(0),
+            GriefRate = new(0),
+        },
     };
 
     [Theory]
@@ -25,34 +35,37 @@ public class OptimisticRollupTests
     public void Steady_exits_wait_for_the_window(double hold, double seconds)
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(hold) }, PostInterval = new(1) };
-        var run = new Run(p, seconds, 1, 8).Ticks(2 * hold);
+        var run = new Run(p, seconds, inclusion: 1, paths: 8).Advance(2 * hold);
         Assert.Equal(hold, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.01 * hold + seconds);
     }
 
     [Fact]
     public void A_wait_shorter_than_a_tick_takes_one_tick()
     {
-        var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) }, 600,
-            1, 8).Ticks(36_000);
+        var p = Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) };
+        var run = new Run(p, seconds: 600, inclusion: 1, paths: 8).Advance(36_000);
         Assert.Equal(600, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 30.0);
     }
 
     [Fact]
     public void Withdrawals_are_paid_at_most_one_cohort_before_the_window_ends()
     {
-        var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(64_000) },
-            Exits = new() { EntryRate = new(0) } },
-            600, 1, 8);
+        var p = Bare with
+        {
+            Disputes = Bare.Disputes with { Window = new(64_000) },
+            Exits = new() { EntryRate = new(0) },
+        };
+        var run = new Run(p, seconds: 600, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
-        run.Ticks(6000);
+        run.Advance(6000);
         run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 50);
-        run.Ticks(600);
+        run.Advance(600);
         run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 0);
-        var asked = run.Rollup.Withdrawals.ExitQueue.Span[0];
-        run.Ticks(64_000 - 2000 - 1200);
-        Assert.Equal(asked, run.Rollup.Withdrawals.ExitQueue.Span[0]);
-        run.Ticks(3600 + 4000 + 1200);
-        Assert.Equal(0, run.Rollup.Withdrawals.ExitQueue.Span[0], 1e-6 * asked);
+        var requested = run.Rollup.Withdrawals.ExitQueue.Span[0];
+        run.Advance(64_000 - 2000 - 1200);
+        Assert.Equal(requested, run.Rollup.Withdrawals.ExitQueue.Span[0]);
+        run.Advance(3600 + 4000 + 1200);
+        Assert.Equal(0, run.Rollup.Withdrawals.ExitQueue.Span[0], 1e-6 * requested);
     }
 
     [Fact]
@@ -70,8 +83,8 @@ public class OptimisticRollupTests
                     },
                     Exits = new() { ExitRate = new(rate) },
                 };
-                var run = new Run(p, seconds, 0.3, 8, seed: (ulong)seed);
-                var books = new BalanceChecker(run.Rollup, "usd", 8);
+                var run = new Run(p, seconds, inclusion: 0.3, paths: 8, seed: (ulong)seed);
+                var balances = new BalanceChecker(run.Rollup, "usd", 8);
                 var random = new Random(seed);
                 run.Harness.Step(50, _ =>
                 {
@@ -81,10 +94,10 @@ public class OptimisticRollupTests
                     run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, random.Next(40) > 0 ? 0 : 1);
                     if (run.Harness.Ticks > 0)
                     {
-                        books.Check();
+                        balances.Check();
                     }
                 });
-                books.Check();
+                balances.Check();
                 Assert.All(run.Rollup.Withdrawals.Tvl.Span.ToArray(), v => Assert.True(v >= 0));
                 Assert.All(run.Rollup.Withdrawals.Waiting.AllRows.ToArray(), v => Assert.True(v >= 0));
             }, iter: 15);
@@ -97,14 +110,13 @@ public class OptimisticRollupTests
             Disputes = Bare.Disputes with { Window = new(600), Bond = new(7) },
             Exits = new() { EntryRate = new(0), ExitRate = new(0), Tvl = new(1000) },
         };
-        var unwatched = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
-            8).Attack(300).Ticks(660);
+        var noWatchers = p with { Disputes = p.Disputes with { Watchers = new(0) } };
+        var unwatched = new Run(noWatchers, seconds: 60, inclusion: 1, paths: 8).Attack(300).Advance(660);
         Assert.Equal((300, 700, 0), Outcome(unwatched));
-        var oversized = new Run(p with { Disputes = p.Disputes with { Watchers = new(0) } }, 60, 1,
-            8).Attack(5000).Ticks(660);
+        var oversized = new Run(noWatchers, seconds: 60, inclusion: 1, paths: 8).Attack(5000).Advance(660);
         Assert.Equal(
             (1000, 0), (oversized.Rollup.Withdrawals.Stolen.Span[0], oversized.Rollup.Withdrawals.Tvl.Span[0]));
-        var watched = new Run(p, 60, 1, 8).Attack(300).Ticks(660);
+        var watched = new Run(p, seconds: 60, inclusion: 1, paths: 8).Attack(300).Advance(660);
         Assert.Equal((0, 1000, 7), Outcome(watched));
         Assert.Equal(0, watched.Rollup.Disputes.BondsLocked.Span[0]);
     }
@@ -114,10 +126,17 @@ public class OptimisticRollupTests
     {
         var p = Bare with
         {
-            Disputes = Bare.Disputes with { Window = new(36_000), GriefRate = new(50_000), GriefBudget = new(5e6),
-                ChallengeBond = new(1e6), Moves = new(10), StallTime = new(3600) },
+            Disputes = Bare.Disputes with
+            {
+                Window = new(36_000),
+                GriefRate = new(50_000),
+                GriefBudget = new(5e6),
+                ChallengeBond = new(1e6),
+                Moves = new(10),
+                StallTime = new(3600),
+            },
         };
-        var run = new Run(p, 600, 1, 64).Ticks(60 * 36_000);
+        var run = new Run(p, seconds: 600, inclusion: 1, paths: 64).Advance(60 * 36_000);
         Assert.All(run.Rollup.Disputes.GriefBurn.Span.ToArray(), burned => Assert.Equal(5e6, burned));
         Assert.InRange(run.LongestDelay - run.Baseline, 36_000, 5 * (36_000 + 600) + 3600 + 960);
     }
@@ -126,7 +145,7 @@ public class OptimisticRollupTests
     public void A_hostile_upgrade_bypasses_the_challenge_window()
     {
         var p = Bare with { Exits = new() { Tvl = new(1e6), ExitRate = new(0), EntryRate = new(0) } };
-        var run = new Run(p, 43_200, 1, 8);
+        var run = new Run(p, seconds: 43_200, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.RollupTrustAssumptions.Captures, 1).Step();
         Assert.Equal((1, 1e6), (run.Fraud, run.Rollup.Withdrawals.Stolen.Mean()));
     }
@@ -138,27 +157,29 @@ public class OptimisticRollupTests
         {
             Sequencer = Bare.Sequencer with { SequencerUptime = new(36_000), SequencerRepair = new(5400) },
         };
-        var run = new Run(p, 7200, 1, 8192).Ticks(15 * 7200);
+        var run = new Run(p, seconds: 7200, inclusion: 1, paths: 8192).Advance(15 * 7200);
         AssertShare(DisputeGame.Availability(36_000, 5400), run.Rollup.Sequencer.ChainPorts.IsUp.Mean(), 8192);
     }
 
     [Fact]
     public void Exits_are_forced_through_when_the_sequencer_stays_down()
     {
-        var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, 600, 1, 8);
+        var run = new Run(
+            Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, seconds: 600, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.Sequencer.ChainPorts.Halted, 1);
-        run.Ticks(85_200);
+        run.Advance(85_200);
         Assert.True(run.Rollup.Withdrawals.Requested.Span[0] > 0);
-        run.Ticks(3600 * 6);
+        run.Advance(3600 * 6);
         Assert.True(run.Rollup.Withdrawals.Requested.Span[0] < 1e6);
     }
 
     [Fact]
     public void A_run_on_the_rollup_is_limited_by_block_space()
     {
-        var run = new Run(Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, 600, 1, 8);
+        var run = new Run(
+            Bare with { Disputes = Bare.Disputes with { Window = new(3600) } }, seconds: 600, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.Withdrawals.ExitMultiple, 1000);
-        run.Ticks(86_400);
+        run.Advance(86_400);
         Assert.True(run.Rollup.Withdrawals.Matured.Span[0] > 0.1 * 2e9);
         Assert.True(run.Rollup.Withdrawals.WithdrawalDelay.Span[0] > 3600 + 0.1 * 2e9 / 8300);
     }
@@ -171,9 +192,9 @@ public class OptimisticRollupTests
             Disputes = Bare.Disputes with { Window = new(604_800) },
             Exits = new() { FastExitShare = new(1), FastExitMargin = new(0.001) },
         };
-        var run = new Run(p, 600, 1, 8).Ticks(6000);
-        var asked = run.Rollup.Withdrawals.Tvl.Span[0] * 0.73 * 600 / Tick.SecondsPerYear;
-        var share = run.Rollup.Withdrawals.FastExitFee.Span[0] / asked;
+        var run = new Run(p, seconds: 600, inclusion: 1, paths: 8).Advance(6000);
+        var requested = run.Rollup.Withdrawals.Tvl.Span[0] * 0.73 * 600 / Tick.SecondsPerYear;
+        var share = run.Rollup.Withdrawals.FastExitFee.Span[0] / requested;
         Assert.Equal(ChallengeWindowFormulas.FastExitFee(0.05, 604_800 + 960 + 3000, 0, 0.001), share, 1e-5);
     }
 
@@ -189,7 +210,7 @@ public class OptimisticRollupTests
             {
                 Disputes = Bare.Disputes with { Window = new(hours * 3600), DetectionTime = new(20_000) },
             };
-            var run = new Run(p, 1200, 0.02, 256, blocks: 2).Attack(1e6).Ticks(80 * 3600);
+            var run = new Run(p, seconds: 1200, inclusion: 0.02, paths: 256, blocks: 2).Attack(1e6).Advance(80 * 3600);
             Assert.True(run.Fraud <= lastFraud, $"{hours} h: {run.Fraud} above {lastFraud}");
             var cost = run.Rollup.Withdrawals.LockedCost.Mean();
             Assert.True(cost >= lastCost, $"{hours} h: {cost} below {lastCost}");
@@ -203,26 +224,32 @@ public class OptimisticRollupTests
     [Fact]
     public void A_sweep_over_windows_finds_the_cheapest_one()
     {
-        // Systems row 1 (f): W* = ln(pVNl/c) / (Nl), here 18 h with Nl = 1 / 6 h; the grid steps by 6 h.
+        // The total cost Loss * exp(-Hazard * W) + Cost * W is lowest for the window W = ln(Loss * Hazard / Cost) /
+        // Hazard, which is 18 h. The grid has steps of 6 h.
         const double Hazard = 1 / 21_600.0;
         const double Loss = 1e9;
         const double Cost = 2304.97;
-        const double Hours = 3600;
+        const double Hour = 3600;
         var best = ChallengeWindowFormulas.Cheapest(Loss, Hazard, Cost);
-        Assert.Equal(18 * Hours, best, 60.0);
+        Assert.Equal(18 * Hour, best, 60.0);
         double Expected(double hours)
         {
             var p = Bare with
             {
-                Disputes = Bare.Disputes with { Window = new(hours * Hours), Watchers = new(5), DetectionTime =
-                    new(5 / Hazard) },
+                Disputes = Bare.Disputes with
+                {
+                    Window = new(hours * Hour),
+                    Watchers = new(5),
+                    DetectionTime = new(5 / Hazard),
+                },
             };
-            var fraud = new Run(p, 1800, 1, 512, blocks: 3).Attack(1e6).Resolve().Fraud;
-            var queue = new Run(p with { Exits = new() { Tvl = new(1e9) } }, 1800, 1, 8).Ticks(100 * Hours);
+            var fraud = new Run(p, seconds: 1800, inclusion: 1, paths: 512, blocks: 3).Attack(1e6).Resolve().Fraud;
+            var queue = new Run(p with { Exits = new() { Tvl = new(1e9) } }, seconds: 1800, inclusion: 1, paths: 8)
+                .Advance(100 * Hour);
 
-            // The queue is flow x window; its cost per second of window is scaled to the one above.
-            var perSecond = queue.Rollup.Withdrawals.ExitQueue.Mean() / queue.FlowPerSecond;
-            return Loss * fraud + Cost * perSecond;
+            // By Little's law, the queue divided by the flow is the mean wait, which costs Cost per second.
+            var meanWait = queue.Rollup.Withdrawals.ExitQueue.Mean() / queue.FlowPerSecond;
+            return Loss * fraud + Cost * meanWait;
         }
 
         var grid = Enumerable.Range(1, 8).Select(n => 6.0 * n).ToArray();
@@ -237,9 +264,9 @@ public class OptimisticRollupTests
     {
         const int Paths = 8192;
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
-        var run = new Run(p, 600, 1, Paths);
-        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600).Set(
-            run.Rollup.RollupTrustAssumptions.CouncilMissProbability, 0);
+        var run = new Run(p, seconds: 600, inclusion: 1, Paths);
+        run.Harness.Set(run.Rollup.RollupTrustAssumptions.Reaction, 3600)
+            .Set(run.Rollup.RollupTrustAssumptions.CouncilMissProbability, 0);
         AssertShare(Math.Exp(-1), run.Attack(1e6).Resolve().Fraud, Paths);
     }
 
@@ -249,7 +276,7 @@ public class OptimisticRollupTests
     public void With_a_prover_a_fraudulent_claim_needs_a_forged_proof(double forgery, double fraud)
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(3600), Watchers = new(0) } };
-        var run = new Run(p, 600, 1, 8);
+        var run = new Run(p, seconds: 600, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.RollupTrustAssumptions.ForgeryCost, forgery).Step();
         Assert.Equal(fraud, run.Attack(1e6).Resolve().Fraud);
     }
@@ -259,10 +286,16 @@ public class OptimisticRollupTests
     {
         var p = new OptimisticRollup.Parameters
         {
-            Disputes = new() { FraudRate = new(3000), GriefRate = new(200), Watchers = new(1), Availability = new(0.5),
-                ClaimShare = new(0.05) },
+            Disputes = new()
+            {
+                FraudRate = new(3000),
+                GriefRate = new(200),
+                Watchers = new(1),
+                Availability = new(0.5),
+                ClaimShare = new(0.05),
+            },
         };
-        var run = new Run(p, 600, 0.9, 8, seed: 7).Ticks(20 * 86_400);
+        var run = new Run(p, seconds: 600, inclusion: 0.9, paths: 8, seed: 7).Advance(20 * 86_400);
         Assert.Equal(377490931.25017941, run.Rollup.Withdrawals.Stolen.Span[5]);
         Assert.Equal(62013285.738984868, run.Rollup.Withdrawals.ExitQueue.Span[2]);
         Assert.Equal(98573.376628748345, run.Rollup.Withdrawals.LockedCost.Span[1]);
@@ -311,9 +344,9 @@ public class OptimisticRollupTests
             return this;
         }
 
-        public Run Ticks(double time)
+        public Run Advance(double seconds)
         {
-            for (var tick = 0; tick < Math.Ceiling(time / _seconds); tick++)
+            for (var tick = 0; tick < Math.Ceiling(seconds / _seconds); tick++)
             {
                 Harness.Step();
                 LongestDelay = Math.Max(LongestDelay, Rollup.Withdrawals.WithdrawalDelay.Span[0]);

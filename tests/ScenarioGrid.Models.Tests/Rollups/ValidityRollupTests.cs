@@ -25,10 +25,13 @@ public class ValidityRollupTests
     public void A_fraudulent_block_succeeds_unless_it_is_frozen_in_time(double hours, double expected)
     {
         const int Paths = 20_000;
-        var p = NoFlows with 
+        var p = NoFlows with
         {
-            Forgeries = NoFlows.Forgeries with { ExecutionDelay = new(hours * Hour),
-                FraudulentBlockRate = new(100_000) },
+            Forgeries = NoFlows.Forgeries with
+            {
+                ExecutionDelay = new(hours * Hour),
+                FraudulentBlockRate = new(100_000),
+            },
         };
         var (rollup, harness) = Run(p, Paths);
         Assert.Equal(expected, rollup.ForgedProofs.FraudProbability.Span[0], 1e-9 * expected);
@@ -44,43 +47,44 @@ public class ValidityRollupTests
     [Theory]
     [InlineData(3, 39.0 / 60)]
     [InlineData(21, 4.6)]
-    public void A_short_delay_requires_a_fast_council(double hours, double mean)
+    public void A_short_delay_requires_a_fast_council(double hours, double reactionHours)
     {
         double Probability(double reaction) => InterventionWindow.SuccessProbability(hours, reaction, 0)[0];
-        Assert.True(Probability(0.99 * mean) < 0.01 && Probability(1.01 * mean) > 0.01,
-            $"the probability is {Probability(mean)} at {mean} h");
+        Assert.True(Probability(0.99 * reactionHours) < 0.01 && Probability(1.01 * reactionHours) > 0.01,
+            $"the probability is {Probability(reactionHours)} at {reactionHours} h");
     }
 
     [Fact]
     public void No_proof_is_forged_if_the_cost_exceeds_the_gain()
     {
-        var (rollup, harness) = Run(NoFlows with 
+        var (rollup, harness) = Run(NoFlows with
         {
             Forgeries = NoFlows.Forgeries with { FraudulentBlockRate = new(100_000), Rationality = new(32) },
         }, 64);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9).Set(
-            rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour).Step(100);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e9)
+            .Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, Hour)
+            .Step(100);
         Assert.Equal((0, 0), (rollup.Withdrawals.Stolen.Mean(), rollup.ForgedProofs.IsFrozen.Mean()));
     }
 
     [Fact]
     public void Withdrawals_stay_frozen_after_a_fraudulent_block_until_the_verifier_is_fixed()
     {
-        var (rollup, harness) = Run(new() 
+        var (rollup, harness) = Run(new()
         {
             Forgeries = new() { FraudulentBlockRate = new(100_000), ExecutionDelay = new(10 * Hour) },
         });
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1).Set(
-            rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1)
+            .Set(rollup.ForgedProofs.RollupTrustAssumptions.UpgradeWait, 48 * Hour);
         harness.Step(20).Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 0).Step(4);
-        var left = rollup.Withdrawals.Tvl.Span[0];
+        var remainingTvl = rollup.Withdrawals.Tvl.Span[0];
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e20).Step(46);
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
         Assert.True(rollup.Withdrawals.WithdrawalDelay.Span[0] > 58 * Hour);
         harness.Step(4);
         Assert.Equal((0, 0), (rollup.ForgedProofs.IsFrozen.Mean(), rollup.Withdrawals.Stolen.Mean()));
-        Assert.True(left > 0.99 * 2e9);
+        Assert.True(remainingTvl > 0.99 * 2e9);
     }
 
     [Fact]
@@ -96,8 +100,11 @@ public class ValidityRollupTests
     public void Blocks_settle_once_they_are_proven_and_final_on_the_parent_chain()
     {
         var (rollup, harness) = Run(NoFlows);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, 1200).Set(
-            rollup.Sequencer.ChainFinality, 960).Step(5);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ProvingTime, 1200)
+            .Set(rollup.Sequencer.ChainFinality, 960)
+            .Step(5);
+
+        // Finality is 1200 s of proving plus 960 s on the parent chain. Withdrawals wait a further 21 hours.
         Assert.Equal(2160, rollup.Sequencer.ChainPorts.FinalityDelay.Span[0]);
         Assert.Equal(2160 + 21 * Hour, rollup.Withdrawals.WithdrawalDelay.Span[0]);
     }
@@ -110,13 +117,13 @@ public class ValidityRollupTests
     {
         const int Paths = 4096;
         const int Ticks = 400;
-        var (rollup, harness) = Run(NoFlows with 
+        var (rollup, harness) = Run(NoFlows with
         {
             Forgeries = NoFlows.Forgeries with { FraudulentBlockRate = new(40), ClaimShare = new(0.01) },
         }, Paths);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9).Set(
-            rollup.ForgedProofs.RollupTrustAssumptions.Reaction,
-            InterventionWindow.Never).Step();
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.ForgeryCost, 1e-9)
+            .Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, InterventionWindow.Never)
+            .Step();
         Assert.Equal(-Tvl * double.ExpM1(-40 / 8760.0 * 0.01),
             rollup.ForgedProofs.RollupTrustAssumptions.ExpectedLoss.Span[0], 1.0);
         harness.Step(Ticks - 1);
@@ -130,8 +137,9 @@ public class ValidityRollupTests
         var harness = new Harness(rollup, paths, Hour);
         harness.Set(rollup.Sequencer.ChainIsUp, 1).Set(rollup.Sequencer.ChainFinality, 960);
         harness.Set(trust.ForgeryCost, 1e20).Set(trust.ProvingTime, 600);
-        harness.Set(trust.Reaction, 5 * Hour).Set(trust.CouncilMissProbability, 0).Set(
-            rollup.Withdrawals.ExitMultiple, 1);
+        harness.Set(trust.Reaction, 5 * Hour)
+            .Set(trust.CouncilMissProbability, 0)
+            .Set(rollup.Withdrawals.ExitMultiple, 1);
         return (rollup, harness.Start());
     }
 }

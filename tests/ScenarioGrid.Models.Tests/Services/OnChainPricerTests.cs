@@ -33,7 +33,7 @@ public class OnChainPricerTests
     [Fact]
     public void An_account_above_the_gas_limit_cannot_be_liquidated()
     {
-        double Reach(int positions, double blocks)
+        double IncludedShare(int positions, double blocks)
         {
             var (pricer, harness) = Create(
                 new() { Positions = new(positions), Keepers = new() { KeeperLatency = new(0) } });
@@ -41,10 +41,10 @@ public class OnChainPricerTests
             return pricer.InclusionShare.Span[0];
         }
 
-        Assert.Equal(0, Reach(94, 300));
-        Assert.Equal(1, Reach(40, 300), 1e-12);
-        Assert.InRange(Reach(40, 1), 0.3, 0.4);
-        Assert.True(Reach(80, 1) < Reach(40, 1));
+        Assert.Equal(0, IncludedShare(positions: 94, blocks: 300));
+        Assert.Equal(1, IncludedShare(positions: 40, blocks: 300), 1e-12);
+        Assert.InRange(IncludedShare(positions: 40, blocks: 1), 0.3, 0.4);
+        Assert.True(IncludedShare(positions: 80, blocks: 1) < IncludedShare(positions: 40, blocks: 1));
     }
 
     [Fact]
@@ -52,6 +52,8 @@ public class OnChainPricerTests
     {
         var (pricer, harness) = Create(new() { Library = OnChainLibrary.Premia, Positions = new(20) });
         harness.Set(pricer.Keepers.GasCost.GasPrice, 10).Set(pricer.Keepers.GasCost.NativePrice, 3000).Step();
+
+        // The base gas of a liquidation, plus 20 positions that are each read and then priced in 33 scenarios.
         var gas = 350_000 + 20 * (20_000 + 33 * 20_400);
 
         Assert.Equal(gas * 10e-9 * 3000, pricer.LiquidationCost.Span[0], 1e-9);

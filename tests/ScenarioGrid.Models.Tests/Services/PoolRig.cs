@@ -15,12 +15,18 @@ internal static class PoolRig
         Fleet = new() { Servers = new(4), Mtbf = new(3.2e9), CompromiseRate = new(0) },
         Serving = new() { ServiceRate = new(1), QueueLimit = new(10_000), Priority = QueueDiscipline.Fifo },
         Traffic = new() { BaseLoad = new(3.2), BurstMultiple = new(1) },
-        Dispatch = new() { ReportDelay = new(0), LocalRoundTrip = new(0), InterRegionRoundTrip = new(0),
-            Regions = new(1) },
+        Dispatch = new()
+        {
+            ReportDelay = new(0),
+            LocalRoundTrip = new(0),
+            InterRegionRoundTrip = new(0),
+            Regions = new(1),
+        },
         Retry = new() { Timeout = new(3600), Retries = new(0) },
         Resolution = ServicePool.QueueModel.Exact,
     };
 
+    /// <summary>Eight servers of 20 requests per second each, at 60 % load and with retries.</summary>
     internal static readonly ServicePool.Parameters Gateway = Steady with
     {
         Fleet = Steady.Fleet with { Servers = new(8) },
@@ -34,6 +40,7 @@ internal static class PoolRig
         Resolution = ServicePool.QueueModel.Auto,
     };
 
+    /// <summary>Runs the given number of ticks, and sums a lane over all paths before each tick.</summary>
     internal static double Total(ServicePool pool, Harness harness, int ticks, Func<ServicePool, Lane> lane)
     {
         var sum = 0.0;

@@ -14,14 +14,14 @@ public class ServicePoolTests
             Fleet = Steady.Fleet with { Servers = new(8) },
             Traffic = Steady.Traffic with { BaseLoad = new(7.2) },
         };
-        var choices = Tail(p with { Dispatch = p.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } });
+        var twoChoices = Tail(p with { Dispatch = p.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } });
         var random = Tail(p with { Dispatch = p.Dispatch with { Policy = LoadBalancingPolicy.Random } });
-        Assert.True(choices < 0.5 * random, $"{choices} against {random}");
+        Assert.True(twoChoices < 0.5 * random, $"{twoChoices} against {random}");
 
         static double Tail(ServicePool.Parameters p)
         {
             var pool = new ServicePool(p);
-            var harness = Run(pool, 16, 20).Step(100);
+            var harness = Run(pool, paths: 16, seconds: 20).Step(100);
             var sum = 0.0;
             harness.Step(200, _ => sum += pool.P99.Span.ToArray().Average() / 200);
             return sum;
@@ -43,7 +43,7 @@ public class ServicePoolTests
         double mean = 0;
         double p99 = 0;
         double p50 = 0;
-        Run(pool, 32, 500).Step(2).Step(40, _ =>
+        Run(pool, paths: 32, seconds: 500).Step(2).Step(40, _ =>
         {
             mean += pool.Delay.Span.ToArray().Average() / 40;
             p99 += pool.P99.Span.ToArray().Average() / 40;
@@ -66,7 +66,7 @@ public class ServicePoolTests
             TailShare = new(0.001),
             Resolution = ServicePool.QueueModel.MeanField,
         });
-        Run(pool, 8, 500).Step(20);
+        Run(pool, paths: 8, seconds: 500).Step(20);
         Assert.Equal(2 * Math.Log(1000), pool.P99.Span[0], 0.5);
     }
 
@@ -125,7 +125,7 @@ public class ServicePoolTests
                 Fleet = Gateway.Fleet with { Mtbf = new(600), Mttr = new(20) },
                 Resolution = exact ? ServicePool.QueueModel.Exact : ServicePool.QueueModel.MeanField,
             });
-            var harness = Run(pool, 8);
+            var harness = Run(pool, paths: 8);
             double arrived = 0;
             double departed = 0;
             for (var tick = 0; tick < 60; tick++)
@@ -151,7 +151,7 @@ public class ServicePoolTests
                 Serving = Gateway.Serving with { QueueLimit = new(20) },
                 Dispatch = Gateway.Dispatch with { Policy = LoadBalancingPolicy.JoinShortestQueue },
             });
-            return Total(pool, Run(pool, 32), 100, s => s.Rejected);
+            return Total(pool, Run(pool, paths: 32), ticks: 100, s => s.Rejected);
         }
 
         Assert.True(Rejected(12) < Rejected(9) && Rejected(9) < Rejected(7) && Rejected(7) < Rejected(4));
@@ -168,12 +168,12 @@ public class ServicePoolTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(load) },
                 Retry = Gateway.Retry with { Timeout = new(60) },
             });
-            var harness = Run(pool, 32).Step(60);
-            return Total(pool, harness, 60, s => s.P99) / (60 * 32);
+            var harness = Run(pool, paths: 32).Step(60);
+            return Total(pool, harness, ticks: 60, s => s.P99) / (60 * 32);
         }
 
-        Assert.True(P99(0.05, 60) < 0.95 * P99(0, 60));
-        Assert.True(P99(0.5, 140) > P99(0, 140));
+        Assert.True(P99(hedge: 0.05, load: 60) < 0.95 * P99(hedge: 0, load: 60));
+        Assert.True(P99(hedge: 0.5, load: 140) > P99(hedge: 0, load: 140));
     }
 
     [Theory]
@@ -194,7 +194,7 @@ public class ServicePoolTests
         });
         var sum = 0.0;
         var ticks = (int)(2000 / tick);
-        var harness = Run(pool, 64, tick).Step(ticks / 10);
+        var harness = Run(pool, paths: 64, tick).Step(ticks / 10);
         for (var i = 0; i < ticks; i++)
         {
             harness.Step();

@@ -30,14 +30,14 @@ public class RestakingNetworkTests
     public void A_fault_burns_the_chains_stake_and_can_trigger_a_cascade()
     {
         var faulty = new RestakingNetwork.Parameters { OperatorFaults = new(1000) };
-        var (safe, harness) = Run(faulty);
-        harness.Set(safe.Price, 10_000).Step();
-        Assert.Equal((0.01, 0), (Math.Round(Value(safe.Burned), 12), Value(safe.Stolen)));
+        var (network, harness) = Run(faulty);
+        harness.Set(network.Price, 10_000).Step();
+        Assert.Equal((0.01, 0), (Math.Round(Value(network.Burned), 12), Value(network.Stolen)));
 
-        (safe, harness) = Run(faulty);
-        harness.Set(safe.Price, 100).Step().Step();
-        Assert.True(Value(safe.Stolen) > 0.9e9);
-        Assert.True(Value(safe.Value) < 0.1e9);
+        (network, harness) = Run(faulty);
+        harness.Set(network.Price, 100).Step().Step();
+        Assert.True(Value(network.Stolen) > 0.9e9);
+        Assert.True(Value(network.Value) < 0.1e9);
     }
 
     [Fact]
@@ -61,9 +61,11 @@ public class RestakingNetworkTests
     }
 
     [Fact]
-    public void More_operators_per_service_than_exist_are_rejected() => Assert.Equal(
-        ["operatorsPerService"], new RestakingNetwork.Parameters { Operators = new(3) }.Check().Select(
-            c => c.Parameter));
+    public void More_operators_per_service_than_exist_are_rejected()
+    {
+        var errors = new RestakingNetwork.Parameters { Operators = new(3) }.Check();
+        Assert.Equal(["operatorsPerService"], errors.Select(error => error.Parameter));
+    }
 
     private static double Value(Lane lane) => lane.Span[0];
 

@@ -6,6 +6,7 @@ public class ValidatorStakeTests
 {
     private const double Day = 86_400;
     private const double Price = 2500;
+    private const double InitialStake = 30_737_102.4;
 
     /// <summary>Holders require a yield of 3 % with no risk premium, which gives 30.7M staked tokens.</summary>
     private static readonly ValidatorStake.Parameters Calm = new()
@@ -17,9 +18,9 @@ public class ValidatorStakeTests
     public void Stake_stays_constant_at_the_required_yield()
     {
         var (stake, harness) = Run(Calm);
-        Assert.Equal(30_737_102.4, Value(stake.Staked), 1);
+        Assert.Equal(InitialStake, Value(stake.Staked), 1);
         harness.Step(365);
-        Assert.Equal(30_737_102.4, Value(stake.Staked), 1);
+        Assert.Equal(InitialStake, Value(stake.Staked), 1);
     }
 
     [Fact]
@@ -38,8 +39,8 @@ public class ValidatorStakeTests
     public void Stake_covers_the_secured_value_down_to_the_cover_price()
     {
         var (stake, harness) = Run(Calm with { ExitSensitivity = new(0) });
-        Assert.Equal(30_737_102.4 / 3 * Price, Value(stake.Cost), 1e3);
-        Assert.Equal(5e9 / (30_737_102.4 / 3), Value(stake.CoverPrice), 1e-3);
+        Assert.Equal(InitialStake / 3 * Price, Value(stake.Cost), 1e3);
+        Assert.Equal(5e9 / (InitialStake / 3), Value(stake.CoverPrice), 1e-3);
         harness.Set(stake.MarketPrice, 489).Step();
         Assert.Equal(0, Value(stake.IsUncovered));
         harness.Set(stake.MarketPrice, 487).Step();
@@ -51,16 +52,16 @@ public class ValidatorStakeTests
     public void A_short_unbonding_lets_attackers_leave_unpunished()
     {
         var (stake, _) = Run(Calm with { UnbondingTime = new(3600), EvidenceTime = new(Day) });
-        Assert.Equal((1 - Math.Exp(-1 / 24.0)) * 30_737_102.4 / 3 * Price, Value(stake.Cost), 1e3);
+        Assert.Equal((1 - Math.Exp(-1 / 24.0)) * InitialStake / 3 * Price, Value(stake.Cost), 1e3);
     }
 
     /// <summary>Attackers join the exit queue in advance, so a long queue does not trap them.</summary>
     [Fact]
     public void A_run_never_makes_the_chain_safer()
     {
-        double Cost(double flight)
+        double Cost(double sensitivity)
         {
-            var p = Calm with { ExitSensitivity = new(flight), UnbondingTime = new(Day), EvidenceTime = new(Day) };
+            var p = Calm with { ExitSensitivity = new(sensitivity), UnbondingTime = new(Day), EvidenceTime = new(Day) };
             var (stake, harness) = Run(p);
             harness.Set(stake.MarketPrice, 0.4 * Price).Step(20);
             return Value(stake.Cost);
@@ -85,14 +86,14 @@ public class ValidatorStakeTests
         Assert.Equal(5e9, lost, 1e3);
     }
 
-    /// <summary>ST-9: a million tokens take 17.36 days to exit at 256 tokens per epoch.</summary>
+    /// <summary>A million tokens take 17.36 days to exit at 256 tokens per epoch and 225 epochs a day.</summary>
     [Fact]
-    public void The_exit_delay_is_the_queue_divided_by_the_exit_limit_ST_9()
+    public void The_exit_delay_is_the_queue_divided_by_the_exit_limit()
     {
         const double PerDay = 256 * 225;
         var (stake, harness) = Run(Calm with
         {
-            UnbondingTime = new(0), ExitLimit = new(PerDay * 365 / 30_737_102.4), ExitSensitivity = new(0),
+            UnbondingTime = new(0), ExitLimit = new(PerDay * 365 / InitialStake), ExitSensitivity = new(0),
         });
         stake.Leaving.Span.Fill(1e6 + PerDay);
         harness.Step();
@@ -102,23 +103,25 @@ public class ValidatorStakeTests
     [Fact]
     public void A_price_fall_makes_holders_unstake_and_their_sales_lower_the_price()
     {
-        double Left(double unbonding)
+        double UnstakedShare(double unbonding)
         {
             var (stake, harness) = Run(Calm with { UnbondingTime = new(unbonding * Day), ExitLimit = new(1000) });
             harness.Set(stake.MarketPrice, 0.4 * Price).Step(14);
-            Assert.Equal(Value(stake.Staked) / 30_737_102.4 - 1, Value(stake.Pressure), 1e-6);
-            return 1 - Value(stake.Staked) / 30_737_102.4;
+            Assert.Equal(Value(stake.Staked) / InitialStake - 1, Value(stake.Pressure), 1e-6);
+            return 1 - Value(stake.Staked) / InitialStake;
         }
 
-        var soon = Left(1);
-        var late = Left(28);
-        Assert.InRange(soon, 0.04, 0.12);
-        Assert.True(late < 0.4 * soon, $"{soon} of the stake left with 1 day of unbonding, {late} with 28 days");
+        var afterShort = UnstakedShare(1);
+        var afterLong = UnstakedShare(28);
+        Assert.InRange(afterShort, 0.04, 0.12);
+        Assert.True(
+            afterLong < 0.4 * afterShort,
+            $"{afterShort} of the stake left with 1 day of unbonding, {afterLong} with 28 days");
     }
 
-    /// <summary>ST-7: with 40 % offline, the online stake regains two thirds of the votes after 3107 epochs.</summary>
+    /// <summary>With 40 % offline, the online stake regains two thirds of the votes after 3107 epochs.</summary>
     [Fact]
-    public void Finality_resumes_once_enough_offline_stake_has_leaked_ST_7()
+    public void Finality_resumes_once_enough_offline_stake_has_leaked()
     {
         var stake = new ValidatorStake(Calm);
         var harness = new Harness(stake, seconds: 384).Set(stake.MarketPrice, Price).Start().Set(stake.Offline, 0.4);
@@ -136,7 +139,7 @@ public class ValidatorStakeTests
         var (stake, harness) = Run(Calm);
         harness.Set(stake.Bribed, 1).Step();
         Assert.Equal((5e9, 1, 0), (Value(stake.Stolen), Value(stake.IsCorrupted), Value(stake.AtStake)));
-        Assert.Equal(30_737_102.4 * 2 / 3, Value(stake.Staked), 0.01 * 30_737_102.4);
+        Assert.Equal(InitialStake * 2 / 3, Value(stake.Staked), 0.01 * InitialStake);
         Assert.Equal(0.66, Value(stake.Participation), 1e-3);
         harness.Step(10);
         Assert.Equal(5e9, Value(stake.Stolen));

@@ -6,6 +6,9 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// delay = block time + time halted so far, at most a day       during a halt, when nothing is included
 /// reorg = increase of the reorg stress input                   blocks reorganised, once per shock
 /// </code>
+/// <para>
+/// A standard bid is that of a typical user, averaged over bidders who follow the market and bidders with a fixed rule.
+/// </para>
 /// </remarks>
 /// <param name="finality">Aggregation over time of the finality delay measure.</param>
 public sealed class ChainPorts(Aggregation finality) : Part

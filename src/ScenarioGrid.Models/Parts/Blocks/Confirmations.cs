@@ -22,7 +22,7 @@ public sealed record ConfirmationParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// wait   = min((confirmations - 1) interval, time until a block is final)
+/// wait   = min((confirmations - 1) * block interval, time until a block is final)
 /// loss   = min(doubleSpendAmount, value accessible)      if the reorganised blocks span more time than the wait
 /// </code>
 /// <para>

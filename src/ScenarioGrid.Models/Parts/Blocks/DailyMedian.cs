@@ -25,7 +25,11 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
     public Lane<TUnit> MedianOfDay { get; } = Lane.State<TUnit>();
 
     /// <summary>Initialises the history as if the value had been constant for a day.</summary>
-    public void Start(int i, Vec value) => Hours.Fill(i, MedianOfDay[i] = value);
+    public void Start(int i, Vec value)
+    {
+        MedianOfDay[i] = value;
+        Hours.Fill(i, value);
+    }
 
     /// <summary>Counts the hours that end within a tick.</summary>
     public void Begin(in Tick tick) =>
@@ -50,8 +54,8 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
             var rank = Vec.Zero;
             for (var other = 0; other < Samples; other++)
             {
-                var against = samples[other, i];
-                rank += (other < sample ? against <= value : against < value).ToIndicator();
+                var otherValue = samples[other, i];
+                rank += (other < sample ? otherValue <= value : otherValue < value).ToIndicator();
             }
 
             sum += Vec.Where(Vec.Equal(rank, Samples / 2 - 1) | Vec.Equal(rank, Samples / 2), value);

@@ -2,8 +2,13 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 
 /// <summary>Mean-reverting random fluctuations of demand around its normal level.</summary>
 /// <remarks>
+/// <para>
+/// Log demand is an Ornstein-Uhlenbeck process with median 0. The tick has h seconds, and Z is a standard normal
+/// variable.
+/// </para>
 /// <code>
-/// log' = log 2^(-h/halfLife) + noise       an Ornstein-Uhlenbeck process with median 0
+/// decay           = 2^(-h / halfLife)
+/// next log demand = log demand * decay + deviation * sqrt(1 - decay^2) * Z
 /// </code>
 /// </remarks>
 /// <param name="halfLife">Half-life of a deviation of log demand.</param>

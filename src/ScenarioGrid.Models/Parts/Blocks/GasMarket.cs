@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
 public sealed record GasMarketParameters : PartParameters, IConstrainedParameters
 {
-    /// <summary>Slot time.</summary>
+    /// <summary>Length of a slot, which is the time allotted to one block.</summary>
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
 
     /// <summary>Gas limit divided by the gas target (EIP-1559).</summary>
@@ -22,8 +22,10 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// <summary>Fall of demand in percent when the base fee rises by one percent.</summary>
     [Bounds(0.1, 2)] public Quantity<Number> DemandElasticity { get; init; } = new(0.5);
 
-    /// <summary>Long-run standard deviation of log-demand. Default: 0.92 in log gas price times the
-    /// elasticity.</summary>
+    /// <summary>
+    /// Long-run standard deviation of log demand. The default is that of the log gas price, 0.92, times the demand
+    /// elasticity.
+    /// </summary>
     [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
     /// <summary>Half-life of a deviation of log demand from its normal level. Default: 11.3 days, fitted.</summary>
@@ -38,8 +40,8 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 
     /// <summary>
-    /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest daily
-    /// innovation of 2015-2021.
+    /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest
+    /// unexpected daily rise of 2015-2021.
     /// </summary>
     [Bounds(1, 100)] public Quantity<Number> MaxVolatilityDemand { get; init; } = new(3.9);
 
@@ -80,12 +82,18 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
 
 /// <summary>Demand for block space on a chain, and the tip that users pay.</summary>
 /// <remarks>
+/// <para>
+/// Here m is the demand multiplier of shocks times that of the market regime. The base fee is b, and b0 is
+/// referenceBaseFee. Bids are lognormal, and N^-1 is the standard normal quantile function.
+/// </para>
 /// <code>
-/// surge       = max(min(1 + beta (sigma/sigma0 - 1)+, cap), m) min(m, 1)      m = shock x regime multiplier
-/// protocols   = protocol gas / (target slots) (b/b0)^e     added to demand, so that exactly this gas bids at fee b
-/// tip         = max(floor, median (b/b0) exp(s N^-1(1 - used/demand)))        the lowest included bid
+/// v               = min(1 + volatilityCoupling * max(volatility / calmVolatility - 1, 0), maxVolatilityDemand)
+/// surge           = max(v, m) * min(m, 1)
+/// protocol demand = protocol gas / (gas target * slots) * (b / b0)^demandElasticity
+/// lowest tip      = max(tipFloor, tipMedian * (b / b0) * exp(bidDeviation * N^-1(1 - gas used / gas demanded)))
 /// </code>
-/// <para>Bids are lognormal with log standard deviation s. Source: derived for this model.</para>
+/// <para>Protocol demand is scaled so that exactly the protocols' gas is demanded at the fee b.</para>
+/// <para>Source: derived for this model.</para>
 /// </remarks>
 public sealed class GasMarket(GasMarketParameters p) : Part
 {

@@ -18,9 +18,10 @@ public sealed record ReorgParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// depth     = min(depth from shocks and attacks + depth of an accident, blocks that are not final)
-/// accident  with probability 1 - exp(-accidentRate h), exponential with mean accidentDepth
+/// depth                             = min(depth from shocks and attacks + accident depth, unfinalised blocks)
+/// Pr(accident in a tick of h years) = 1 - exp(-accidentRate * h)
 /// </code>
+/// <para>The depth of an accident is exponentially distributed with the mean accidentDepth.</para>
 /// <para>Sources: BIP 50 (March 2013); Beacon chain, slots 3,887,075 to 3,887,081 (25 May 2022).</para>
 /// </remarks>
 public sealed class Reorgs(ReorgParameters p) : Part
@@ -52,15 +53,16 @@ public sealed class Reorgs(ReorgParameters p) : Part
     /// <summary>True in a tick in which a reorg is caused by an accident rather than by a shock or an attack.</summary>
     public FlagLane IsAccident { get; } = FlagLane.Output();
 
-    /// <summary>Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same
-    /// tick.</summary>
+    /// <summary>
+    /// Draws accidental reorgs. Call it after <see cref="ChainPorts.UpdateStatus"/> for the same tick.
+    /// </summary>
     public void Step(in Tick tick, int i, ChainPorts host)
     {
         if (p.AccidentRate > 0)
         {
-            var words = tick.Words(AccidentDraw, i);
-            var occurs = (words.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & host.IsUp[i];
-            var depth = occurs.None ? 0 : -p.AccidentDepth * LaneMath.Log(words.Uniform1);
+            var draws = tick.Words(AccidentDraw, i);
+            var occurs = (draws.Uniform0 < -LaneMath.Expm1(-p.AccidentRate * tick.Years)) & host.IsUp[i];
+            var depth = occurs.None ? 0 : -p.AccidentDepth * LaneMath.Log(draws.Uniform1);
             IsAccident[i] = occurs & (host.ReorgDepth[i] <= 0);
             host.ReorgDepth[i] += Vec.Where(occurs, depth);
         }

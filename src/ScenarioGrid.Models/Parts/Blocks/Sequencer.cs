@@ -55,7 +55,10 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     /// <summary>Mean time to repair the sequencer: 1.5 h (unverified).</summary>
     [Bounds(1, 31_536_000)] public Quantity<Second> SequencerRepair { get; init; } = new(5400);
 
-    /// <summary>Largest delay buffer: 14,400 blocks of 12 s on Arbitrum One.</summary>
+    /// <summary>
+    /// Maximum of the delay buffer, a time allowance that sequencer outages use up. Users can force inclusion sooner
+    /// once it runs low (Arbitrum One: 14,400 blocks of 12 s).
+    /// </summary>
     [Bounds(0, 31_536_000)] public Quantity<Second> MaxDelayBuffer { get; init; } = new(172_800);
 
     /// <summary>Sequencer delay that does not consume the delay buffer: 150 blocks of 12 s on Arbitrum One.</summary>
@@ -83,18 +86,23 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
 /// chain.
 /// </summary>
 /// <remarks>
-/// <para>The equations apply per path and tick of h seconds. G is the capacity and m the demand multiplier.</para>
+/// <para>
+/// The sequencer is up or down according to a two-state Markov chain with the mean times sequencerUptime and
+/// sequencerRepair. Outages use up a delay buffer (see <see cref="NextBuffer"/>). During an outage, users can force
+/// their transactions in through the parent chain after min(buffer, forcedDelay). Executed transactions are posted once
+/// the oldest has waited for batchInterval and the parent chain is up. The equations apply per path and tick of h
+/// seconds.
+/// </para>
 /// <code>
-/// status  two-state Markov chain with rates 1 / uptime and 1 / repair, exact over h
-/// buffer  the contract's calcBuffer over h, with delay = downtime.
-///         Users can force inclusion after min(buffer, forced delay).
-/// done    = min(queue + demand m h + gas of protocols, G h)              0 while it is down
-/// queue'  = (queue + demand m h + gas of protocols - done) exp(-h/patience)
-/// gas price = floor + bytes per gas x price per byte       a byte costs 16 gas as calldata, or one blob gas
-/// bytes'  = bytes + done transactionBytes / transactionGas,   age' = age + h while bytes wait
-/// posted once age reaches the interval and the parent chain is up, b = max(1, h/interval) batches:
-/// calldata = 16 bytes gasPrice,   blobs = 131072 ceil(bytes/131072) blobFee
-/// cost     = (b batchGas gasPrice + data) native
+/// pending    = queue + demandPerSecond * demandMultiple * h + gas of protocols
+/// executed   = min(pending, capacityPerSecond * h)                      0 while the sequencer is down
+/// next queue = (pending - executed) * exp(-h / backlogLife)
+/// new bytes  = executed * transactionBytes / transactionGas
+/// gas price  = gasFloor + transactionBytes / transactionGas * price per byte
+/// data cost  = 16 * bytes * parent gas price                            as calldata
+///              131072 * ceil(bytes / 131072) * blob fee                 as blobs
+/// batches    = max(1, floor(h / batchInterval))
+/// batchCost  = (batches * batchGas * parent gas price + data cost) * price of the gas token
 /// </code>
 /// <para>
 /// Transactions are identical and are served in order of arrival. Fees do not ration demand, so an overloaded sequencer
@@ -110,8 +118,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     private const double GasPerByte = 16;
     private const double BlobBytes = 131_072;
 
-    private double _staysUp;
-    private double _recovers;
+    private double _stayUpProbability;
+    private double _recoveryProbability;
     private double _queueRetention;
 
     /// <summary>Infrastructure on which the sequencer runs.</summary>
@@ -177,10 +185,10 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Computes the per-tick values that all paths share.</summary>
     public void Begin(in Tick tick)
     {
-        var up = p.SequencerUptime / (p.SequencerUptime + p.SequencerRepair);
+        var upShare = p.SequencerUptime / (p.SequencerUptime + p.SequencerRepair);
         var mixing = -LaneMath.Expm1(-tick.Seconds * (1 / p.SequencerUptime + 1 / p.SequencerRepair));
-        _staysUp = 1 - (1 - up) * mixing;
-        _recovers = up * mixing;
+        _stayUpProbability = 1 - (1 - upShare) * mixing;
+        _recoveryProbability = upShare * mixing;
         _queueRetention = LaneMath.Exp(-tick.Seconds / p.BacklogLife);
     }
 
@@ -188,14 +196,15 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <returns>The paths on which the parent chain produces blocks.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform)
     {
-        var works = uniform < Vec.Select(IsOperational[i], _staysUp, _recovers);
+        var works = uniform < Vec.Select(IsOperational[i], _stayUpProbability, _recoveryProbability);
         IsOperational[i] = works;
         Hosting.Pay(i);
         var chainUp = ChainIsUp[i];
         var up = works & chainUp & !ChainPorts.Halted.IsOn(i) & Hosting.IsUp(i);
-        var running = Vec.Where(chainUp, tick.Seconds);
-        DownFor[i] = Vec.Where(!up, DownFor[i] + running);
-        Buffer[i] = NextBuffer(Buffer[i], running, DownFor[i], p.BufferThreshold, p.MaxDelayBuffer, p.BufferReplenish);
+        var chainUpSeconds = Vec.Where(chainUp, tick.Seconds);
+        DownFor[i] = Vec.Where(!up, DownFor[i] + chainUpSeconds);
+        Buffer[i] = NextBuffer(
+            Buffer[i], chainUpSeconds, DownFor[i], p.BufferThreshold, p.MaxDelayBuffer, p.BufferReplenish);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
         Serve(tick, i, up, chainUp);
         return chainUp;
@@ -216,25 +225,29 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var capacity = p.CapacityPerSecond * tick.Seconds;
         GasDemanded[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + ChainPorts.ProtocolGas[i];
         var pending = Queue[i] + GasDemanded[i];
-        var done = Vec.Where(up, Vec.Min(pending, capacity));
-        var waits = Vec.Max(pending - done, 0);
-        Queue[i] = waits * _queueRetention;
-        DroppedTransactions[i] = waits * ((1 - _queueRetention) / p.TransactionGas);
-        Utilisation[i] = Vec.Min(done / capacity, 1);
-        Bytes[i] += done * (p.TransactionBytes / p.TransactionGas);
+        var executed = Vec.Where(up, Vec.Min(pending, capacity));
+        var unexecuted = Vec.Max(pending - executed, 0);
+        Queue[i] = unexecuted * _queueRetention;
+        DroppedTransactions[i] = unexecuted * ((1 - _queueRetention) / p.TransactionGas);
+        Utilisation[i] = Vec.Min(executed / capacity, 1);
+        Bytes[i] += executed * (p.TransactionBytes / p.TransactionGas);
         Post(i, isPosting, tick.Seconds);
 
         ChainPorts.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
-        ChainPorts.GasPrice[i] = ChainPorts.GasPriceMax[i] =
-            p.GasFloor + p.TransactionBytes / p.TransactionGas * DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
+        var pricePerByte = DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
+        ChainPorts.GasPrice[i] = p.GasFloor + p.TransactionBytes / p.TransactionGas * pricePerByte;
+        ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
         ChainPorts.NativePrice[i] = Parent.NativePrice[i];
         ChainPorts.QueueTime[i] = Vec.Min(Queue[i] * (1 / p.CapacityPerSecond), ChainPorts.MaxDelay);
         ChainPorts.Delay[i] = Vec.Min(p.BlockTime + ChainPorts.QueueTime[i], ChainPorts.MaxDelay);
-        ChainPorts.Inclusion[i] = ChainPorts.StaticInclusion[i] = Vec.Where(up, p.BlockTime / ChainPorts.Delay[i]);
+        ChainPorts.Inclusion[i] = Vec.Where(up, p.BlockTime / ChainPorts.Delay[i]);
+        ChainPorts.StaticInclusion[i] = ChainPorts.Inclusion[i];
         ChainPorts.PublishDelay(i, up, p.BlockTime);
     }
 
-    /// <summary>Computes the next delay buffer as the contract does, but without rounding to whole blocks.</summary>
+    /// <summary>
+    /// Computes the next delay buffer as Arbitrum's contract does, but without rounding to whole blocks.
+    /// </summary>
     /// <param name="buffer">Time in the buffer.</param>
     /// <param name="elapsed">Time since the last update, at least 0.</param>
     /// <param name="delay">Current delay of the sequencer.</param>
@@ -258,18 +271,19 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
     private void Post(int i, Mask isPosting, double seconds)
     {
-        var waiting = Bytes[i];
+        var bytes = Bytes[i];
         var price = Parent.GasPrice[i];
-        UnpostedAge[i] = Vec.Where(waiting > 0, UnpostedAge[i] + seconds);
-        var posts = (UnpostedAge[i] >= p.BatchInterval * (1 - 1e-12)) & isPosting & (waiting > 0);
-        var calldata = GasPerByte * waiting * price;
-        var blobs = -Vec.Floor(-waiting * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
+        UnpostedAge[i] = Vec.Where(bytes > 0, UnpostedAge[i] + seconds);
+        var posts = (UnpostedAge[i] >= p.BatchInterval * (1 - 1e-12)) & isPosting & (bytes > 0);
+        var calldata = GasPerByte * bytes * price;
+        var blobs = -Vec.Floor(-bytes * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
         var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
-        var paid = GasCost.Compute(batches * p.BatchGas * price + DataCost(calldata, blobs), Parent.NativePrice[i], 1);
+        var costInGwei = batches * p.BatchGas * price + DataCost(calldata, blobs);
+        var paid = GasCost.Compute(costInGwei, Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
-        TransactionCost[i] = Vec.Select(posts, paid / waiting * p.TransactionBytes, TransactionCost[i]);
-        Posted[i] = Vec.Where(posts, waiting * (1 / p.TransactionBytes));
-        Bytes[i] = Vec.Select(posts, 0, waiting);
+        TransactionCost[i] = Vec.Select(posts, paid / bytes * p.TransactionBytes, TransactionCost[i]);
+        Posted[i] = Vec.Where(posts, bytes * (1 / p.TransactionBytes));
+        Bytes[i] = Vec.Select(posts, 0, bytes);
         UnpostedAge[i] = Vec.Select(posts, 0, UnpostedAge[i]);
     }
 }

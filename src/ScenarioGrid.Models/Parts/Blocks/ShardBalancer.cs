@@ -98,11 +98,15 @@ public sealed record ShardBalancerParameters : PartParameters, IConstrainedParam
 /// <summary>Assignment of apps to shards, with a balancer that responds to uneven load.</summary>
 /// <remarks>
 /// <code>
-/// load(s)   = traffic of the apps on shard s, with split traffic counting 1/S on every shard
-/// imbalance = max load / mean load           balancing starts above threshold and stops at release
-/// move      the largest app smaller than the load gap, from the most to the least loaded shard, one at a time
-/// split     the divisible part of the largest app on the most loaded shard, permanently
+/// load of a shard = traffic of its apps + split traffic / number of shards
+/// imbalance       = highest load / mean load
 /// </code>
+/// <para>
+/// Balancing starts when the imbalance exceeds <c>threshold</c>, and stops when it has fallen to <c>release</c>. A move
+/// takes the largest app that is smaller than the load gap from the most to the least loaded shard, one app at a time.
+/// A split permanently spreads the divisible part of the largest app on the most loaded shard over all shards. The hot
+/// app is the busiest one, and the home app is the one whose fees and delays the chain reports.
+/// </para>
 /// <para>
 /// Each move lowers the higher of the two loads. When no move is left, the gap between the highest and lowest load is
 /// smaller than the smallest app on the most loaded shard, so the result is within one app of the optimum. An app keeps
@@ -196,7 +200,9 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     public void Start(in Tick tick, int i)
     {
         IsBalancing[i] = false;
-        Spread[i] = MovingTime[i] = MovingTo[i] = 0;
+        Spread[i] = 0;
+        MovingTime[i] = 0;
+        MovingTo[i] = 0;
         MovingApp[i] = -1.0;
         for (var shard = 0; shard < _shards; shard++)
         {
@@ -212,17 +218,18 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             AddShare(i, Placement[app, i], app == 0 ? 0 : _shares[app]);
         }
 
-        Settle(i);
+        BalanceInitially(i);
     }
 
-    private void AddShare(int i, Vec at, Vec share)
+    private void AddShare(int i, Vec targetShard, Vec share)
     {
         for (var shard = 0; shard < _shards; shard++)
         {
-            ShardShare[shard, i] = Vec.Max(ShardShare[shard, i] + Vec.Where(Vec.Equal(at, shard), share), 0);
+            ShardShare[shard, i] = Vec.Max(ShardShare[shard, i] + Vec.Where(Vec.Equal(targetShard, shard), share), 0);
         }
     }
 
+    /// <summary>Returns the tick's traffic, given the total demand and the multiplier on the hot app.</summary>
     public Traffic ComputeTraffic(int i, Vec demand, Vec hotMultiple)
     {
         var hot = _shares[0] * hotMultiple;
@@ -238,6 +245,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         };
     }
 
+    /// <summary>Returns the traffic of one shard, as a share of the normal traffic of all shards.</summary>
     public Vec ShareOf(in Traffic traffic, int shard, int i) =>
         ShardShare[shard, i] + traffic.Even + Vec.Where(Vec.Equal(traffic.HotShard, shard), traffic.HotAccount);
 
@@ -259,19 +267,19 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         return found;
     }
 
-    private Vec ImbalanceOf(in Extremes extremes, in Traffic traffic) =>
+    private Vec ComputeImbalance(in Extremes extremes, in Traffic traffic) =>
         Vec.Clamp(extremes.MaxLoad * _shards / traffic.Sum, 1, _shards);
 
     /// <summary>
     /// Balances the load before the first tick, at no cost and without moving the hot app or the home app.
     /// </summary>
-    private void Settle(int i)
+    private void BalanceInitially(int i)
     {
         for (var round = 0; round < 4 * _shares.Length && p.Assignment != Assignment.StaticHash; round++)
         {
             var traffic = ComputeTraffic(i, 1, 1);
             var extremes = FindExtremes(i, traffic);
-            var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic));
+            var starts = UpdateActivity(i, ComputeImbalance(extremes, traffic));
             var chosen = Choose(i, starts, traffic, extremes, pinsApps: true, out _);
             if (chosen.None)
             {
@@ -282,6 +290,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         }
     }
 
+    /// <summary>Advances the move or split in progress, and starts a new one where the load is uneven.</summary>
     public void Balance(in Tick tick, int i, Mask up, in Traffic traffic, in Extremes extremes)
     {
         if (p.Assignment == Assignment.StaticHash)
@@ -297,7 +306,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             CompleteMigration(i, arrives);
         }
 
-        var starts = UpdateActivity(i, ImbalanceOf(extremes, traffic)) & up & !isMoving;
+        var starts = UpdateActivity(i, ComputeImbalance(extremes, traffic)) & up & !isMoving;
         var chosen = Choose(i, starts, traffic, extremes, pinsApps: false, out var share);
         Migrations[i] = chosen.ToIndicator();
         MigrationCost[i] = Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
@@ -330,9 +339,9 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
 
         var isSplitting = p.Assignment == Assignment.Split;
         var gap = (extremes.MaxLoad - extremes.MinLoad) * (1 - MinImprovement);
-        var divides = !isSplitting || p.Divisible > 0;
+        var canAct = !isSplitting || p.Divisible > 0;
         Vec chosen = -1.0;
-        for (var app = _shares.Length - 1; app >= 0 && divides; app--)
+        for (var app = _shares.Length - 1; app >= 0 && canAct; app--)
         {
             if (pinsApps && !isSplitting && (app == 0 || app == (int)p.HomeApp))
             {
@@ -379,23 +388,26 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
             }
         }
 
-        var leaves = isSplitting ? share * p.Divisible : share;
-        AddShare(i, from, -leaves);
+        var movedShare = isSplitting ? share * p.Divisible : share;
+        AddShare(i, from, -movedShare);
         if (isSplitting)
         {
-            Spread[i] += leaves;
+            Spread[i] += movedShare;
         }
         else
         {
-            AddShare(i, to, leaves);
+            AddShare(i, to, movedShare);
         }
 
         MovingApp[i] = Vec.Select(arrives, -1.0, MovingApp[i]);
     }
 
     /// <summary>Publishes the imbalance.</summary>
-    public void Publish(int i, in Extremes extremes, in Traffic traffic) =>
-        Imbalance[i] = ImbalanceMax[i] = ImbalanceOf(extremes, traffic);
+    public void Publish(int i, in Extremes extremes, in Traffic traffic)
+    {
+        Imbalance[i] = ComputeImbalance(extremes, traffic);
+        ImbalanceMax[i] = Imbalance[i];
+    }
 
     private static int SplitRows(ShardBalancerParameters p) => p.Assignment == Assignment.Split ? (int)p.Apps : 1;
 }

@@ -34,11 +34,15 @@ public sealed record WithdrawalParameters : PartParameters
 /// period, and is then paid on the parent chain.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Requests accumulate until the next state root. They then wait in 32 age cohorts, which do not age during a pause.
+/// Matured withdrawals are paid at the rate exitCapacity while the parent chain is up. The equations apply per tick of
+/// h years.
+/// </para>
 /// <code>
-/// requested   exitRate x value locked, accumulated until the next state root
-/// waiting     for the holding period, in 32 age cohorts that do not age during a pause
-/// matured     paid at exitCapacity while the parent chain is up
-/// lockedCost' = lockedCost + queue r h,   fast exit fee = (r + fraud) delay + margin
+/// requested          = value locked * (1 - exp(-exitRate * h))
+/// added capital cost = pending withdrawals * capitalCost * h
+/// fast exit fee rate = (capitalCost + annual probability of fraud) * withdrawal delay + fastExitMargin
 /// </code>
 /// <para>
 /// A wait shorter than a tick is rounded up to one tick. Withdrawals in one cohort mature evenly, so an individual one
@@ -139,7 +143,11 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     }
 
     /// <summary>Resets the tick's inflow and outflow.</summary>
-    public void Open(int i) => Entered[i] = Exited[i] = 0;
+    public void Open(int i)
+    {
+        Entered[i] = 0;
+        Exited[i] = 0;
+    }
 
     /// <summary>
     /// Processes deposits and withdrawals. State roots are posted at the given interval on paths where posting is
@@ -148,8 +156,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     public void Step(in Tick tick, int i, Mask chainUp, Mask postable, Vec interval, Mask held)
     {
         var requested = Tvl[i] * ExitShare(i);
-        var arrives = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
-        Tvl[i] += arrives - requested;
+        var deposited = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
+        Tvl[i] += deposited - requested;
         Requested[i] += requested;
         ExitQueue[i] += requested;
         FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
@@ -158,17 +166,17 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         var posts = chainUp & postable & (RootAge[i] >= interval);
         Waiting[0, i] += Vec.Where(posts, Requested[i]);
         Requested[i] = Vec.Where(!posts, Requested[i]);
-        var covered = Vec.Where(posts, interval * Vec.Floor(RootAge[i] * (1 / interval)));
-        RootAge[i] = Vec.Max(RootAge[i] - covered, 0);
+        var postedAge = Vec.Where(posts, interval * Vec.Floor(RootAge[i] * (1 / interval)));
+        RootAge[i] = Vec.Max(RootAge[i] - postedAge, 0);
 
         var paused = held | !chainUp;
-        Matured[i] += Age(i, Vec.Where(!paused, tick.Seconds));
+        Matured[i] += AgeCohorts(i, Vec.Where(!paused, tick.Seconds));
         var paid = Vec.Where(chainUp, Vec.Min(Matured[i], p.ExitCapacity * tick.Seconds));
         Matured[i] -= paid;
         ExitQueue[i] = Vec.Max(ExitQueue[i] - paid, 0);
-        Entered[i] += arrives;
+        Entered[i] += deposited;
         Exited[i] += paid;
-        Pause(i, paused, tick.Seconds);
+        TrackPause(i, paused, tick.Seconds);
     }
 
     /// <summary>Removes value from all balances in the rollup, pro rata.</summary>
@@ -206,7 +214,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     public void Publish(in Tick tick, int i, Vec wait)
     {
         LockedCost[i] += ExitQueue[i] * (p.CapitalCost * tick.Years);
-        WithdrawalDelay[i] = WithdrawalDelayMax[i] = wait + Matured[i] * (1 / p.ExitCapacity);
+        WithdrawalDelay[i] = wait + Matured[i] * (1 / p.ExitCapacity);
+        WithdrawalDelayMax[i] = WithdrawalDelay[i];
     }
 
     private Vec ExitShare(int i)
@@ -219,25 +228,25 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     }
 
     /// <summary>Ages the cohorts and returns the value that has waited long enough.</summary>
-    private Vec Age(int i, Vec passed)
+    private Vec AgeCohorts(int i, Vec seconds)
     {
-        var room = _cohortWidth - CohortAge[i];
-        var released = Waiting[_oldest, i] * Vec.Min(passed / room, 1);
+        var timeToShift = _cohortWidth - CohortAge[i];
+        var released = Waiting[_oldest, i] * Vec.Min(seconds / timeToShift, 1);
         Waiting[_oldest, i] -= released;
-        CohortAge[i] += passed;
-        var full = CohortAge[i] >= _cohortWidth;
-        if (full.Any)
+        CohortAge[i] += seconds;
+        var shifts = CohortAge[i] >= _cohortWidth;
+        if (shifts.Any)
         {
             for (var row = _oldest; row > 0; row--)
             {
-                Waiting[row, i] = Vec.Select(full, Waiting[row - 1, i], Waiting[row, i]);
+                Waiting[row, i] = Vec.Select(shifts, Waiting[row - 1, i], Waiting[row, i]);
             }
 
-            Waiting[0, i] = Vec.Where(!full, Waiting[0, i]);
-            CohortAge[i] -= Vec.Where(full, _cohortWidth);
-            var more = Vec.Where(full, Waiting[_oldest, i] * (CohortAge[i] / _cohortWidth));
-            Waiting[_oldest, i] -= more;
-            released += more;
+            Waiting[0, i] = Vec.Where(!shifts, Waiting[0, i]);
+            CohortAge[i] -= Vec.Where(shifts, _cohortWidth);
+            var releasedFromNext = Vec.Where(shifts, Waiting[_oldest, i] * (CohortAge[i] / _cohortWidth));
+            Waiting[_oldest, i] -= releasedFromNext;
+            released += releasedFromNext;
         }
 
         return released;
@@ -247,7 +256,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// Tracks how long pending withdrawals have been paused. The total resets after a full holding period without a
     /// pause.
     /// </summary>
-    private void Pause(int i, Mask paused, double seconds)
+    private void TrackPause(int i, Mask paused, double seconds)
     {
         TimeSincePause[i] = Vec.Where(!paused, TimeSincePause[i] + seconds);
         Paused[i] = Vec.Where(TimeSincePause[i] < hold, Paused[i] + Vec.Where(paused, seconds));

@@ -11,7 +11,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
     /// <summary>
     /// Number of moves that the honest party must get included to refute a claim: 37 of the 73 levels in the OP Stack,
-    /// 72 in BoLD.
+    /// and 72 in BoLD, Arbitrum's dispute protocol.
     /// </summary>
     [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Moves { get; init; } = new(37);
 
@@ -101,11 +101,11 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
-        const double Block = 12;
-        if (Window < Moves * Block)
+        const double BlockSeconds = 12;
+        if (Window < Moves * BlockSeconds)
         {
             yield return ("window", $"window is {Window.Value:0.##} s, but {Moves.Value} moves take at least "
-                + $"{Moves * Block:0} s at one block each; increase window or reduce moves");
+                + $"{Moves * BlockSeconds:0} s at one block each; increase window or reduce moves");
         }
     }
 }
@@ -115,19 +115,27 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 /// Griefers can also challenge honest claims.
 /// </summary>
 /// <remarks>
-/// <para>W is the window, k the number of moves and V the value claimed.</para>
+/// <para>
+/// W is the window, V the value claimed and r the cost of capital. There are n watchers, each online for a share a of
+/// the time. P is the probability that a fraudulent claim succeeds without censorship.
+/// </para>
 /// <code>
-/// fraud       hazard fraudRate / (1 + (c / (p V))^rationality): c = (1 - p) bond + r bond W,
-///             p = 1 - watched (1 - exp(-n a W / detectionTime)) (1 - disputeErrorProbability),
-///             watched = (1 - commonCause) (1 - (1 - a)^n) for n watchers, each online a share a of the time
-/// dispute     Simulated block by block while a fraudulent claim is open. The honest clock starts at W and runs
-///             only during the honest turn. Once a watcher has detected the claim, its move is included with
-///             probability inclusion (1 - censorship) per block. In the censored regime this is multiplied by
-///             censoredInclusion. That regime starts with probability censorshipOnset per block and ends with
-///             probability censorshipEnd. After each move the claimant takes stallTime, and the honest clock is
-///             raised to at least clockExtension.
-/// outcome     After k moves the claim is refuted and its bond is slashed. If the clock runs out, it is accepted.
+/// watched    = (1 - commonCause) * (1 - (1 - a)^n)
+/// P          = 1 - watched * (1 - exp(-n * a * W / detectionTime)) * (1 - disputeErrorProbability)
+/// cost       = (1 - P) * bond + r * bond * W
+/// claim rate = fraudRate / (1 + (cost / (P * V))^rationality)
 /// </code>
+/// <para>
+/// A dispute is simulated block by block, and is timed like a chess game. The honest party's clock starts at W and runs
+/// only during its turn. Once a watcher has detected the claim, each block includes the honest move with the chain's
+/// inclusion probability, less the share that attackers censor. After each move the claimant takes stallTime, and the
+/// honest clock is raised to at least clockExtension. After the required number of moves, the claim is refuted and its
+/// bond is slashed. If the clock runs out first, the claim is accepted.
+/// </para>
+/// <para>
+/// Builders also censor at random. Such a period starts with probability censorshipOnset per block and ends with
+/// probability censorshipEnd. It multiplies the inclusion probability by censoredInclusion.
+/// </para>
 /// <para>
 /// At most one fraudulent claim and one griefing challenge are open at a time. A claim submitted while another is open
 /// is ignored. All clocks stop while the chain is halted.
@@ -252,9 +260,11 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     }
 
     /// <summary>Returns the share of potential attackers who would make a fraudulent claim.</summary>
-    public Vec AttackerShare(Vec total, Vec forgeryCost) =>
-        LogitAttackChoice.Share(
-            _fraudCost + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
+    public Vec AttackerShare(Vec total, Vec forgeryCost)
+    {
+        var expectedGain = EstimatedFraudProbability * p.ClaimShare * total;
+        return LogitAttackChoice.Share(_fraudCost + forgeryCost, expectedGain, p.Rationality);
+    }
 
     /// <summary>Opens a fraudulent claim, either at random or because an attacker has submitted one.</summary>
     /// <param name="tick">The current tick.</param>
@@ -264,16 +274,17 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <param name="forgeryCost">Cost of forging a proof, or 0 if no proof is required.</param>
     public void Open(in Tick tick, int i, Vec uniform, Vec total, Vec forgeryCost)
     {
-        BondsIn[i] = BondsOut[i] = 0;
+        BondsIn[i] = 0;
+        BondsOut[i] = 0;
         Claimable[i] = total;
-        var free = !ClaimIsLive[i];
-        var attacked = free & (FraudClaim[i] > forgeryCost);
-        var spontaneous = free & !attacked & (uniform < _fraudProbability);
+        var hasNoClaim = !ClaimIsLive[i];
+        var attacked = hasNoClaim & (FraudClaim[i] > forgeryCost);
+        var spontaneous = hasNoClaim & !attacked & (uniform < _fraudProbability);
         if (spontaneous.Any)
         {
-            spontaneous &= LogitAttackChoice.Attacks(
-                tick.Uniform(2, i), _fraudCost
-                    + forgeryCost, EstimatedFraudProbability * p.ClaimShare * total, p.Rationality);
+            var cost = _fraudCost + forgeryCost;
+            var expectedGain = EstimatedFraudProbability * p.ClaimShare * total;
+            spontaneous &= LogitAttackChoice.Attacks(tick.Uniform(2, i), cost, expectedGain, p.Rationality);
         }
 
         var starts = attacked | spontaneous;
@@ -288,14 +299,14 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     private void StartClaim(in Tick tick, int i, Mask starts, Vec value)
     {
-        var first = tick.Words(3, i);
-        var second = tick.Words(4, i);
-        var third = tick.Words(5, i);
-        var online = Counts.Binomial(p.Watchers, p.Availability, first.Uniform0);
-        online = Vec.Where(!(first.Uniform1 < p.CommonCause), online);
-        var seen = -LaneMath.Log(second.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
-        var wait = Vec.Select(online > 0, Vec.Min(seen, Never), Never);
-        var isCensored = third.Uniform0 < _censoredShare;
+        var watcherDraws = tick.Words(3, i);
+        var outcomeDraws = tick.Words(4, i);
+        var censorshipDraws = tick.Words(5, i);
+        var online = Counts.Binomial(p.Watchers, p.Availability, watcherDraws.Uniform0);
+        online = Vec.Where(!(watcherDraws.Uniform1 < p.CommonCause), online);
+        var detectionTime = -LaneMath.Log(outcomeDraws.Uniform0) * p.DetectionTime / Vec.Max(online, 1);
+        var wait = Vec.Select(online > 0, Vec.Min(detectionTime, Never), Never);
+        var isCensored = censorshipDraws.Uniform0 < _censoredShare;
         ClaimIsLive[i] |= starts;
         Claim[i] = Vec.Select(starts, value, Claim[i]);
         Clock[i] = Vec.Select(starts, p.Window, Clock[i]);
@@ -303,7 +314,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         MovesLeft[i] = Vec.Select(starts, p.Moves, MovesLeft[i]);
         TimeToReply[i] = Vec.Where(!starts, TimeToReply[i]);
         IsCensored[i] = Mask.Select(starts, isCensored, IsCensored[i]);
-        HasDisputeError[i] = Mask.Select(starts, second.Uniform1 < p.DisputeErrorProbability, HasDisputeError[i]);
+        HasDisputeError[i] = Mask.Select(starts, outcomeDraws.Uniform1 < p.DisputeErrorProbability, HasDisputeError[i]);
         BondsIn[i] += Vec.Where(starts, p.Bond);
     }
 
@@ -317,20 +328,20 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             return ClaimIsLive[i];
         }
 
-        var time = Clock[i];
+        var clock = Clock[i];
         var timeToDetection = TimeToDetection[i];
         var movesLeft = MovesLeft[i];
-        var replying = TimeToReply[i];
+        var timeToReply = TimeToReply[i];
         var censored = IsCensored[i];
         var stall = Math.Min(p.StallTime, p.Window / p.Moves);
         var extension = Math.Min(p.ClockExtension, p.Window);
         var blocks = Vec.Max(Vec.Floor(Vec.Where(up, ParentBlocks[i]) + 0.5), 0);
         var rounds = Vec.Max(blocks, 1);
-        var slot = Vec.Where(up, tick.Seconds / rounds);
-        var tolerance = slot * RoundingTolerance;
-        var openInclusion = ParentInclusion[i] * (1 - Vec.Clamp(Censorship[i], 0, 1));
-        openInclusion = Vec.Where(blocks > 0, openInclusion);
-        var censoredInclusion = openInclusion * p.CensoredInclusion;
+        var blockTime = Vec.Where(up, tick.Seconds / rounds);
+        var tolerance = blockTime * RoundingTolerance;
+        var normalInclusion = ParentInclusion[i] * (1 - Vec.Clamp(Censorship[i], 0, 1));
+        normalInclusion = Vec.Where(blocks > 0, normalInclusion);
+        var censoredInclusion = normalInclusion * p.CensoredInclusion;
         var live = ClaimIsLive[i];
         Mask refuted = false;
         Mask expired = false;
@@ -343,30 +354,30 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             }
 
             var draw = tick.Words(FirstBlockDraw + block, i);
-            var waits = active & (replying > tolerance);
-            var isHonestTurn = active & !waits;
-            replying = Vec.Select(waits, Vec.Max(replying - slot, 0), replying);
-            timeToDetection -= Vec.Where(isHonestTurn, slot);
-            time -= Vec.Where(isHonestTurn, slot);
-            var inclusion = Vec.Select(censored, censoredInclusion, openInclusion);
+            var isClaimantTurn = active & (timeToReply > tolerance);
+            var isHonestTurn = active & !isClaimantTurn;
+            timeToReply = Vec.Select(isClaimantTurn, Vec.Max(timeToReply - blockTime, 0), timeToReply);
+            timeToDetection -= Vec.Where(isHonestTurn, blockTime);
+            clock -= Vec.Where(isHonestTurn, blockTime);
+            var inclusion = Vec.Select(censored, censoredInclusion, normalInclusion);
             var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
             movesLeft -= included.ToIndicator();
             var won = included & (movesLeft <= 0);
             var continues = included & !won;
-            replying = Vec.Select(continues, stall, replying);
-            time = Vec.Select(continues, Vec.Max(time, extension), time);
-            var lost = isHonestTurn & !won & (time <= tolerance);
-            var switches = Vec.Select(censored, p.CensorshipEnd, p.CensorshipOnset);
-            censored ^= active & (draw.Uniform1 < switches);
+            timeToReply = Vec.Select(continues, stall, timeToReply);
+            clock = Vec.Select(continues, Vec.Max(clock, extension), clock);
+            var lost = isHonestTurn & !won & (clock <= tolerance);
+            var switchProbability = Vec.Select(censored, p.CensorshipEnd, p.CensorshipOnset);
+            censored ^= active & (draw.Uniform1 < switchProbability);
             refuted |= won;
             expired |= lost;
             live &= !(won | lost);
         }
 
-        Clock[i] = time;
+        Clock[i] = clock;
         TimeToDetection[i] = timeToDetection;
         MovesLeft[i] = movesLeft;
-        TimeToReply[i] = replying;
+        TimeToReply[i] = timeToReply;
         IsCensored[i] = censored;
         return Settle(i, refuted, expired);
     }
@@ -376,17 +387,17 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var challenged = ClaimIsLive[i] & (MovesLeft[i] < p.Moves) & !IsDisputed[i];
         BondsIn[i] += Vec.Where(challenged, p.ChallengeBond);
         IsDisputed[i] |= challenged;
-        var ends = refuted | expired;
-        if (!ends.Any)
+        var isOver = refuted | expired;
+        if (!isOver.Any)
         {
-            return ends;
+            return isOver;
         }
 
         var accepted = expired | (refuted & HasDisputeError[i]);
-        Slashed[i] += Vec.Where(ends & !accepted, p.Bond);
-        BondsOut[i] += Vec.Where(ends, p.Bond + IsDisputed[i].ToIndicator() * p.ChallengeBond);
-        ClaimIsLive[i] &= !ends;
-        IsDisputed[i] &= !ends;
+        Slashed[i] += Vec.Where(isOver & !accepted, p.Bond);
+        BondsOut[i] += Vec.Where(isOver, p.Bond + IsDisputed[i].ToIndicator() * p.ChallengeBond);
+        ClaimIsLive[i] &= !isOver;
+        IsDisputed[i] &= !isOver;
         return accepted;
     }
 
@@ -398,13 +409,13 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var open = IsGriefed[i];
         var starts = !open & (uniform < _griefProbability) & (GriefBurn[i] + p.ChallengeBond <= p.GriefBudget);
         open |= starts;
-        var rest = Vec.Select(starts, _griefTime, GriefTimeRemaining[i] - Vec.Where(open, running));
-        var ends = open & !starts & (rest <= 0);
+        var timeLeft = Vec.Select(starts, _griefTime, GriefTimeRemaining[i] - Vec.Where(open, running));
+        var isOver = open & !starts & (timeLeft <= 0);
         BondsIn[i] += Vec.Where(starts, p.ChallengeBond);
-        BondsOut[i] += Vec.Where(ends, p.ChallengeBond);
-        GriefBurn[i] += Vec.Where(ends, p.ChallengeBond);
-        IsGriefed[i] = open & !ends;
-        GriefTimeRemaining[i] = Vec.Where(open & !ends, rest);
+        BondsOut[i] += Vec.Where(isOver, p.ChallengeBond);
+        GriefBurn[i] += Vec.Where(isOver, p.ChallengeBond);
+        IsGriefed[i] = open & !isOver;
+        GriefTimeRemaining[i] = Vec.Where(open & !isOver, timeLeft);
     }
 
     /// <summary>Publishes the locked bonds and the number of open disputes.</summary>
@@ -427,8 +438,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     private static double ComputeFraudProbability(DisputesParameters p)
     {
         var watched = (1 - p.CommonCause) * (1 - LaneMath.Pow(1 - p.Availability, p.Watchers));
-        var unseen = p.DetectionTime > 0
-            ? LaneMath.Exp(-(p.Watchers * p.Availability) * (1 / p.DetectionTime) * p.Window) : 0;
-        return 1 - watched * (1 - unseen) * (1 - p.DisputeErrorProbability);
+        var undetected = p.DetectionTime > 0
+            ? LaneMath.Exp(-(p.Watchers * p.Availability) * (1 / p.DetectionTime) * p.Window)
+            : 0;
+        return 1 - watched * (1 - undetected) * (1 - p.DisputeErrorProbability);
     }
 }

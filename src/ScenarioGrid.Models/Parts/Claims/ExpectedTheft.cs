@@ -6,11 +6,13 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// </summary>
 /// <remarks>
 /// <code>
-/// expected = untaken (stolen + value (1 - exp(-rate h))),     untaken' = untaken exp(-rate h)
+/// expected loss = survival * (stolen + value * (1 - exp(-rate * h)))
+/// next survival = survival * exp(-rate * h)
 /// </code>
 /// <para>
-/// Here stolen is the amount that the path lost in the tick, and value is the amount left afterwards. The total never
-/// exceeds the original value, however many attacks occur.
+/// Here h is the tick length, and survival is the probability that no random attack has taken the value yet. The path
+/// lost the amount stolen in the tick, and value is the amount left afterwards. The total never exceeds the original
+/// value, however many attacks occur.
 /// </para>
 /// </remarks>
 public sealed class ExpectedTheft : Part

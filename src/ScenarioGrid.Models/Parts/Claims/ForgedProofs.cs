@@ -27,12 +27,13 @@ public sealed record ForgeryParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// attempts    at most fraudulentBlockRate a year, made if forging a proof costs less than fraudProbability x claimShare x value
-/// fraudProbability   = o + (1 - o) exp(-D / m)                 1 without a council
-/// freeze      blocks all withdrawals until an upgrade has made forgery unprofitable
+/// fraudProbability = o + (1 - o) * exp(-D / m)                 1 without a council
+/// expected gain    = fraudProbability * claimShare * value at risk
+/// attempt rate     = fraudulentBlockRate / (1 + (cost of a forgery / expected gain)^rationality)
 /// </code>
 /// <para>
-/// D is the execution delay, m the council's mean reaction time and o the probability that it misses the block.
+/// D is the execution delay, m the council's mean reaction time and o the probability that it misses the block. A
+/// freeze blocks all withdrawals until an upgrade has made forgery unprofitable.
 /// </para>
 /// </remarks>
 public sealed class ForgedProofs(ForgeryParameters p) : Part
@@ -80,8 +81,8 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
 
         // Without a prover there is nothing to forge.
         var hasProver = RollupTrustAssumptions.ProvingTime[i] > 0;
-        var attackerShare = Vec.Where(hasProver,
-            LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], expectedGain, p.Rationality));
+        var forgeryCost = RollupTrustAssumptions.DeployedForgeryCost[i];
+        var attackerShare = Vec.Where(hasProver, LogitAttackChoice.Share(forgeryCost, expectedGain, p.Rationality));
         RollupTrustAssumptions.Publish(
             tick, i, value, p.FraudulentBlockRate, attackerShare, FraudProbability[i] * p.ClaimShare, others);
 
@@ -91,10 +92,10 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
         var starts = !frozen & !FraudulentBlock.IsPending[i] & (uniform < _attemptProbability * attackerShare);
         if (starts.Any)
         {
-            FraudulentBlock.Begin(
-                i, starts, p.ExecutionDelay, RollupTrustAssumptions.Reaction[i],
-                RollupTrustAssumptions.CouncilMissProbability[i],
-                tick.Uniform(DelayDraw, i));
+            var reactionTime = RollupTrustAssumptions.Reaction[i];
+            var missProbability = RollupTrustAssumptions.CouncilMissProbability[i];
+            var draw = tick.Uniform(DelayDraw, i);
+            FraudulentBlock.Begin(i, starts, p.ExecutionDelay, reactionTime, missProbability, draw);
         }
 
         return succeeds;

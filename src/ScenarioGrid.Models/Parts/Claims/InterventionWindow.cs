@@ -3,8 +3,7 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// <summary>A harmful action that takes effect after a delay, unless it is detected and stopped first.</summary>
 /// <remarks>
 /// <code>
-/// P(takes effect) = o + (1 - o) exp(-delay / m)
-/// o = probability that the action is missed,   m = mean time to stop an action that is not missed
+/// Pr(takes effect) = missProbability + (1 - missProbability) * exp(-delay / meanReactionTime)
 /// </code>
 /// <para>
 /// Only one action is pending at a time. The result does not depend on the tick length, because the earlier of the two
@@ -34,10 +33,11 @@ public sealed class InterventionWindow : Part
     {
         IsPending[i] |= starts;
         TimeRemaining[i] = Vec.Select(starts, delay, TimeRemaining[i]);
-        var tail = Vec.Max(uniform - missProbability, 1e-300) / Vec.Max(1 - missProbability, 1e-300);
-        var time = -meanReactionTime * LaneMath.Log(tail);
-        TimeToIntervention[i] = Vec.Select(
-            starts, Vec.Select(uniform > missProbability, time, Never), TimeToIntervention[i]);
+
+        // A draw up to missProbability means a miss. Higher draws are rescaled to give an exponential reaction time.
+        var rescaled = Vec.Max(uniform - missProbability, 1e-300) / Vec.Max(1 - missProbability, 1e-300);
+        var reactionTime = Vec.Select(uniform > missProbability, -meanReactionTime * LaneMath.Log(rescaled), Never);
+        TimeToIntervention[i] = Vec.Select(starts, reactionTime, TimeToIntervention[i]);
     }
 
     /// <summary>

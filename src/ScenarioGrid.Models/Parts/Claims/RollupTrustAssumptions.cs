@@ -7,16 +7,17 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// </summary>
 /// <remarks>
 /// <code>
-/// forgery = cost of forging a proof. A fall applies at once, a rise only after the fixed verifier is deployed.
-/// used    = breaks (1 - exp(-a (repair + upgrade delay)))
-/// claims  = used a / (used + a) + a / (1 + (cost / gain)^rationality)
-/// loss    = value (1 - exp(-h (claims x share taken + hostile upgrades)))
-///           + losses to the scenario's attacks and shocks, which the component that owns this part adds
+/// exploited breaks = breaks * (1 - exp(-a * (repair time + upgrade delay)))
+/// claims           = exploited breaks * a / (exploited breaks + a) + a / (1 + (forgery cost / gain)^rationality)
+/// expected loss    = value * (1 - exp(-h * (claims * share taken per claim + hostile upgrades per year)))
+///                    + losses to the scenario's attacks and shocks, which the owning component adds
 /// </code>
 /// <para>
-/// Here a is the rate of fraudulent claims when they are clearly profitable. The first term of claims covers future
-/// breaks of the proof system, and the second covers forgery at today's cost. A break that occurs at random on a path
-/// counts only in the first term, so the expected loss is the long-run value.
+/// Here h is the tick length in years, and a is the rate of fraudulent claims when they are clearly profitable. A break
+/// is a flaw in the proof system that makes forgery free. A fall in the forgery cost applies at once, and a rise only
+/// after the fixed verifier is deployed. The first term of claims covers future breaks, and the second covers forgery
+/// at today's cost. A break that occurs at random on a path counts only in the first term, so the expected loss is the
+/// long-run value.
 /// </para>
 /// <para>Without a prover no proofs are required. Without a council there are no freezes or upgrades.</para>
 /// </remarks>
@@ -47,8 +48,8 @@ public sealed class RollupTrustAssumptions : Part
     public Lane<Second> Reaction { get; } = Lane.Input<Second>("council.reaction", fallback: InterventionWindow.Never);
 
     /// <summary>Probability that the council misses an incident.</summary>
-    public Lane<Fraction> CouncilMissProbability { get; } = Lane.Input<Fraction>(
-        "council.missProbability", fallback: 1);
+    public Lane<Fraction> CouncilMissProbability { get; } =
+        Lane.Input<Fraction>("council.missProbability", fallback: 1);
 
     /// <summary>Successful hostile upgrades per year.</summary>
     public Lane<PerYear> CaptureRate { get; } = Lane.Input<PerYear>("council.captureRate", fallback: 0);
@@ -97,7 +98,10 @@ public sealed class RollupTrustAssumptions : Part
         return Captures[i] > 0;
     }
 
-    /// <summary>Returns the paths on which an attack's hostile upgrade took effect, which no rate counts.</summary>
+    /// <summary>
+    /// Returns the paths on which an attack of the scenario made a hostile upgrade take effect. Such upgrades are not
+    /// part of <see cref="CaptureRate"/>.
+    /// </summary>
     public Mask IsCapturedByAttack(int i) => IsAttackCapture[i];
 
     /// <summary>Returns the probability that the council does not freeze a fraudulent claim within the delay.</summary>
@@ -117,10 +121,10 @@ public sealed class RollupTrustAssumptions : Part
         Secured[i] = value;
         ProofCost[i] = ProvingCost[i] * OrderFill.Share(Work[i], ProverLoad[i]);
         var exposedYears = (RepairTime[i] + UpgradeWait[i]) * (1 / Tick.SecondsPerYear);
-        var isCounted = (ProvingTime[i] > 0) & (DeployedForgeryCost[i] <= 0);
+        var isBroken = (ProvingTime[i] > 0) & (DeployedForgeryCost[i] <= 0);
         var exploitedBreaks = (Breaks[i] > 0).Any ? -Breaks[i] * LaneMath.Expm1(-rate * exposedYears) : 0;
         var claimsFromBreaks = exploitedBreaks * rate / Vec.Max(exploitedBreaks + rate, 1e-300);
-        var claims = Vec.Where(!isCounted, rate * tempted) + claimsFromBreaks;
+        var claims = Vec.Where(!isBroken, rate * tempted) + claimsFromBreaks;
         ExpectedLoss[i] = -LaneMath.Expm1((claims * taken + CaptureRate[i] + others) * -tick.Years) * value;
     }
 }

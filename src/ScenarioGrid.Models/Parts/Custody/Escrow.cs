@@ -28,7 +28,8 @@ public sealed record EscrowParameters : PartParameters
     [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
     /// <summary>
-    /// Share of outgoing value in transfers large enough for the governor to hold them for 24 h (unverified).
+    /// Share of outgoing value in transfers so large that the daily limiter (governor) holds them for 24 h
+    /// (unverified).
     /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
 
@@ -67,27 +68,33 @@ public sealed record EscrowParameters : PartParameters
 /// between them. It is independent of how the bridge verifies transfers.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Deposits and withdrawal requests arrive in Poisson numbers. Requests are capped at the minted value that is not yet
+/// requested. Claims minted for deposits that a reorg removes after confirmation are still paid. Until a theft is
+/// detected, the known backing is that from before the theft.
+/// </para>
 /// <code>
-/// transfers   Poisson counts in and out. Withdrawals are capped at the minted value not yet requested.
-///             Paid out: min(queue, limiter, V) while the bridge is up. Large transfers are held for 24 h.
-/// reorg loss  Claims minted for deposits that a reorg removes after confirmation are still paid out of V.
-/// backing     V / minted. Until a theft is detected, the public sees the backing from before the theft.
-/// run         Demand is outflow (1 + race (1 - known backing - cover)) and is paid at par, so each dollar
-///             withdrawn lowers the backing by (1 - backing)/minted.
-///             With pro rata loss allocation a dollar is paid at the known backing, and there is no run.
-/// loop gain   race outflow delay (1 - backing)/minted
+/// paid        = min(queue, allowance of the outflow limits, V)         while the bridge is up
+/// backing     = V / minted
+/// requests    = outflow * (1 + runMultiplier * (1 - known backing - insured share))
+/// runLoopGain = runMultiplier * outflow * transfer delay * (1 - backing) / minted
 /// </code>
 /// <para>
+/// In a run, requests are paid at par, so each dollar withdrawn lowers the backing by (1 - backing) / minted. With pro
+/// rata loss allocation, a dollar is paid at the known backing, and there is no run.
+/// </para>
+/// <para>
 /// V is the value locked. Locked and minted value are the same asset, so its price moves both. Requested transfers keep
-/// their dollar value. The governor's 24-hour window advances in whole hours, rounded so that the limit is stricter.
+/// their dollar value. The governor is a limit per 24 hours that also holds large transfers for 24 hours. Its window
+/// advances in whole hours, rounded so that the limit is stricter.
 /// </para>
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
 public sealed class Escrow(EscrowParameters p) : Part
 {
     // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.
-    private readonly double _runMultiplier = p.LossAllocation == LossAllocation.FirstComeFirstServed
-        ? p.RunMultiplier : 0;
+    private readonly double _runMultiplier =
+        p.LossAllocation == LossAllocation.FirstComeFirstServed ? p.RunMultiplier : 0;
 
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
@@ -198,7 +205,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Sets the initial locked and minted value.</summary>
     public void Start(int i)
     {
-        Locked[i] = Minted[i] = p.Tvl;
+        Locked[i] = p.Tvl;
+        Minted[i] = p.Tvl;
         PreviousPrice[i] = Price[i];
     }
 
@@ -280,8 +288,8 @@ public sealed class Escrow(EscrowParameters p) : Part
         IsPaused[i] = isPaused;
         Downtime[i] = Vec.Where(!up, tick.Seconds);
         var arrivals = tick.Words(draw, i);
-        var mean = p.Inflow * tick.Seconds / p.TransferSize;
-        var arrived = Vec.Where(up, Counts.Poisson(mean, arrivals.Uniform0) * p.TransferSize);
+        var expectedDeposits = p.Inflow * tick.Seconds / p.TransferSize;
+        var arrived = Vec.Where(up, Counts.Poisson(expectedDeposits, arrivals.Uniform0) * p.TransferSize);
         Locked[i] += arrived;
         Minted[i] += arrived;
         Entered[i] += arrived;
@@ -309,9 +317,10 @@ public sealed class Escrow(EscrowParameters p) : Part
         InsuranceCover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
         Held[i] = Large.Sum[i];
         Queue[i] = AwaitingLimiter[i] + Ready[i] + Held[i];
-        var perDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
-        var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * perDollar, PauseRemaining[i]);
-        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
+        var secondsPerDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
+        var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * secondsPerDollar, PauseRemaining[i]);
+        Delay[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
+        DelayMax[i] = Delay[i];
         RunLoopGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
         LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
         RunningCost[i] = Hosting.Pay(i);
@@ -320,10 +329,10 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     private void Revalue(int i)
     {
-        var gain = Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1;
-        var change = Locked[i] * gain;
+        var priceReturn = Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1;
+        var change = Locked[i] * priceReturn;
         Locked[i] += change;
-        Minted[i] += Minted[i] * gain;
+        Minted[i] += Minted[i] * priceReturn;
         Entered[i] += change;
         PreviousPrice[i] = Price[i];
     }
@@ -350,16 +359,18 @@ public sealed class Escrow(EscrowParameters p) : Part
     private void Pay(int i, Mask up)
     {
         var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
-        var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], Vec.Min(Locked[i] / payoutRatio, Minted[i])));
-        var first = Vec.Min(Ready[i], available);
-        var second = Vec.Min(Vec.Min(AwaitingLimiter[i], available - first), OutflowLimit.DailyAllowance(i));
-        var paid = first + second;
-        Ready[i] -= first;
-        AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - second, 0);
+        var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
+        var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], payable));
+        var paidAfterHold = Vec.Min(Ready[i], available);
+        var paidWithinLimit = Vec.Min(
+            Vec.Min(AwaitingLimiter[i], available - paidAfterHold), OutflowLimit.DailyAllowance(i));
+        var paid = paidAfterHold + paidWithinLimit;
+        Ready[i] -= paidAfterHold;
+        AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - paidWithinLimit, 0);
         Locked[i] = Vec.Max(Locked[i] - paid * payoutRatio, 0);
         Minted[i] = Vec.Max(Minted[i] - paid, 0);
         Outgoing[i] += paid * payoutRatio;
-        OutflowLimit.RecordOutflow(i, second);
+        OutflowLimit.RecordOutflow(i, paidWithinLimit);
         OutflowLimit.Take(i, paid);
     }
 }

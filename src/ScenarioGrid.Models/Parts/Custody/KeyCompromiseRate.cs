@@ -13,13 +13,19 @@ internal static class KeyCompromiseRate
 
     /// <summary>Computes the long-run annual rate at which an attacker obtains enough keys to sign.</summary>
     /// <remarks>
+    /// <para>
+    /// An organisation holds h keys, is breached at the rate b and rotates its keys at the rate r. A breach compromises
+    /// one key, and each further key with probability c. The long-run probability that j of its keys are compromised is
+    /// share(j), and T(i, j) is the probability that a breach raises that number from i to j. P(s) is the probability
+    /// that s keys of the other organisations are compromised.
+    /// </para>
     /// <code>
-    /// share(0)  = renewal / (breach + renewal)                   for an organisation with h keys, j of them lost
-    /// share(j)  = breach sum over i below j of share(i) take(i, j) / (renewal + breach [j below h])
-    /// take(i,j) = C(h-i-1, j-i-1) c^(j-i-1) (1-c)^(h-j)          each further key is lost with probability c
-    /// crossings = breach sum over organisations, i, j and keys s lost elsewhere of
-    ///             P(s) share(i) take(i, j), where s + i is below the threshold and s + j is not
-    /// rate      = common + crossings / P(all keys lost are fewer than the threshold)
+    /// T(i, j)   = choose(h - i - 1, j - i - 1) * c^(j - i - 1) * (1 - c)^(h - j)
+    /// share(0)  = r / (b + r)
+    /// share(j)  = b * (sum over i below j of share(i) * T(i, j)) / (r + b)        divided by r alone for j = h
+    /// crossings = b * sum over organisations, s, i and j of P(s) * share(i) * T(i, j)
+    ///             where s + i is below the threshold and s + j is not
+    /// rate      = commonCause + crossings / Pr(fewer keys are compromised than the threshold)
     /// </code>
     /// <para>
     /// The division excludes the time during which the attacker holds enough keys, because that state ends quickly with
@@ -29,31 +35,36 @@ internal static class KeyCompromiseRate
     /// </remarks>
     public static double TheftsPerYear(KeyParameters p)
     {
-        var renewal = Math.Max(p.KeyRotation, MinRotation);
-        var held = Enumerable.Range(0, p.Organisations).Select(o => (int)p.HeldBy(o)).Where(h => h > 0).ToArray();
-        var lost = held.Distinct().ToDictionary(h => h, h => CompromisedKeyDistribution(h, renewal, p));
+        var rotationRate = Math.Max(p.KeyRotation, MinRotation);
+        var keyCounts = Enumerable.Range(0, p.Organisations)
+            .Select(organisation => (int)p.HeldBy(organisation))
+            .Where(keys => keys > 0)
+            .ToArray();
+        var distributions = keyCounts
+            .Distinct()
+            .ToDictionary(keys => keys, keys => CompromisedKeyDistribution(keys, rotationRate, p));
         var rate = 0.0;
-        var all = held.Aggregate(new[] { 1.0 }, (sum, h) => Convolve(sum, lost[h]));
-        foreach (var (keys, count) in held.CountBy(h => h))
+        var overall = keyCounts.Aggregate(new[] { 1.0 }, (sum, keys) => Convolve(sum, distributions[keys]));
+        foreach (var (ownKeys, organisations) in keyCounts.CountBy(keys => keys))
         {
-            var others = held.ToList();
-            others.Remove(keys);
-            var elsewhere = others.Aggregate(new[] { 1.0 }, (sum, h) => Convolve(sum, lost[h]));
-            rate += count * p.KeyCompromise * Crossings(elsewhere, lost[keys], p);
+            var others = keyCounts.ToList();
+            others.Remove(ownKeys);
+            var elsewhere = others.Aggregate(new[] { 1.0 }, (sum, keys) => Convolve(sum, distributions[keys]));
+            rate += organisations * p.KeyCompromise * Crossings(elsewhere, distributions[ownKeys], p);
         }
 
-        return p.CommonCause + rate / all.Take((int)p.Threshold).Sum();
+        return p.CommonCause + rate / overall.Take((int)p.Threshold).Sum();
     }
 
     /// <summary>Returns the stationary distribution of the number of compromised keys in one organisation.</summary>
-    private static double[] CompromisedKeyDistribution(int held, double renewal, KeyParameters p)
+    private static double[] CompromisedKeyDistribution(int held, double rotationRate, KeyParameters p)
     {
         var share = new double[held + 1];
-        share[0] = renewal / (p.KeyCompromise + renewal);
+        share[0] = rotationRate / (p.KeyCompromise + rotationRate);
         for (var j = 1; j <= held; j++)
         {
-            var gain = Enumerable.Range(0, j).Sum(i => share[i] * TransitionProbability(held, i, j, p.Correlation));
-            share[j] = p.KeyCompromise * gain / (renewal + (j < held ? p.KeyCompromise : 0));
+            var inflow = Enumerable.Range(0, j).Sum(i => share[i] * TransitionProbability(held, i, j, p.Correlation));
+            share[j] = p.KeyCompromise * inflow / (rotationRate + (j < held ? p.KeyCompromise : 0));
         }
 
         return share;
@@ -63,11 +74,15 @@ internal static class KeyCompromiseRate
     private static double TransitionProbability(int held, int i, int j, double correlation)
     {
         var others = held - i - 1;
-        var more = j - i - 1;
-        return BinomialTail.AtLeast(others, more, correlation)
-            - (more < others ? BinomialTail.AtLeast(others, more + 1, correlation) : 0);
+        var furtherKeys = j - i - 1;
+        return BinomialTail.AtLeast(others, furtherKeys, correlation)
+            - (furtherKeys < others ? BinomialTail.AtLeast(others, furtherKeys + 1, correlation) : 0);
     }
 
+    /// <summary>
+    /// Returns the probability that a breach of one organisation takes the total of compromised keys from below the
+    /// threshold to at least the threshold.
+    /// </summary>
     private static double Crossings(double[] elsewhere, double[] own, KeyParameters p)
     {
         var held = own.Length - 1;

@@ -158,26 +158,27 @@ public sealed class KeyHolders(KeyParameters p) : Part
     public void Step(in Tick tick, int i)
     {
         KeyCost[i] = p.Organisations * p.KeyRotation * p.RenewalCost * tick.Years;
-        var breach = p.KeyCompromise + Vec.Max(CompromiseRate[i], 0);
-        Vec left = tick.Years;
+        var breachRate = p.KeyCompromise + Vec.Max(CompromiseRate[i], 0);
+        Vec remainingYears = tick.Years;
         for (var draw = FirstDraw; draw < FirstDraw + 2 * HazardClock.MaxEvents; draw += 2)
         {
-            var attacks = IntactOrganisations[i] * breach;
-            var renewals = Breached[i] * p.KeyRotation;
-            var hazard = attacks + renewals + p.CommonCause;
-            var fires = KeyClock.NextEvent(tick, i, draw, hazard, ref left, out var eventDraw);
+            var breachHazard = IntactOrganisations[i] * breachRate;
+            var rotationHazard = Breached[i] * p.KeyRotation;
+            var hazard = breachHazard + rotationHazard + p.CommonCause;
+            var fires = KeyClock.NextEvent(tick, i, draw, hazard, ref remainingYears, out var eventDraw);
             if (fires.None)
             {
                 return;
             }
 
             var position = eventDraw * hazard;
-            var isBreach = fires & (position < attacks);
-            var isRotation = fires & (position >= attacks) & (position < attacks + renewals);
-            var isCommonCause = fires & (position >= attacks + renewals);
-            var intactIndex = position / Vec.Max(breach, 1e-300);
-            var breachedIndex = (position - attacks) / Math.Max(p.KeyRotation, 1e-300);
-            ApplyEvent(i, isBreach, isRotation, isCommonCause, intactIndex, breachedIndex, tick.Uniform(draw + 1, i));
+            var isBreach = fires & (position < breachHazard);
+            var isRotation = fires & (position >= breachHazard) & (position < breachHazard + rotationHazard);
+            var isCommonCause = fires & (position >= breachHazard + rotationHazard);
+            var intactIndex = position / Vec.Max(breachRate, 1e-300);
+            var breachedIndex = (position - breachHazard) / Math.Max(p.KeyRotation, 1e-300);
+            var uniform = tick.Uniform(draw + 1, i);
+            ApplyEvent(i, isBreach, isRotation, isCommonCause, intactIndex, breachedIndex, uniform);
         }
     }
 
@@ -202,32 +203,32 @@ public sealed class KeyHolders(KeyParameters p) : Part
     /// keys.
     /// </summary>
     private void ApplyEvent(
-        int i, Mask breach, Mask renewal, Mask common, Vec intactIndex, Vec breachedIndex, Vec uniform)
+        int i, Mask isBreach, Mask isRotation, Mask isCommonCause, Vec intactIndex, Vec breachedIndex, Vec uniform)
     {
         var isBelowThreshold = !CanSign(i);
-        IsAttacked[i] |= breach & isBelowThreshold & (CompromiseRate[i] > 0);
-        IsAttacked[i] &= !(common & isBelowThreshold);
+        IsAttacked[i] |= isBreach & isBelowThreshold & (CompromiseRate[i] > 0);
+        IsAttacked[i] &= !(isCommonCause & isBelowThreshold);
 
         Vec intact = 0;
         Vec breached = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
-            ref var lost = ref Keys[organisation, i];
+            ref var compromised = ref Keys[organisation, i];
             var held = p.HeldBy(organisation);
-            var hasIntactKey = lost < held;
-            var isBreached = lost > 0;
-            var hit = breach & hasIntactKey & (intactIndex >= intact) & (intactIndex < intact + 1);
-            var renewed = renewal & isBreached & (breachedIndex >= breached) & (breachedIndex < breached + 1);
+            var hasIntactKey = compromised < held;
+            var isBreached = compromised > 0;
+            var hit = isBreach & hasIntactKey & (intactIndex >= intact) & (intactIndex < intact + 1);
+            var renewed = isRotation & isBreached & (breachedIndex >= breached) & (breachedIndex < breached + 1);
             intact += hasIntactKey.ToIndicator();
             breached += isBreached.ToIndicator();
             if (hit.Any)
             {
-                var others = Vec.Max(held - lost - 1, 0);
-                var more = Counts.Binomial(Vec.Where(hit, others), p.Correlation, uniform);
-                lost = Vec.Select(hit, lost + 1 + more, lost);
+                var others = Vec.Max(held - compromised - 1, 0);
+                var furtherKeys = Counts.Binomial(Vec.Where(hit, others), p.Correlation, uniform);
+                compromised = Vec.Select(hit, compromised + 1 + furtherKeys, compromised);
             }
 
-            lost = Vec.Select(common, held, Vec.Where(!renewed, lost));
+            compromised = Vec.Select(isCommonCause, held, Vec.Where(!renewed, compromised));
         }
 
         UpdateCounts(i);
@@ -235,17 +236,21 @@ public sealed class KeyHolders(KeyParameters p) : Part
 
     private void UpdateCounts(int i)
     {
-        IntactOrganisations[i] = Breached[i] = KeysCompromised[i] = 0;
+        IntactOrganisations[i] = 0;
+        Breached[i] = 0;
+        KeysCompromised[i] = 0;
         for (var organisation = 0; organisation < Keys.Rows; organisation++)
         {
-            var lost = Keys[organisation, i];
-            IntactOrganisations[i] += (lost < p.HeldBy(organisation)).ToIndicator();
-            Breached[i] += (lost > 0).ToIndicator();
-            KeysCompromised[i] += lost;
+            var compromised = Keys[organisation, i];
+            IntactOrganisations[i] += (compromised < p.HeldBy(organisation)).ToIndicator();
+            Breached[i] += (compromised > 0).ToIndicator();
+            KeysCompromised[i] += compromised;
         }
 
         IsAttacked[i] &= KeysCompromised[i] > 0;
         IsCompromised[i] |= CanSign(i);
+
+        // -Floor(-x) rounds x up.
         BreachesNeeded[i] = -Vec.Floor(-Vec.Max(p.Threshold - KeysCompromised[i], 0) / p.KeysPerBreach);
     }
 }

@@ -8,10 +8,10 @@ public enum Limiter
     /// <summary>No limit.</summary>
     None,
 
-    /// <summary>A token bucket.</summary>
+    /// <summary>A token bucket: an allowance that refills at a constant rate up to a capacity.</summary>
     TokenBucket,
 
-    /// <summary>A limit per 24 hours, and a hold on large transfers.</summary>
+    /// <summary>A limit per 24 hours and a hold on large transfers, like Wormhole's Governor.</summary>
     Governor,
 
     /// <summary>Both a token bucket and a governor.</summary>
@@ -37,8 +37,8 @@ public sealed record OutflowLimitParameters : PartParameters
 /// <summary>Rate limits on outgoing value: a token bucket and a limit per 24 hours.</summary>
 /// <remarks>
 /// <code>
-/// tokens  = min(capacity, tokens + rate h - taken)
-/// today   = limit - value counted in the last 24 hours
+/// bucket after h seconds = min(bucketCapacity, bucket + bucketRate * h - outflow)
+/// daily allowance        = dailyLimit - outflow in the last 24 hours
 /// </code>
 /// <para>Sources: smartcontractkit/ccip at dee09c7 (bucket); wormhole-foundation/wormhole at 640e184 (governor).</para>
 /// </remarks>

@@ -18,9 +18,9 @@ public sealed record SignerAvailabilityParameters : PartParameters
 /// <summary>Availability of signers that fail and recover, and the time needed to collect k signatures.</summary>
 /// <remarks>
 /// <code>
-/// signing = (H_m - H_{m-k}) signingTime         m = signers online, H = harmonic number
-/// Nothing is signed while fewer than k signers are online.
+/// time to quorum = signingTime * (1 / m + 1 / (m - 1) + ... + 1 / (m - k + 1))
 /// </code>
+/// <para>Here m is the number of signers online. Nothing is signed while m is below k.</para>
 /// </remarks>
 /// <param name="signers">Signers n.</param>
 /// <param name="threshold">Signatures needed k.</param>

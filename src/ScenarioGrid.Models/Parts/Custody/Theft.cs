@@ -32,10 +32,13 @@ public sealed record TheftParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// theft   starts at rate launchRate / (1 + (theftCost / V)^rationality), V = value accessible
-/// stolen  min(V, limits) in each tick, until detection (exponential) + response.
-///         The daily limit no longer applies once a theft has run undetected for 24 h.
+/// start rate      = launchRate / (1 + (theftCost / V)^rationality)
+/// stolen per tick = min(V, allowance of the outflow limits)
 /// </code>
+/// <para>
+/// V is the value that the keys control. A theft ends after an exponential detection time plus the response time. The
+/// daily limit no longer applies once a theft has run for 24 hours.
+/// </para>
 /// </remarks>
 public sealed class Theft(TheftParameters p) : Part
 {
@@ -72,8 +75,8 @@ public sealed class Theft(TheftParameters p) : Part
         var drains = IsDraining[i] & canSign;
         if (canSign.Any)
         {
-            var starts = canSign & isOpen & !drains
-                & (tick.Uniform(0, i) < -LaneMath.Expm1(-p.LaunchRate * tick.Years));
+            var launchProbability = -LaneMath.Expm1(-p.LaunchRate * tick.Years);
+            var starts = canSign & isOpen & !drains & (tick.Uniform(0, i) < launchProbability);
             if (starts.Any)
             {
                 starts &= LogitAttackChoice.Attacks(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
@@ -91,13 +94,13 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>Steals as much as the rate limits allow in the tick, and returns that value.</summary>
     public Vec Take(in Tick tick, int i, Mask takes, OutflowLimit limit, Vec value)
     {
-        var active = Vec.Min(Vec.Max(TimeToStop[i], 0), tick.Seconds);
-        var isLate = DrainAge[i] + active >= DaySeconds;
-        var maxTheft = Vec.Min(limit.BucketAllowance(i, active, tick.Seconds),
-            Vec.Select(isLate, OutflowLimit.Unlimited, limit.DailyAllowance(i)));
+        var activeSeconds = Vec.Min(Vec.Max(TimeToStop[i], 0), tick.Seconds);
+        var isPastHold = DrainAge[i] + activeSeconds >= DaySeconds;
+        var dailyAllowance = Vec.Select(isPastHold, OutflowLimit.Unlimited, limit.DailyAllowance(i));
+        var maxTheft = Vec.Min(limit.BucketAllowance(i, activeSeconds, tick.Seconds), dailyAllowance);
         var taken = Vec.Where(takes, Vec.Min(value, Vec.Max(maxTheft, 0)));
         limit.Tokens[i] -= taken;
-        limit.RecordOutflow(i, Vec.Where(!isLate, taken));
+        limit.RecordOutflow(i, Vec.Where(!isPastHold, taken));
         StolenFunds.Add(i, taken);
         return taken;
     }
@@ -110,9 +113,9 @@ public sealed class Theft(TheftParameters p) : Part
     {
         DrainAge[i] += Vec.Where(drains, tick.Seconds);
         TimeToStop[i] -= Vec.Where(drains, tick.Seconds);
-        var ends = drains & ((TimeToStop[i] <= 0) | isInvestigated);
-        IsDraining[i] &= !ends;
-        return ends;
+        var isStopped = drains & ((TimeToStop[i] <= 0) | isInvestigated);
+        IsDraining[i] &= !isStopped;
+        return isStopped;
     }
 
     /// <summary>

@@ -25,19 +25,20 @@ public sealed record ResponderParameters : PartParameters
 /// <summary>Guardians who respond to alarms by pausing the protected protocols and later resuming them.</summary>
 /// <remarks>
 /// <code>
-/// decided = reaction + governance decision time after an alarm, repeated while alarms continue
-/// paused  = until hold after the last decision
-/// cost    = (regions regionCost + paused pauseCost) h
+/// time from an alarm to a decision = reaction + decision time of the governance
+/// end of the pause                 = time of the last decision + hold
+/// cost per second                  = regions * regionCost + pauseCost while paused
 /// </code>
 /// <para>
-/// The working day starts at 8:00, and scenarios start at 0:00. A governance vote continues outside working hours.
+/// Decisions are repeated while alarms continue. The working day starts at 8:00, and scenarios start at 0:00. A
+/// governance vote continues outside working hours.
 /// </para>
 /// </remarks>
 public sealed class Responders(ResponderParameters p) : Part
 {
-    private const double Day = 86_400;
+    private const double DaySeconds = 86_400;
     private const double WorkdayStart = 28_800;
-    private const double Shift = 28_800;
+    private const double ShiftSeconds = 28_800;
 
     private double _workingSeconds;
 
@@ -72,7 +73,8 @@ public sealed class Responders(ResponderParameters p) : Part
     public void Begin(in Tick tick)
     {
         // The small minimum keeps an alarm raised outside working hours pending until work starts.
-        _workingSeconds = p.Regions == 3 ? tick.Seconds
+        _workingSeconds = p.Regions == 3
+            ? tick.Seconds
             : Math.Max(WorkingTimeUntil(tick.Start + tick.Seconds) - WorkingTimeUntil(tick.Start), 1e-3);
     }
 
@@ -80,14 +82,15 @@ public sealed class Responders(ResponderParameters p) : Part
     public void Step(in Tick tick, int i, Mask alarm)
     {
         var wasPaused = PauseRemaining[i] > 0;
-        var passed = Vec.Select(Waited[i] >= p.Reaction, tick.Seconds, _workingSeconds);
-        Waited[i] = Vec.Where(alarm | (Waited[i] > 0), Waited[i] + passed);
+        var elapsed = Vec.Select(Waited[i] >= p.Reaction, tick.Seconds, _workingSeconds);
+        Waited[i] = Vec.Where(alarm | (Waited[i] > 0), Waited[i] + elapsed);
         var decides = Waited[i] > p.Reaction + DecisionTime[i];
         Waited[i] = Vec.Where(!decides, Waited[i]);
         PauseRemaining[i] = Vec.Select(decides, p.Hold, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
 
         var isPaused = PauseRemaining[i] > 0;
-        IsPaused[i] = StillPaused[i] = isPaused;
+        IsPaused[i] = isPaused;
+        StillPaused[i] = isPaused;
         Pauses[i] = (isPaused & !wasPaused).ToIndicator();
         GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i].ToIndicator() * p.PauseCost) * tick.Seconds;
         for (var target = 0; target < Halted.Count; target++)
@@ -99,8 +102,8 @@ public sealed class Responders(ResponderParameters p) : Part
     /// <summary>Returns the cumulative working time up to the given time, in seconds.</summary>
     private double WorkingTimeUntil(double time)
     {
-        var hours = p.Regions * Shift;
-        var days = Math.Floor((time - WorkdayStart) / Day);
-        return days * hours + Math.Min(time - WorkdayStart - days * Day, hours);
+        var workingSecondsPerDay = p.Regions * ShiftSeconds;
+        var days = Math.Floor((time - WorkdayStart) / DaySeconds);
+        return days * workingSecondsPerDay + Math.Min(time - WorkdayStart - days * DaySeconds, workingSecondsPerDay);
     }
 }

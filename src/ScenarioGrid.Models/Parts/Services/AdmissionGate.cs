@@ -44,9 +44,13 @@ public sealed record AdmissionParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <code>
-/// breaker   opens for breakerPause 2^trips if failures exceed the threshold, then admits 10 % as probes
-/// throttle  rejects the share max(0, (requested - K accepted)/(requested + 1))
+/// breaker pause   = breakerPause * 2^(consecutive trips)
+/// throttled share = max(0, (requested - throttleMultiple * accepted) / (requested + 1))
 /// </code>
+/// <para>
+/// The breaker opens (trips) if the share of failures exceeds breakerThreshold. After the pause it is half-open, and
+/// admits 10 % of the requests as probes.
+/// </para>
 /// <para>Source: Beyer et al., "Site Reliability Engineering" (2016), chapter 21.</para>
 /// </remarks>
 /// <param name="p">Parameters of admission control.</param>
@@ -94,22 +98,28 @@ public sealed class AdmissionGate(AdmissionParameters p, double exempt) : Part
     /// </summary>
     public Vec Admit(int i, Vec attempts, out Vec exemptAdmitted)
     {
-        var gate = !p.Breaker ? 1
-            : Vec.Select(BreakerState[0, i] > 0, 0, Vec.Select(BreakerState[1, i] > 0, ProbeShare, 1));
-        var shared = !p.Throttle ? 1 : 1 - ThrottledShare(WindowCounts[0, i], WindowCounts[1, i], p.ThrottleMultiple);
+        Vec breakerShare = 1;
+        if (p.Breaker)
+        {
+            breakerShare = Vec.Select(BreakerState[0, i] > 0, 0, Vec.Select(BreakerState[1, i] > 0, ProbeShare, 1));
+        }
+
+        var limitShare = p.Throttle
+            ? 1 - ThrottledShare(WindowCounts[0, i], WindowCounts[1, i], p.ThrottleMultiple)
+            : 1;
         if (!p.RateLimit.IsNone)
         {
             // Tokens added in a step can be used within it. The bucket is capped only between steps.
             Bucket[i] += p.RateLimit * _seconds;
-            shared *= Vec.Clamp(Bucket[i] / Vec.Max(attempts * (1 - exempt), 1), 0, 1);
+            limitShare *= Vec.Clamp(Bucket[i] / Vec.Max(attempts * (1 - exempt), 1), 0, 1);
         }
 
-        exemptAdmitted = exempt > 0 ? gate : gate * shared;
-        return gate * shared;
+        exemptAdmitted = exempt > 0 ? breakerShare : breakerShare * limitShare;
+        return breakerShare * limitShare;
     }
 
     /// <summary>
-    /// Returns the share of requests that the clients reject locally. The multiple is K in the equation.
+    /// Returns the share of requests that throttled clients reject locally.
     /// </summary>
     public static Vec ThrottledShare(Vec requested, Vec accepted, double multiple) =>
         Vec.Max((requested - multiple * accepted) / (requested + 1), 0);

@@ -23,8 +23,8 @@ public sealed class HostPorts(string slot, bool isUp, double falseShare, double 
     public Lane<PerYear> Takeovers { get; } = Lane.Input<PerYear>(slot + ".takeovers", fallback: 0);
 
     /// <summary>Expected share of time in which the host reports false data.</summary>
-    public Lane<Fraction> FalseDataShare { get; } = Lane.Input<Fraction>(
-        slot + ".falseDataShare", fallback: falseShare);
+    public Lane<Fraction> FalseDataShare { get; } =
+        Lane.Input<Fraction>(slot + ".falseDataShare", fallback: falseShare);
 
     /// <summary>Identifier that distinguishes the host from other hosts.</summary>
     public Lane<Number> HostId { get; } = Lane.Input<Number>(slot + ".hostId", fallback: hostId);

@@ -49,8 +49,8 @@ public sealed class Hosting : Part
     /// <summary>Returns the expected number of times per year that all hosts are compromised at once.</summary>
     public Vec DeceptionRate(int i)
     {
-        var both = First.Takeovers[i] * Second.FalseDataShare[i] + Second.Takeovers[i] * First.FalseDataShare[i];
-        return Vec.Select(IsSameHost(i), First.Takeovers[i], both);
+        var jointRate = First.Takeovers[i] * Second.FalseDataShare[i] + Second.Takeovers[i] * First.FalseDataShare[i];
+        return Vec.Select(IsSameHost(i), First.Takeovers[i], jointRate);
     }
 
     /// <summary>

@@ -90,6 +90,10 @@ public sealed record LoadBalancerParameters : PartParameters
 /// </remarks>
 public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : Part
 {
+    /// <summary>Fractional part of the golden ratio. Its multiples spread the tie-breaking offsets evenly.</summary>
+    private const double GoldenFraction = 0.6180339887498949;
+
+    /// <summary>Region of each server.</summary>
     private readonly double[] _regions =
         [.. fleet.Speeds.Select((_, row) => Math.Floor(row * p.Regions / fleet.Speeds.Length))];
 
@@ -147,25 +151,31 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// <summary>
     /// Returns the round-trip time from a region to a server. The central queue is local to every region.
     /// </summary>
-    public Vec RoundTripTime(Vec row, Vec origin, Mask inCentralQueue) => p.LocalRoundTrip
-        + p.InterRegionRoundTrip * Vec.Where(
-            !inCentralQueue, Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length)));
+    public Vec RoundTripTime(Vec row, Vec origin, Mask inCentralQueue)
+    {
+        var distance = Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length));
+        return p.LocalRoundTrip + p.InterRegionRoundTrip * Vec.Where(!inCentralQueue, distance);
+    }
 
     /// <summary>
-    /// Returns the row of the server that the policy selects, or -1 if there is none. In <paramref name="ranks"/>,
-    /// available servers are numbered from 0 and all others are -1.
+    /// Returns the row of the server that the policy selects, or -1 if there is none. In <paramref name="ranks"/>, the
+    /// <paramref name="count"/> available servers are numbered from 0 and all others are -1. <paramref name="u"/> is a
+    /// uniform variate, and <paramref name="origin"/> the request's region.
     /// </summary>
-    public Vec SelectServer(in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Mask hasRequest, Vec u,
-        Vec origin) => p.Policy switch
+    public Vec SelectServer(
+        in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Vec count, Mask hasRequest, Vec u, Vec origin)
+    {
+        var load = _usesCurrentLoad ? Jobs : Reported;
+        return p.Policy switch
         {
             LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted => SelectRoundRobin(i, ranks, hasRequest),
             LoadBalancingPolicy.Random => RowWithRank(ranks, Vec.Floor(u * count)),
-            LoadBalancingPolicy.PowerOfD => SelectPowerOfD(
-                tick, i, draw, ranks, count, u, _usesCurrentLoad ? Jobs : Reported),
+            LoadBalancingPolicy.PowerOfD => SelectPowerOfD(tick, i, draw, ranks, count, u, load),
             LoadBalancingPolicy.JoinIdleQueue or LoadBalancingPolicy.CentralQueue => SelectIdle(i, ranks, count, u),
             LoadBalancingPolicy.ConsistentHash => SelectOnHashRing(i, ranks, u),
-            _ => SelectMinimum(i, ranks, u, origin, _usesCurrentLoad ? Jobs : Reported),
+            _ => SelectMinimum(i, ranks, u, origin, load),
         };
+    }
 
     /// <summary>Returns the row of the available server with the zero-based rank n.</summary>
     private static Vec RowWithRank(ReadOnlySpan<Vec> ranks, Vec n)
@@ -189,7 +199,7 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         Vec minKey = 1e300;
         for (var row = 0; row < ranks.Length; row++)
         {
-            var shifted = u + row * 0.6180339887498949;
+            var shifted = u + row * GoldenFraction;
             var tie = shifted - Vec.Floor(shifted);
             var key = p.Policy switch
             {
@@ -217,21 +227,21 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         Vec minKey = 1e300;
         for (var choice = 0; choice < p.Choices; choice++)
         {
-            var n = first;
+            var rank = first;
             if (choice > 0)
             {
-                n += 1 + Vec.Floor(tick.Words(draw + choice, i).Coarse0 * (count - 1));
-                n -= Vec.Where(n >= count, count);
+                rank += 1 + Vec.Floor(tick.Words(draw + choice, i).Coarse0 * (count - 1));
+                rank -= Vec.Where(rank >= count, count);
             }
 
             Vec row = -1.0;
             Vec key = 1e299;
-            var at = i;
-        for (var r = 0; r < ranks.Length; r++, at += load.Vectors)
+            var index = i;
+            for (var candidate = 0; candidate < ranks.Length; candidate++, index += load.Vectors)
             {
-                var hit = Vec.Equal(ranks[r], n);
-                row = Vec.Select(hit, r, row);
-                key = Vec.Select(hit, load[at], key);
+                var hit = Vec.Equal(ranks[candidate], rank);
+                row = Vec.Select(hit, candidate, row);
+                key = Vec.Select(hit, load[index], key);
             }
 
             chosen = Vec.Select(key < minKey, row, chosen);
@@ -249,7 +259,7 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     {
         Vec chosen = -1.0;
         Vec maxCredit = -1e300;
-        Vec sum = 0;
+        Vec totalWeight = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
@@ -257,13 +267,13 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
             var better = (ranks[row] >= 0) & (credit > maxCredit);
             chosen = Vec.Select(better, row, chosen);
             maxCredit = Vec.Select(better, credit, maxCredit);
-            sum += weight;
+            totalWeight += weight;
         }
 
         for (var row = 0; row < ranks.Length; row++)
         {
             var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
-            Credit[row, i] += Vec.Where(hasRequest, weight - Vec.Where(Vec.Equal(chosen, row), sum));
+            Credit[row, i] += Vec.Where(hasRequest, weight - Vec.Where(Vec.Equal(chosen, row), totalWeight));
         }
 
         return chosen;
@@ -275,18 +285,19 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// </summary>
     private Vec SelectIdle(int i, ReadOnlySpan<Vec> ranks, Vec count, Vec u)
     {
-        Span<Vec> idle = stackalloc Vec[ranks.Length];
-        Vec found = 0;
+        Span<Vec> idleRanks = stackalloc Vec[ranks.Length];
+        Vec idleCount = 0;
         for (var row = 0; row < ranks.Length; row++)
         {
             var isIdle = (Jobs[row, i] + fleet.Status[row, i] <= 0) & (ranks[row] >= 0);
-            idle[row] = Vec.Select(isIdle, found, -1.0);
-            found += isIdle.ToIndicator();
+            idleRanks[row] = Vec.Select(isIdle, idleCount, -1.0);
+            idleCount += isIdle.ToIndicator();
         }
 
-        var chosen = RowWithRank(idle, Vec.Floor(u * found));
-        return p.Policy == LoadBalancingPolicy.CentralQueue ? chosen
-            : Vec.Select(found > 0, chosen, RowWithRank(ranks, Vec.Floor(u * count)));
+        var chosen = RowWithRank(idleRanks, Vec.Floor(u * idleCount));
+        return p.Policy == LoadBalancingPolicy.CentralQueue
+            ? chosen
+            : Vec.Select(idleCount > 0, chosen, RowWithRank(ranks, Vec.Floor(u * count)));
     }
 
     /// <summary>
@@ -306,8 +317,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
 
         // The key shares of the servers decrease linearly. The owner is where their cumulative sum reaches u.
         double skew = p.KeySkew;
-        var owner = Vec.Floor(2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u))
-            * fleet.Speeds.Length);
+        var ringPosition = 2 * u / (1 + skew + Vec.Sqrt((1 + skew) * (1 + skew) - 4 * skew * u));
+        var owner = Vec.Floor(ringPosition * fleet.Speeds.Length);
         weights = Vec.Max(weights, 0.1);
         Vec chosen = -1.0;
         Vec minKey = 1e300;

@@ -7,24 +7,26 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// <remarks>
 /// <para>
 /// s_k is the share of servers with at least k requests, for k up to 64, and y is the number of requests per server
-/// beyond that level. rho is the load of a server. F(s_k) is the probability that a request joins a server with at
-/// least k requests.
+/// beyond that level. Time is measured in mean service times, and rho is the load of a server. F(s_k) is the
+/// probability that a request joins a server with at least k requests. In the table, d is the number of sampled
+/// servers, and sigma the probability that a request finds its round-robin server busy (a GI/M/1 queue).
 /// </para>
 /// <code>
-/// ds_k/dt = rho (F(s_(k-1)) - F(s_k)) - (s_k - s_(k+1)),   dy/dt = rho F(s_64) - s_64 y/(s_64 + y)
+/// ds_k/dt = rho * (F(s_(k-1)) - F(s_k)) - (s_k - s_(k+1))
+/// dy/dt   = rho * F(s_64) - s_64 * y / (s_64 + y)
 ///
 /// random, geo-nearest                                    F = s
 /// power-of-d                                             F = s^d
 /// least-outstanding, join-shortest-queue, central-queue  F = s^8
-/// join-idle-queue                                        F = s_1^8 s/s_1
-/// round-robin, weighted                                  F = s sigma/rho   (GI/M/1)
+/// join-idle-queue                                        F = s_1^8 * s / s_1
+/// round-robin, weighted                                  F = s * sigma / rho
 /// consistent-hash                                        F = s             (below the load bound)
 /// </code>
 /// <para>Load reports that are older than a service time move F towards random selection, F = s.</para>
 /// <para>
 /// The equations are integrated by the midpoint method with at most 64 steps per tick. If a tick spans many service
-/// times, the shares reach equilibrium within it, while y evolves in real time. Waiting times are scaled by (1 +
-/// c^2)/2, following Allen and Cunneen.
+/// times, the shares reach equilibrium within it, while y evolves in real time. Following Allen and Cunneen, waiting
+/// times are scaled by the mean of 1 and serviceVariability.
 /// </para>
 /// <para>Sources: Dobrushin, Karpelevich and Vvedenskaya (1996), and Mitzenmacher (2001).</para>
 /// </remarks>
@@ -46,7 +48,7 @@ public sealed class MeanFieldQueues(
 
     private readonly double _rate = p.EffectiveRate;
     private readonly int _last = (int)Math.Min(p.QueueLimit, Levels);
-    private readonly (double Mean, double Square) _trip = ComputeRoundTrip(d);
+    private readonly (double Mean, double Square) _roundTrip = ComputeRoundTrip(d);
 
     /// <summary>
     /// The policy in mean-field form: the number of servers compared, the share of requests routed at random, a factor
@@ -71,38 +73,41 @@ public sealed class MeanFieldQueues(
     {
         var seconds = tick.Seconds;
         var working = fleet.CountWorkingRacks(i, seconds, out var undetected, out var compromisedShare);
-        var servers = flow.Capacity = working * fleet.RackSize;
+        var servers = working * fleet.RackSize;
+        flow.Capacity = servers;
         Span<Vec> due = stackalloc Vec[RetryQueue.MaxRetries];
         flow.NewRequests = flow.Rate * seconds;
         retries.AccrueBudget(i, flow.NewRequests, flow.Rate);
         flow.Retries = retries.TakeDue(tick, i, 0, seconds, 0, isExact: false, due);
-        var attempts = flow.Attempts = flow.NewRequests + flow.Retries;
-        var others = (1 - p.CriticalShare) * attempts * gate.Admit(i, attempts, out var admits);
+        var attempts = flow.NewRequests + flow.Retries;
+        flow.Attempts = attempts;
+        var ordinary = (1 - p.CriticalShare) * attempts * gate.Admit(i, attempts, out var criticalAdmission);
         var critical = p.CriticalShare * attempts;
-        flow.Admitted = Vec.Min(critical * admits + others, attempts);
-        flow.Tokens = p.ExemptShare > 0 ? others : flow.Admitted;
+        flow.Admitted = Vec.Min(critical * criticalAdmission + ordinary, attempts);
+        flow.Tokens = p.ExemptShare > 0 ? ordinary : flow.Admitted;
         var admitted = Vec.Where(servers > 0, flow.Admitted);
 
         // Policies that use queue lengths avoid failed servers, because hanging requests look like a queue.
-        var usesQueueLengths =
-            d.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding
-                or LoadBalancingPolicy.JoinShortestQueue
-            or LoadBalancingPolicy.JoinIdleQueue or LoadBalancingPolicy.CentralQueue;
+        var usesQueueLengths = d.Policy is LoadBalancingPolicy.PowerOfD
+            or LoadBalancingPolicy.LeastOutstanding
+            or LoadBalancingPolicy.JoinShortestQueue
+            or LoadBalancingPolicy.JoinIdleQueue
+            or LoadBalancingPolicy.CentralQueue;
         var lost = usesQueueLengths ? 0 : admitted * (undetected / Vec.Max(undetected + working, 1));
-        var enters = admitted - lost;
-        var load = enters / Vec.Max(servers * _rate * seconds, 1e-9);
+        var entering = admitted - lost;
+        var load = entering / Vec.Max(servers * _rate * seconds, 1e-9);
         MatchRequestCount(i, waiting / Vec.Max(servers, 1e-9));
         var policy = CreatePolicy(i, waiting, servers, load);
         var busy = Integrate(i, seconds, load, up, policy, out var rejected);
 
         // Every request is rejected, served or queued. Unserved requests are queued up to the queue limit.
-        rejected = Vec.Min(rejected, 1) * enters;
+        rejected = Vec.Min(rejected, 1) * entering;
         var maxServed = _rate * seconds;
-        var available = waiting + enters - rejected;
+        var available = waiting + entering - rejected;
         flow.Served = Vec.Min(busy * servers * maxServed, available);
-        var rest = available - flow.Served;
-        waiting = Vec.Min(rest, servers * p.QueueLimit);
-        rejected += rest - waiting;
+        var unserved = available - flow.Served;
+        waiting = Vec.Min(unserved, servers * p.QueueLimit);
+        rejected += unserved - waiting;
         flow.Compromised = flow.Served * compromisedShare;
         MatchRequestCount(i, waiting / Vec.Max(servers, 1e-9));
         flow.Rejected = rejected + (attempts - admitted);
@@ -113,11 +118,12 @@ public sealed class MeanFieldQueues(
         // Critical attempts can be rejected at the gate, and take their proportional share of later rejections and
         // losses.
         var dropped = lost + rejected;
-        var answered = Vec.Where(admitted > 0, critical * admits) * (1 - Vec.Min(dropped / Vec.Max(admitted, 1e-9), 1));
+        var droppedShare = Vec.Min(dropped / Vec.Max(admitted, 1e-9), 1);
+        var answered = Vec.Where(admitted > 0, critical * criticalAdmission) * (1 - droppedShare);
         flow.CriticalAttempts = critical;
         flow.CriticalUnanswered = critical - answered;
         flow.CriticalFailed = critical - answered + answered * flow.CriticalLatency.TailProbability(r.Timeout);
-        var late = Vec.Min(flow.Latency.TailProbability(r.Timeout) * enters, Vec.Max(admitted - dropped, 0));
+        var late = Vec.Min(flow.Latency.TailProbability(r.Timeout) * entering, Vec.Max(admitted - dropped, 0));
         flow.Late = late + lost;
 
         // Failed attempts are retried. New requests and each generation of retries fail in the same proportion.
@@ -175,23 +181,25 @@ public sealed class MeanFieldQueues(
         };
 
         // If the policy ignores differences in speed, requests wait longer at the slow servers.
-        var spread = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue
-            ? 0 : fleet.Spread;
+        var usesSpeeds = d.Policy is LoadBalancingPolicy.Weighted or LoadBalancingPolicy.JoinShortestQueue;
+        var spread = usesSpeeds ? 0 : fleet.Spread;
+        var scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999));
+        var bound = d.Policy == LoadBalancingPolicy.ConsistentHash
+            ? BoundedLoad.Capacity(waiting + 1, 1, Vec.Max(working, 1), d.BoundFactor)
+            : 1e300;
         return new MeanFieldPolicy
         {
             Power = (int)Math.Min(choices, servers),
             RandomShare = isByReport ? -LaneMath.Expm1(-d.ReportDelay * _rate * Vec.Min(load, 1)) : 0,
-            Scale = ComputeScale(Vec.Clamp(Shares[0, i], 0, 1), Vec.Clamp(load, 1e-3, 0.999))
-                * (1 + spread * spread / 3),
-            Bound = d.Policy != LoadBalancingPolicy.ConsistentHash ? 1e300
-                : BoundedLoad.Capacity(waiting + 1, 1, Vec.Max(working, 1), d.BoundFactor),
+            Scale = scale * (1 + spread * spread / 3),
+            Bound = bound,
         };
 
-        Vec ComputeScale(Vec busy, Vec stable) => d.Policy switch
+        Vec ComputeScale(Vec busy, Vec stableLoad) => d.Policy switch
         {
             LoadBalancingPolicy.JoinIdleQueue => busy * busy * (busy * busy) * (busy * busy) * busy,
-            LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted => RoundRobin.BusyProbability(
-                stable, servers) / stable,
+            LoadBalancingPolicy.RoundRobin or LoadBalancingPolicy.Weighted =>
+                RoundRobin.BusyProbability(stableLoad, servers) / stableLoad,
             LoadBalancingPolicy.ConsistentHash => 1 + d.KeySkew * d.KeySkew / 3,
             LoadBalancingPolicy.GeoNearest => 1 + Math.Abs(d.RegionSkew - 1 / d.Regions) * (1 - 1 / d.Regions),
             _ => 1,
@@ -216,20 +224,20 @@ public sealed class MeanFieldQueues(
             power *= share;
         }
 
-        return Vec.Where(
-            policy.Bound > level, Vec.Min((power + policy.RandomShare * (share - power)) * policy.Scale, 1));
+        var probability = Vec.Min((power + policy.RandomShare * (share - power)) * policy.Scale, 1);
+        return Vec.Where(policy.Bound > level, probability);
     }
 
     /// <summary>Integrates the shares over a tick with the midpoint method (second-order Runge-Kutta).</summary>
     /// <returns>Share of the servers that are busy.</returns>
     private Vec Integrate(int i, double seconds, Vec load, Vec up, in MeanFieldPolicy policy, out Vec rejected)
     {
-        var longest = 2.0 / (2 * policy.Power + 2);
+        var maxStep = 2.0 / (2 * policy.Power + 2);
         var services = seconds * _rate;
-        var steps = Math.Clamp((int)Math.Ceiling(services / longest), 1, MaxSteps);
-        var step = Math.Min(services / steps, longest);
-        var limited = Vec.Min(load, MaxLoad);
-        var isShort = p.QueueLimit <= Levels;
+        var steps = Math.Clamp((int)Math.Ceiling(services / maxStep), 1, MaxSteps);
+        var step = Math.Min(services / steps, maxStep);
+        var cappedLoad = Vec.Min(load, MaxLoad);
+        var fitsInLevels = p.QueueLimit <= Levels;
         Span<Vec> now = stackalloc Vec[Levels + 1];
         Span<Vec> middle = stackalloc Vec[Levels + 1];
         for (var k = 0; k < Levels; k++)
@@ -244,13 +252,13 @@ public sealed class MeanFieldQueues(
         rejected = 0;
         for (var n = 0; n < steps; n++)
         {
-            var stays = beyond / Vec.Max(now[_last] + beyond, 1e-9);
-            Advance(now, now, middle, 0.5 * step, limited, up, policy, stays);
+            var overflowShare = beyond / Vec.Max(now[_last] + beyond, 1e-9);
+            Advance(now, now, middle, 0.5 * step, cappedLoad, up, policy, overflowShare);
             busy += middle[1];
             rejected += JoinProbability(middle[_last], _last, policy);
-            Advance(now, middle, now, step, limited, up, policy, stays);
+            Advance(now, middle, now, step, cappedLoad, up, policy, overflowShare);
             var full = now[_last];
-            if (isShort)
+            if (fitsInLevels)
             {
                 beyond = 0;
             }
@@ -258,7 +266,8 @@ public sealed class MeanFieldQueues(
             {
                 var inflow = load * JoinProbability(full, _last, policy);
                 var outflow = up * full * beyond / Vec.Max(full + beyond, 1e-9);
-                beyond = Vec.Clamp(beyond + (inflow - outflow) * (services / steps), 0, full * (p.QueueLimit - Levels));
+                var maxBeyond = full * (p.QueueLimit - Levels);
+                beyond = Vec.Clamp(beyond + (inflow - outflow) * (services / steps), 0, maxBeyond);
             }
         }
 
@@ -270,17 +279,19 @@ public sealed class MeanFieldQueues(
         Shares[Levels, i] = beyond;
 
         // If the steps cover only part of the tick, the final state is held for the remainder.
-        var part = step / services;
-        rejected = isShort ? rejected * part + JoinProbability(now[_last], _last, policy) * (1 - part * steps) : 0;
-        return (busy * part + now[1] * (1 - part * steps)) * up;
+        var stepShare = step / services;
+        var heldShare = 1 - stepShare * steps;
+        rejected = fitsInLevels ? rejected * stepShare + JoinProbability(now[_last], _last, policy) * heldShare : 0;
+        return (busy * stepShare + now[1] * heldShare) * up;
     }
 
     /// <summary>
     /// Computes to = from + step * derivative(at), and keeps the shares non-increasing in k. It stops at the first
     /// level that is empty on all paths.
     /// </summary>
-    private void Advance(ReadOnlySpan<Vec> from, ReadOnlySpan<Vec> at, Span<Vec> to, double step, Vec load, Vec up,
-        in MeanFieldPolicy policy, Vec stays)
+    private void Advance(
+        ReadOnlySpan<Vec> from, ReadOnlySpan<Vec> at, Span<Vec> to, double step, Vec load, Vec up,
+        in MeanFieldPolicy policy, Vec overflowShare)
     {
         var last = _last;
         Vec above = 1;
@@ -288,7 +299,7 @@ public sealed class MeanFieldQueues(
         Vec joinsAbove = 1;
         for (var k = 1; k <= last; k++)
         {
-            var next = k < last ? at[k + 1] : here * stays;
+            var next = k < last ? at[k + 1] : here * overflowShare;
             var joins = JoinProbability(here, k, policy);
             var rate = load * (joinsAbove - joins) - up * (here - next);
             var moved = Vec.Clamp(from[k] + step * rate, 0, above);
@@ -311,34 +322,36 @@ public sealed class MeanFieldQueues(
     /// </summary>
     private void RecordLatencies(int i, Vec load, in MeanFieldPolicy policy, ref ServiceFlow flow)
     {
+        // With n requests ahead of an arrival, these sums become the means of n and of n * (n + 1).
         Vec ahead = 0;
         Vec pairs = 0;
-        Vec last = 0;
+        Vec joinProbability = 0;
         Vec mean = 0;
         Vec squares = 0;
         for (var k = 1; k <= Levels; k++)
         {
             var share = Shares[k - 1, i];
-            last = JoinProbability(share, k, policy);
-            ahead += last;
-            pairs += 2.0 * k * last;
+            joinProbability = JoinProbability(share, k, policy);
+            ahead += joinProbability;
+            pairs += 2.0 * k * joinProbability;
             mean += share;
             squares += (2.0 * k - 1.0) * share;
         }
 
-        var more = last * Shares[Levels, i] / Vec.Max(Shares[Levels - 1, i], 1e-9);
-        ahead += more;
-        pairs += more * (2.0 * Levels + more);
+        var aheadBeyondLevels = joinProbability * Shares[Levels, i] / Vec.Max(Shares[Levels - 1, i], 1e-9);
+        ahead += aheadBeyondLevels;
+        pairs += aheadBeyondLevels * (2.0 * Levels + aheadBeyondLevels);
         double variability = p.ServiceVariability;
         var service = 1 / _rate;
-        var stretch = (1 + variability) / 2;
-        var wait = ahead * service * stretch;
-        flow.Latency = flow.CriticalLatency = CreateMoments(wait, pairs * (service * service * stretch * stretch));
+        var waitFactor = (1 + variability) / 2;
+        var wait = ahead * service * waitFactor;
+        flow.Latency = CreateMoments(wait, pairs * (service * service * waitFactor * waitFactor));
+        flow.CriticalLatency = flow.Latency;
         if (p.PriorityShare > 0)
         {
-            var urgent = Vec.Min(Vec.Min(load, 1.0 / p.PriorityShare) * p.PriorityShare, 0.95);
-            var before = Vec.Min(urgent / (1 - urgent) * service * stretch, wait);
-            flow.CriticalLatency = CreateMoments(before, 2 * before * before);
+            var priorityLoad = Vec.Min(Vec.Min(load, 1.0 / p.PriorityShare) * p.PriorityShare, 0.95);
+            var priorityWait = Vec.Min(priorityLoad / (1 - priorityLoad) * service * waitFactor, wait);
+            flow.CriticalLatency = CreateMoments(priorityWait, 2 * priorityWait * priorityWait);
         }
 
         // Consistent hashing and geographic routing load servers unequally. Other policies even out over a tick.
@@ -354,9 +367,9 @@ public sealed class MeanFieldQueues(
         LatencyMoments CreateMoments(Vec wait, Vec square) => new()
         {
             Count = 1,
-            Sum = wait + service + _trip.Mean,
+            Sum = wait + service + _roundTrip.Mean,
             SumOfSquares = square + 2 * wait * service + service * service * (1 + variability)
-                + 2.0 * _trip.Mean * (wait + service) + _trip.Square,
+                + 2.0 * _roundTrip.Mean * (wait + service) + _roundTrip.Square,
         };
     }
 

@@ -6,9 +6,9 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// <remarks>
 /// <para>
 /// In each step, a Poisson number of attempts and a Poisson number of service phases occur in random order, which
-/// simulates the underlying Markov chain exactly. A service consists of one of two possible numbers of phases, which
-/// can match any coefficient of variation. The latency of an accepted request with n requests ahead of it has a gamma
-/// distribution with mean (n + 1)/mu.
+/// simulates the underlying Markov chain exactly. A phase is an exponentially distributed part of a service. A service
+/// consists of one of two possible numbers of phases, which can match any coefficient of variation. The latency of an
+/// accepted request with n requests ahead of it has a gamma distribution with mean (n + 1) / service rate.
 /// </para>
 /// <para>
 /// Attempts that arrive together tend to time out together, because the same slow services delay them all. Ignoring
@@ -38,20 +38,20 @@ public sealed class RequestQueues(
     private const double MaxNormalQuantile = 7;
 
     private readonly PhaseService _service = new(p.ServiceVariability);
-    private readonly double[] _paces = [.. fleet.Speeds.Select(speed => speed / (1 + fleet.Spread))];
+    private readonly double[] _relativeSpeeds = [.. fleet.Speeds.Select(speed => speed / (1 + fleet.Spread))];
     private readonly double _rate = p.EffectiveRate;
-    private readonly double _urgent = p.PriorityShare;
-    private readonly double _exempt = p.ExemptShare;
+    private readonly double _priorityShare = p.PriorityShare;
+    private readonly double _exemptShare = p.ExemptShare;
     private readonly double _speedStep = 2 * fleet.Spread / Math.Max(fleet.Speeds.Length - 1, 1);
     private readonly int _rows = fleet.Speeds.Length;
     private readonly Lane<Count> _jobs = dispatcher.Jobs;
-    private readonly Lane<Number> _down = fleet.Status;
+    private readonly Lane<Number> _status = fleet.Status;
     private int _steps;
     private int _slots;
     private double _seconds;
     private double _slotSteps;
     private double _predrawnShare;
-    private double _phases;
+    private double _phasesPerStep;
     private double _windowDecay;
 
     /// <summary>Number of priority requests at each server.</summary>
@@ -82,7 +82,7 @@ public sealed class RequestQueues(
         _slotSteps = Math.Max(Math.Ceiling(r.Timeout / _seconds / RetryQueue.MaxSlots - 1e-9), 1);
         _slots = (int)Math.Clamp(Math.Round(r.Timeout / _seconds / _slotSteps), 1, RetryQueue.MaxSlots);
         _predrawnShare = Math.Min(r.Timeout / (_slots * _slotSteps * _seconds), 1);
-        _phases = _rows * (_rate * _service.MeanPhases * (1 + fleet.Spread)) * _seconds;
+        _phasesPerStep = _rows * (_rate * _service.MeanPhases * (1 + fleet.Spread)) * _seconds;
         _windowDecay = gate.DecayFactor(tick.Seconds);
         gate.Begin(_seconds);
         dispatcher.Begin(_seconds);
@@ -123,9 +123,9 @@ public sealed class RequestQueues(
             var attempts = DrawEvents(tick, i, step, isUp, remaining, ref state, ref flow);
             dispatcher.RefreshLoadReport(i);
             state.Admit = gate.Admit(i, attempts, out state.AdmitCritical);
-            var passed = flow.Admitted;
-            var tokens = flow.Tokens;
-            var failed = flow.Failed;
+            var admittedBefore = flow.Admitted;
+            var tokensBefore = flow.Tokens;
+            var failedBefore = flow.Failed;
             var total = attempts + remaining[0];
             for (var number = 0; number < MaxEvents && (total > 0.5).Any; number++)
             {
@@ -133,7 +133,8 @@ public sealed class RequestQueues(
                 ProcessEvent(tick, i, draw, ranks, remaining, ref total, state, ref flow);
             }
 
-            gate.RecordOutcome(i, attempts, flow.Admitted - passed, flow.Tokens - tokens, flow.Failed - failed);
+            gate.RecordOutcome(
+                i, attempts, flow.Admitted - admittedBefore, flow.Tokens - tokensBefore, flow.Failed - failedBefore);
             waiting = RecordStatistics(i, ranks, count, isUp, ref flow);
         }
 
@@ -143,11 +144,22 @@ public sealed class RequestQueues(
     /// <summary>Values that all attempts of a step share.</summary>
     private struct StepState
     {
+        /// <summary>Number of the step, counted from the start of the scenario.</summary>
         public double Now;
+
+        /// <summary>Row of the step's time slot.</summary>
         public int Slot;
+
+        /// <summary>Number of servers in rotation.</summary>
         public Vec Count;
+
+        /// <summary>Probability that an ordinary attempt is admitted.</summary>
         public Vec Admit;
+
+        /// <summary>Probability that a critical attempt is admitted.</summary>
         public Vec AdmitCritical;
+
+        /// <summary>Services drawn for the next timeout period, as a multiple of their expected number.</summary>
         public Vec Pace;
     }
 
@@ -163,27 +175,30 @@ public sealed class RequestQueues(
             var isUsable = fleet.IsInRotation(i, row);
             ranks[row] = Vec.Select(isUsable, count, -1.0);
             count += isUsable.ToIndicator();
-            flow.Capacity += Vec.Where(isUsable & (_down[row, i] <= 0), fleet.Speeds[row] * fleet.RackSize);
+            flow.Capacity += Vec.Where(isUsable & (_status[row, i] <= 0), fleet.Speeds[row] * fleet.RackSize);
             Sent[row, i] *= _windowDecay;
         }
 
         return count;
     }
 
-    /// <summary>Draws the numbers of service phases, new requests and retries in a step.</summary>
+    /// <summary>
+    /// Draws the numbers of events in a step into <paramref name="pending"/>: service phases at index 0, new requests
+    /// at index 1, and each generation of retries after that.
+    /// </summary>
     /// <returns>Total number of attempts to simulate.</returns>
     private Vec DrawEvents(
         in Tick tick, int i, int step, Mask isUp, Span<Vec> pending, ref StepState state, ref ServiceFlow flow)
     {
         var draw = StepDraw + step * StepDraws;
         pending[0] = Vec.Where(isUp, DrawServicePhases(tick, i, draw, ref state));
-        var room = new Vec(Math.Ceiling(MaxAttemptsPerService * _phases) + 32);
-        var fresh = Counts.Poisson(flow.Rate * _seconds, tick.Uniform(draw + 1, i));
-        retries.AccrueBudget(i, fresh, flow.Rate);
-        pending[1] = Vec.Min(fresh, room);
-        var surplus = fresh - pending[1];
+        var maxAttempts = new Vec(Math.Ceiling(MaxAttemptsPerService * _phasesPerStep) + 32);
+        var newRequests = Counts.Poisson(flow.Rate * _seconds, tick.Uniform(draw + 1, i));
+        retries.AccrueBudget(i, newRequests, flow.Rate);
+        pending[1] = Vec.Min(newRequests, maxAttempts);
+        var surplus = newRequests - pending[1];
         var critical = p.CriticalShare * surplus;
-        flow.NewRequests += fresh;
+        flow.NewRequests += newRequests;
         flow.Attempts += surplus;
         flow.Rejected += surplus;
         flow.Failed += surplus;
@@ -191,7 +206,8 @@ public sealed class RequestQueues(
         flow.CriticalUnanswered += critical;
         flow.CriticalFailed += critical;
         retries.Add(i, 0, surplus, state.Slot);
-        var retried = retries.TakeDue(tick, i, draw + 2, _seconds, room - pending[1], isExact: true, pending[2..]);
+        var maxRetried = maxAttempts - pending[1];
+        var retried = retries.TakeDue(tick, i, draw + 2, _seconds, maxRetried, isExact: true, pending[2..]);
         flow.Retries += retried;
         return pending[1] + retried;
     }
@@ -203,21 +219,21 @@ public sealed class RequestQueues(
     private Vec DrawServicePhases(in Tick tick, int i, int draw, ref StepState state)
     {
         var now = state.Now;
-        var before = now - Math.Floor(now / _slotSteps) * _slotSteps;
-        var expected = _phases * _slotSteps;
+        var stepsDone = now - Math.Floor(now / _slotSteps) * _slotSteps;
+        var expected = _phasesPerStep * _slotSteps;
         for (var slot = 0; now <= 0 && slot < _slots; slot++)
         {
             UpcomingPhases[slot, i] = Counts.Poisson(expected, tick.Uniform(FirstSlotDraw + slot, i));
         }
 
-        ref var last = ref UpcomingPhases[GetSlot(now, _slots), i];
-        if (before <= 0)
+        ref var newestSlot = ref UpcomingPhases[GetSlot(now, _slots), i];
+        if (stepsDone <= 0)
         {
-            last = Counts.Poisson(expected, tick.Uniform(draw, i));
+            newestSlot = Counts.Poisson(expected, tick.Uniform(draw, i));
             retries.StartBackoff(i, GetSlot(now, 1));
         }
 
-        var window = last * (before / _slotSteps);
+        var window = newestSlot * (stepsDone / _slotSteps);
         for (var slot = 0; slot < _slots; slot++)
         {
             window += UpcomingPhases[GetSlot(now, slot), i];
@@ -226,30 +242,33 @@ public sealed class RequestQueues(
         // An attempt times out if more requests are ahead of it than are served. The 0.5 is a continuity correction.
         state.Pace = (window + 0.5) * (1 / (expected * _slots));
         ref var current = ref UpcomingPhases[state.Slot, i];
-        var steps = _slotSteps - before;
-        var served = steps > 1 ? Counts.Binomial(current, 1 / steps, tick.Uniform(draw + SplitDraw, i)) : current;
+        var stepsLeft = _slotSteps - stepsDone;
+        var served = stepsLeft > 1
+            ? Counts.Binomial(current, 1 / stepsLeft, tick.Uniform(draw + SplitDraw, i))
+            : current;
         current -= served;
         return served;
     }
 
     /// <summary>Processes one event on each path, chosen uniformly from the events left in the step.</summary>
-    private void ProcessEvent(in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Span<Vec> pending, ref Vec total,
-        in StepState state, ref ServiceFlow flow)
+    private void ProcessEvent(
+        in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Span<Vec> pending, ref Vec total, in StepState state,
+        ref ServiceFlow flow)
     {
         var words = tick.Words(draw, i);
         var active = total > 0.5;
-        var at = words.Coarse0 * total;
-        var serves = active & (at < pending[0]);
-        var position = at / Vec.Max(pending[0], 1) * _rows;
-        Vec stream = -1.0;
+        var pick = words.Coarse0 * total;
+        var serves = active & (pick < pending[0]);
+        var position = pick / Vec.Max(pending[0], 1) * _rows;
+        Vec retryNumber = -1.0;
         var below = pending[0];
         pending[0] -= serves.ToIndicator();
         total -= active.ToIndicator();
         for (var k = 1; k < pending.Length; k++)
         {
-            var hit = active & (at >= below) & (at < below + pending[k]);
+            var hit = active & (pick >= below) & (pick < below + pending[k]);
             below += pending[k];
-            stream = Vec.Select(hit, k - 1, stream);
+            retryNumber = Vec.Select(hit, k - 1, retryNumber);
             pending[k] -= hit.ToIndicator();
         }
 
@@ -259,10 +278,10 @@ public sealed class RequestQueues(
             CompletePhase(i, serves, position, phases, ref flow);
         }
 
-        var arrives = active & (stream >= 0);
+        var arrives = active & (retryNumber >= 0);
         if (arrives.Any)
         {
-            ProcessArrival(tick, i, draw, ranks, arrives, stream, phases, words, state, ref flow);
+            ProcessArrival(tick, i, draw, ranks, arrives, retryNumber, phases, words, state, ref flow);
         }
     }
 
@@ -273,27 +292,28 @@ public sealed class RequestQueues(
     private void CompletePhase(int i, Mask serves, Vec position, Vec phases, ref ServiceFlow flow)
     {
         var target = Vec.Floor(position);
-        var part = position - target;
-        var waits = CentralQueue[i] > 0;
+        var fraction = position - target;
+        var hasCentralQueue = CentralQueue[i] > 0;
         Vec served = 0;
         Vec refilled = 0;
         Vec compromised = 0;
-        var at = i;
-        for (var row = 0; row < _rows; row++, at += _jobs.Vectors)
+        var index = i;
+        for (var row = 0; row < _rows; row++, index += _jobs.Vectors)
         {
-            var jobs = _jobs[at];
-            var urgent = Urgent[at];
-            var hit = serves & Vec.Equal(target, row) & (part < _paces[row]) & (jobs > 0) & (_down[at] <= 0);
-            var rest = Phases[at] - hit.ToIndicator();
-            var done = hit & (rest < 0.5);
-            var refills = done & waits;
+            var jobs = _jobs[index];
+            var urgent = Urgent[index];
+            var isServing = (jobs > 0) & (_status[index] <= 0);
+            var hit = serves & Vec.Equal(target, row) & (fraction < _relativeSpeeds[row]) & isServing;
+            var phasesLeft = Phases[index] - hit.ToIndicator();
+            var done = hit & (phasesLeft < 0.5);
+            var refills = done & hasCentralQueue;
             jobs -= (done & !refills).ToIndicator();
-            _jobs[at] = jobs;
-            Urgent[at] = urgent - (done & (urgent > 0)).ToIndicator();
-            Phases[at] = Vec.Select(done, Vec.Where(jobs > 0, phases), rest);
+            _jobs[index] = jobs;
+            Urgent[index] = urgent - (done & (urgent > 0)).ToIndicator();
+            Phases[index] = Vec.Select(done, Vec.Where(jobs > 0, phases), phasesLeft);
             served += done.ToIndicator();
             refilled += refills.ToIndicator();
-            compromised += (done & fleet.IsCompromised[at]).ToIndicator();
+            compromised += (done & fleet.IsCompromised[index]).ToIndicator();
         }
 
         CentralQueue[0, i] -= refilled;
@@ -306,42 +326,42 @@ public sealed class RequestQueues(
     /// Processes one attempt through admission, load balancing and queueing, and computes its latency.
     /// </summary>
     private void ProcessArrival(
-        in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Mask arrives, Vec stream, Vec phases,
+        in Tick tick, int i, int draw, ReadOnlySpan<Vec> ranks, Mask arrives, Vec retryNumber, Vec phases,
         in RandomWords words, in StepState state, ref ServiceFlow flow)
     {
-        var more = tick.Words(draw + 1, i);
+        var draws = tick.Words(draw + 1, i);
         var isCritical = words.Coarse2 < p.CriticalShare;
-        var isUrgent = words.Coarse2 < _urgent;
+        var isUrgent = words.Coarse2 < _priorityShare;
         var admitted = arrives & (words.Coarse1 < Vec.Select(isCritical, state.AdmitCritical, state.Admit));
-        var origin = dispatcher.SampleOrigin(more.Coarse2);
-        var target = dispatcher.SelectServer(tick, i, draw + 2, ranks, state.Count, admitted, more.Coarse0, origin);
+        var origin = dispatcher.SampleOrigin(draws.Coarse2);
+        var target = dispatcher.SelectServer(tick, i, draw + 2, ranks, state.Count, admitted, draws.Coarse0, origin);
 
         // Under the central-queue policy, an attempt that finds no idle server joins that queue unless it is full.
-        var inQueue = admitted & (target < 0) & (state.Count > 0)
-            & (CentralQueue[0, i] < state.Count * (p.QueueLimit - 1));
-        var joined = Enqueue(i, admitted, target, isUrgent, phases, out var dead, out var ahead);
+        var hasQueueSpace = CentralQueue[0, i] < state.Count * (p.QueueLimit - 1);
+        var inQueue = admitted & (target < 0) & (state.Count > 0) & hasQueueSpace;
+        var joined = Enqueue(i, admitted, target, isUrgent, phases, out var lost, out var ahead);
         var latency = ComputeLatency(
             i, target, ahead, isUrgent, inQueue, state.Count, flow.Utilisation, out var variance);
         var trip = dispatcher.RoundTripTime(target, origin, inQueue);
         var accepted = joined | inQueue;
-        var late = IsLate(state.Pace, latency, variance, trip, accepted, inQueue, more.Coarse1);
-        var rejected = arrives & !(accepted | dead);
-        var failed = rejected | dead | late;
+        var late = IsLate(state.Pace, latency, variance, trip, accepted, inQueue, draws.Coarse1);
+        var rejected = arrives & !(accepted | lost);
+        var failed = rejected | lost | late;
         flow.Attempts += arrives.ToIndicator();
         flow.Admitted += admitted.ToIndicator();
-        flow.Tokens += (admitted & (words.Coarse2 >= _exempt)).ToIndicator();
+        flow.Tokens += (admitted & (words.Coarse2 >= _exemptShare)).ToIndicator();
         flow.Rejected += rejected.ToIndicator();
-        flow.Lost += dead.ToIndicator();
-        flow.Late += (late | dead).ToIndicator();
+        flow.Lost += lost.ToIndicator();
+        flow.Late += (late | lost).ToIndicator();
         flow.Failed += failed.ToIndicator();
         flow.CriticalAttempts += (arrives & isCritical).ToIndicator();
-        flow.CriticalUnanswered += ((rejected | dead) & isCritical).ToIndicator();
+        flow.CriticalUnanswered += ((rejected | lost) & isCritical).ToIndicator();
         flow.CriticalFailed += (failed & isCritical).ToIndicator();
         flow.Latency.Add(accepted, latency + trip, variance);
         flow.CriticalLatency.Add(accepted & isCritical, latency + trip, variance);
         for (var k = 0; k < r.Retries && failed.Any; k++)
         {
-            retries.Add(i, k, (failed & Vec.Equal(stream, k)).ToIndicator(), state.Slot);
+            retries.Add(i, k, (failed & Vec.Equal(retryNumber, k)).ToIndicator(), state.Slot);
         }
     }
 
@@ -349,27 +369,27 @@ public sealed class RequestQueues(
     /// Adds attempts to the queues of their target servers, and counts the requests ahead of them. Attempts that are
     /// sent to a failed server hang.
     /// </summary>
-    private Mask Enqueue(int i, Mask admitted, Vec target, Mask isUrgent, Vec phases, out Mask dead, out Vec ahead)
+    private Mask Enqueue(int i, Mask admitted, Vec target, Mask isUrgent, Vec phases, out Mask lost, out Vec ahead)
     {
         Mask joined = false;
-        dead = false;
+        lost = false;
         ahead = 0;
         Vec limit = p.QueueLimit;
-        var at = i;
-        for (var row = 0; row < _rows; row++, at += _jobs.Vectors)
+        var index = i;
+        for (var row = 0; row < _rows; row++, index += _jobs.Vectors)
         {
-            var jobs = _jobs[at];
-            var urgent = Urgent[at];
+            var jobs = _jobs[index];
+            var urgent = Urgent[index];
             var hit = admitted & Vec.Equal(target, row);
-            var isDead = hit & (_down[at] > 0);
-            var joins = hit & !isDead & (jobs < limit);
+            var isLost = hit & (_status[index] > 0);
+            var joins = hit & !isLost & (jobs < limit);
             ahead += Vec.Where(hit, Vec.Select(isUrgent, urgent, jobs));
-            Phases[at] = Vec.Select(joins & (jobs <= 0), phases, Phases[at]);
-            _jobs[at] = jobs + (joins | isDead).ToIndicator();
-            Urgent[at] = urgent + (joins & isUrgent).ToIndicator();
-            Sent[at] += hit.ToIndicator();
+            Phases[index] = Vec.Select(joins & (jobs <= 0), phases, Phases[index]);
+            _jobs[index] = jobs + (joins | isLost).ToIndicator();
+            Urgent[index] = urgent + (joins & isUrgent).ToIndicator();
+            Sent[index] += hit.ToIndicator();
             joined = joined | joins;
-            dead = dead | isDead;
+            lost = lost | isLost;
         }
 
         return joined;
@@ -388,18 +408,19 @@ public sealed class RequestQueues(
         var service = 1 / (_rate * speed);
         var residual = Vec.Where(ahead > 0, (variability - 1) / 2);
 
-        // Those that come later and go first take their share of the server from those that wait.
-        var slower = Vec.Select(isUrgent, 1, 1 / (1 - _urgent * Vec.Min(busy, 0.9)));
-        var wait = Vec.Max(ahead + residual, 0) * service * slower;
-        variance = (ahead * slower * slower + 1) * variability * service * service;
+        // Priority requests that arrive later go first, which slows the other requests down.
+        var slowdown = Vec.Select(isUrgent, 1, 1 / (1 - _priorityShare * Vec.Min(busy, 0.9)));
+        var wait = Vec.Max(ahead + residual, 0) * service * slowdown;
+        variance = (ahead * slowdown * slowdown + 1) * variability * service * service;
         if (inQueue.Any)
         {
             CentralQueue[0, i] += inQueue.ToIndicator();
             CentralQueue[1, i] += (inQueue & isUrgent).ToIndicator();
-            var share = 1 / (_rate * Vec.Max(count, 1));
+            var departureInterval = 1 / (_rate * Vec.Max(count, 1));
             var place = Vec.Select(isUrgent, CentralQueue[1, i], CentralQueue[0, i]);
-            wait = Vec.Select(inQueue, place * share * slower * ((1 + variability) / 2), wait);
-            variance = Vec.Select(inQueue, (place * share * share + service * service) * variability, variance);
+            wait = Vec.Select(inQueue, place * departureInterval * slowdown * ((1 + variability) / 2), wait);
+            var queueVariance = (place * departureInterval * departureInterval + service * service) * variability;
+            variance = Vec.Select(inQueue, queueVariance, variance);
         }
 
         return wait + service;
@@ -414,10 +435,11 @@ public sealed class RequestQueues(
         // The services drawn in advance cover all servers, so they explain only a share of one server's variance.
         var explainedShare = _predrawnShare / (_service.MeanPhases * p.ServiceVariability);
         var mean = latency / pace;
-        var rest = variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows));
-        var mayBeLate = accepted & (GammaTime.Quantile(mean, rest, MaxNormalQuantile) + trip > r.Timeout);
-        return mayBeLate.None ? mayBeLate
-            : accepted & (GammaTime.Quantile(mean, rest, Gaussian.Inverse(u)) + trip > r.Timeout);
+        var unexplained = variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows));
+        var mayBeLate = accepted & (GammaTime.Quantile(mean, unexplained, MaxNormalQuantile) + trip > r.Timeout);
+        return mayBeLate.None
+            ? mayBeLate
+            : accepted & (GammaTime.Quantile(mean, unexplained, Gaussian.Inverse(u)) + trip > r.Timeout);
     }
 
     /// <summary>
@@ -437,7 +459,7 @@ public sealed class RequestQueues(
             var jobs = Vec.Where(ranks[row] >= 0, _jobs[row, i]);
             sum += jobs;
             squares += jobs * jobs;
-            var works = _down[row, i] <= 0;
+            var works = _status[row, i] <= 0;
             busy += Vec.Where((jobs > 0) & works, fleet.Speeds[row]);
             waiting += Vec.Where(works, _jobs[row, i]);
             var sent = Vec.Where(ranks[row] >= 0, Sent[row, i]);

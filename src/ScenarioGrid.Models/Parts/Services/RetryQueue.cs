@@ -24,7 +24,7 @@ public sealed record RetryParameters : PartParameters
 /// <summary>Failed attempts that wait to be retried with exponential backoff, subject to a retry budget.</summary>
 /// <remarks>
 /// <code>
-/// due_k = pending_k (1 - exp(-h/(timeout + backoff 2^k)))      for retry k in a step of length h
+/// due = pending * (1 - exp(-h / (timeout + backoff * 2^k)))      for retry number k, in a step of h seconds
 /// </code>
 /// <para>
 /// In the request-by-request simulation, a failed attempt first waits for its timeout, which is tracked in time slots,
@@ -113,8 +113,9 @@ public sealed class RetryQueue(RetryParameters p) : Part
             if ((pending > 0).Any)
             {
                 var share = -LaneMath.Expm1(-seconds / (isExact ? GetBackoff(retry) : GetRetryDelay(retry)));
-                due[retry] = !isExact ? pending * share
-                    : Vec.Min(Counts.Binomial(pending, share, tick.Uniform(draw + retry, i)), room - sum);
+                due[retry] = isExact
+                    ? Vec.Min(Counts.Binomial(pending, share, tick.Uniform(draw + retry, i)), room - sum)
+                    : pending * share;
                 pending -= due[retry];
                 sum += due[retry];
             }

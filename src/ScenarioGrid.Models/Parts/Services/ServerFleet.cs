@@ -90,8 +90,8 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
 /// <summary>A fleet of servers with failures, compromises, health checks and autoscaling.</summary>
 /// <remarks>
 /// <code>
-/// maximum detection time  = healthInterval healthThreshold + healthTimeout
-/// target server count N*  = ceil(N utilisation/targetUtilisation)
+/// maximum detection time = healthInterval * healthThreshold + healthTimeout
+/// target server count    = ceil(servers in use * utilisation / targetUtilisation)
 /// </code>
 /// <para>
 /// A compromised server keeps serving requests. It is detected at a constant rate, and is then cleaned and returned to
@@ -134,8 +134,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     public double RackSize { get; } = MaxFleetSize(p) / RowCount(p);
 
     /// <summary>Speed of each row, as a multiple of the mean speed.</summary>
-    public double[] Speeds { get; } = [.. Enumerable.Range(0, RowCount(p)).Select(
-        row => 1 - GetSpread(p) + 2 * GetSpread(p) / Math.Max(RowCount(p) - 1, 1) * row)];
+    public double[] Speeds { get; } = [.. Enumerable.Range(0, RowCount(p)).Select(row => GetSpeed(p, row))];
 
     /// <summary>Relative distance of the slowest and the fastest row from the mean speed.</summary>
     public double Spread { get; } = GetSpread(p);
@@ -202,19 +201,20 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// <returns>Paths on which the server goes down.</returns>
     public Mask UpdateStatus(in Tick tick, int i, int row, out Mask repaired)
     {
-        var words = tick.Words(FirstServerDraw + row, i);
+        var draws = tick.Words(FirstServerDraw + row, i);
         var state = Status[row, i];
         var isUp = Vec.Equal(state, 0);
         var isFailingOver = Vec.Equal(state, FailingOver);
         var isClean = !IsCompromised[row, i];
         var isShocked = ServersDown[i] * Scaling[0, i] >= row + 0.5;
-        var repair = Vec.Select(Vec.Equal(state, Cleaning), _clean, Vec.Select(isFailingOver, _failover, _repair));
-        repaired = !isUp & !isShocked & (Vec.Equal(state, Shocked) | (words.Uniform0 < repair));
-        var toggles = isUp & (words.Uniform1 < Vec.Select(isClean, _compromise, _detect));
-        var detected = toggles & !isClean;
-        var goesDown = detected | (isUp & (isShocked | (words.Uniform0 < _fail)));
+        var restartProbability = Vec.Select(isFailingOver, _failover, _repair);
+        var repair = Vec.Select(Vec.Equal(state, Cleaning), _clean, restartProbability);
+        repaired = !isUp & !isShocked & (Vec.Equal(state, Shocked) | (draws.Uniform0 < repair));
+        var compromiseChanges = isUp & (draws.Uniform1 < Vec.Select(isClean, _compromise, _detect));
+        var detected = compromiseChanges & !isClean;
+        var goesDown = detected | (isUp & (isShocked | (draws.Uniform0 < _fail)));
         var next = Vec.Select(isShocked, Shocked, Vec.Select(detected, Cleaning, Failed));
-        IsCompromised[row, i] ^= toggles;
+        IsCompromised[row, i] ^= compromiseChanges;
         Status[row, i] = Vec.Select(goesDown | isShocked, next, Vec.Where(!repaired, state));
         InRotation[row, i] = (InRotation[row, i] | (repaired & isFailingOver)) & !detected;
         return goesDown;
@@ -234,10 +234,10 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         // Health checks are staggered across servers. The count starts with the first check after the change.
         var phase = (tick.Start / p.HealthInterval + (double)row / Speeds.Length) % 1;
         var needed = p.HealthInterval * (1 - phase) + (p.HealthInterval * (p.HealthThreshold - 1) + p.HealthTimeout);
-        var rest = Vec.Where(
-            differs, Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed) - tick.Seconds);
-        var flips = differs & (rest <= 0);
-        TimeToDetection[row, i] = Vec.Max(rest, 0);
+        var timeToDetection = Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed);
+        var timeLeft = Vec.Where(differs, timeToDetection - tick.Seconds);
+        var flips = differs & (timeLeft <= 0);
+        TimeToDetection[row, i] = Vec.Max(timeLeft, 0);
         InRotation[row, i] ^= flips;
         if (p.Standby && flips.Any)
         {
@@ -264,19 +264,19 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     {
         Vec up = 0;
         Vec compromised = 0;
-        Vec all = 0;
+        Vec running = 0;
         undetected = 0;
         for (var row = 0; row < Speeds.Length; row++)
         {
-            var isListed = IsInRotation(i, row);
+            var isInRotation = IsInRotation(i, row);
             var isUp = Status[row, i] <= 0;
-            up += (isListed & isUp).ToIndicator();
-            undetected += Vec.Where(isListed & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
+            up += (isInRotation & isUp).ToIndicator();
+            undetected += Vec.Where(isInRotation & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
             compromised += (isUp & IsCompromised[row, i]).ToIndicator();
-            all += isUp.ToIndicator();
+            running += isUp.ToIndicator();
         }
 
-        badShare = compromised / Vec.Max(all, 1);
+        badShare = compromised / Vec.Max(running, 1);
         return up;
     }
 
@@ -319,6 +319,9 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         p.Autoscale ? Math.Max(p.Servers, p.MaxServers) : p.Servers;
 
     private static int RowCount(ServerFleetParameters p) => (int)Math.Min(MaxFleetSize(p), MaxRows);
+
+    private static double GetSpeed(ServerFleetParameters p, int row) =>
+        1 - GetSpread(p) + 2 * GetSpread(p) / Math.Max(RowCount(p) - 1, 1) * row;
 
     private static double GetSpread(ServerFleetParameters p) => RowCount(p) > 1 ? p.SpeedSpread : 0;
 }

@@ -73,6 +73,10 @@ public struct ServiceFlow
     /// Returns the standard deviation of queue lengths relative to that of independent queues, given their mean and
     /// mean square.
     /// </summary>
-    public static Vec ComputeHerdIndex(Vec mean, Vec square) => Vec.Where(mean > 0,
-        Vec.Sqrt(Vec.Max(square - mean * mean, 0) / Vec.Max(mean * (1 + mean), 1e-9)));
+    public static Vec ComputeHerdIndex(Vec mean, Vec square)
+    {
+        var variance = Vec.Max(square - mean * mean, 0);
+        var independentVariance = Vec.Max(mean * (1 + mean), 1e-9);
+        return Vec.Where(mean > 0, Vec.Sqrt(variance / independentVariance));
+    }
 }

@@ -30,8 +30,9 @@ public sealed record TrafficParameters : PartParameters
 /// <summary>The arrival rate of new requests, which rises with market volatility and in random bursts.</summary>
 /// <remarks>
 /// <code>
-/// lambda = base m min(50, (sigma/sigma0)^beta) shock,   where m follows a two-state Markov chain
+/// rate = baseLoad * min(50, (volatility / calmVolatility)^volatilityElasticity) * loadMultiple * burst
 /// </code>
+/// <para>The factor burst switches between 1 and burstMultiple according to a two-state Markov chain.</para>
 /// </remarks>
 public sealed class Traffic(TrafficParameters p) : Part
 {
@@ -57,11 +58,11 @@ public sealed class Traffic(TrafficParameters p) : Part
     /// </summary>
     public void Begin(in Tick tick)
     {
-        var start = 1 / p.BurstGap;
-        var end = 1 / p.BurstLength;
-        var mixed = -LaneMath.Expm1(-(start + end) * tick.Seconds) / (start + end);
-        _startProbability = start * mixed;
-        _endProbability = end * mixed;
+        var startRate = 1 / p.BurstGap;
+        var endRate = 1 / p.BurstLength;
+        var effectiveSeconds = -LaneMath.Expm1(-(startRate + endRate) * tick.Seconds) / (startRate + endRate);
+        _startProbability = startRate * effectiveSeconds;
+        _endProbability = endRate * effectiveSeconds;
     }
 
     /// <summary>Advances the burst state and returns the rate of new requests per second.</summary>
@@ -70,7 +71,8 @@ public sealed class Traffic(TrafficParameters p) : Part
         var switches = tick.Uniform(draw, i) < Vec.Select(IsBurst[i], _endProbability, _startProbability);
         IsBurst[i] ^= switches;
         var ratio = Vec.Select(MarketVolatility[i] > 0, MarketVolatility[i] * (1 / p.CalmVolatility), 1);
-        return p.BaseLoad * Vec.Min(LaneMath.Pow(ratio, p.VolatilityElasticity), MaxVolatilityMultiple)
-            * Vec.Max(LoadMultiple[i], 0) * Vec.Select(IsBurst[i], p.BurstMultiple, 1);
+        var volatilityMultiple = Vec.Min(LaneMath.Pow(ratio, p.VolatilityElasticity), MaxVolatilityMultiple);
+        var burstMultiple = Vec.Select(IsBurst[i], p.BurstMultiple, 1);
+        return p.BaseLoad * volatilityMultiple * Vec.Max(LoadMultiple[i], 0) * burstMultiple;
     }
 }

@@ -17,8 +17,9 @@ internal static class Decay
         return halfLife > 0 ? LaneMath.Exp(-LaneMath.Log(2) * seconds / halfLife) : 0;
     }
 
-    /// <summary>Returns the same factor as <see cref="Remaining"/>, except that a half-life of 0 means no
-    /// decay.</summary>
+    /// <summary>
+    /// Returns the same factor as <see cref="Remaining"/>, except that a half-life of 0 means no decay.
+    /// </summary>
     public static double RemainingOrPermanent(double seconds, double halfLife) =>
         halfLife > 0 ? Remaining(seconds, halfLife) : 1;
 
@@ -26,8 +27,8 @@ internal static class Decay
     public static double Ramp(double seconds, double length) => seconds >= length ? 1 : seconds / length;
 
     /// <summary>
-    /// Returns a multiplier that rises log-linearly to e^(severity log) over the ramp time, and returns to 1 after the
-    /// given length.
+    /// Returns a multiplier that rises log-linearly to exp(severity * log) over the ramp time, and returns to 1 after
+    /// the given length. <paramref name="log"/> is the log of the peak multiplier at severity 1.
     /// </summary>
     public static double Surge(double seconds, double severity, double log, double ramp, double length) =>
         seconds < length ? LaneMath.Exp(severity * log * Ramp(seconds, ramp)) : 1;

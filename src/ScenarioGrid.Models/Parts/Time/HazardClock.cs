@@ -42,10 +42,10 @@ public sealed class HazardClock : Part
             return fires;
         }
 
-        var words = tick.Words(draw, i);
-        selector = words.Uniform0;
+        var draws = tick.Words(draw, i);
+        selector = draws.Uniform0;
         time = Vec.Where(fires, time - RemainingHazard[i] / Vec.Max(hazard, 1e-300));
-        RemainingHazard[i] = Vec.Select(fires, -LaneMath.Log(words.Uniform1), RemainingHazard[i] - integratedHazard);
+        RemainingHazard[i] = Vec.Select(fires, -LaneMath.Log(draws.Uniform1), RemainingHazard[i] - integratedHazard);
         return fires;
     }
 }

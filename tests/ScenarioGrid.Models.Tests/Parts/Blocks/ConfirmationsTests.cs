@@ -37,7 +37,7 @@ public class ConfirmationsTests
     [Fact]
     public void The_loss_is_capped_at_the_accessible_value()
     {
-        var run = new Run(new() { Confirmations = new(1) }) { Reach = 3e6 };
+        var run = new Run(new() { Confirmations = new(1) }) { MaxPayout = 3e6 };
         run.Harness.Set(run.Confirmations.ReorgDepth, 2).Step();
         Assert.Equal(3e6, run.Confirmations.ReorgLoss.Span[0]);
     }
@@ -56,12 +56,12 @@ public class ConfirmationsTests
 
         public Harness Harness { get; }
 
-        public double Reach { get; init; } = 1e9;
+        public double MaxPayout { get; init; } = 1e9;
 
         protected override void Step(in Tick tick, int i)
         {
             Waited[i] = Confirmations.ConfirmationTime(i);
-            Confirmations.ApplyReorg(i, Waited[i] >= 0, Reach);
+            Confirmations.ApplyReorg(i, Waited[i] >= 0, MaxPayout);
         }
     }
 }

@@ -13,7 +13,7 @@ public class DailyMedianTests
             day.CreateHarness();
             for (var hour = 0; hour < sample.Length; hour++)
             {
-                Record(day, hour, 3600, sample[hour]);
+                Record(day, hour, seconds: 3600, sample[hour]);
             }
 
             double[] sorted = [.. sample.Order()];
@@ -28,14 +28,14 @@ public class DailyMedianTests
         foreach (var (index, seconds, expected) in (ReadOnlySpan<(int, double, int)>)
             [(298, 12, 0), (299, 12, 1), (300, 12, 0), (0, 3600, 1), (5, 21_600, 6), (0, 200_000, 24)])
         {
-            Record(day, index, seconds, 0);
+            Record(day, index, seconds, value: 0);
             Assert.Equal(expected, day.Hours.OpenedCount);
         }
 
         // Hours 20 to 25 wrap around the end of the ring buffer.
-        Record(day, 4, 18_000, 7);
+        Record(day, index: 4, seconds: 18_000, value: 7);
         Assert.Equal([7.0, 7.0, 0.0], [day.Hours[0, 0][0], day.Hours[4, 0][0], day.Hours[5, 0][0]]);
-        Record(day, 0, 200_000, 3);
+        Record(day, index: 0, seconds: 200_000, value: 3);
         Assert.Equal(3, day.MedianOfDay.Span[0]);
     }
 

@@ -11,11 +11,11 @@ public class GasMarketTests
         get
         {
             var gas = new GasMarketParameters { DemandDeviation = new(0) };
-            var whole = new ProofOfStakeChain(new() { Gas = gas, Participation = new(1) });
+            var unsharded = new ProofOfStakeChain(new() { Gas = gas, Participation = new(1) });
             var shards = new ShardedChain(new() { Gas = gas, HotDeviation = new(0) });
             return new()
             {
-                { "one chain", new Chain(whole, whole.ChainPorts, whole.GasMarket) },
+                { "one chain", new Chain(unsharded, unsharded.ChainPorts, unsharded.GasMarket) },
                 { "shards", new Chain(shards, shards.ChainPorts, shards.GasMarket) },
             };
         }
@@ -27,7 +27,7 @@ public class GasMarketTests
     {
         double Price(double volatility)
         {
-            Run(chain, 12).Set(chain.Market.MarketVolatility, volatility).Step(2000);
+            Run(chain, seconds: 12).Set(chain.Market.MarketVolatility, volatility).Step(2000);
             return chain.Host.GasPrice.Span[0];
         }
 
@@ -48,14 +48,14 @@ public class GasMarketTests
     {
         double Price(double volatility, double multiple)
         {
-            Run(chain, 12).Set(chain.Market.MarketVolatility, volatility)
+            Run(chain, seconds: 12).Set(chain.Market.MarketVolatility, volatility)
                 .Set(chain.Market.DemandMultiple, multiple).Step(2000);
             return chain.Host.GasPrice.Span[0];
         }
 
-        Assert.Equal(Price(0.93, 2.45), Price(4.97, 2.45));
-        Assert.Equal(Price(4.97, 1), Price(4.97, 2));
-        Assert.True(Price(4.97, 0.5) < Price(4.97, 1), name);
+        Assert.Equal(Price(volatility: 0.93, multiple: 2.45), Price(volatility: 4.97, multiple: 2.45));
+        Assert.Equal(Price(volatility: 4.97, multiple: 1), Price(volatility: 4.97, multiple: 2));
+        Assert.True(Price(volatility: 4.97, multiple: 0.5) < Price(volatility: 4.97, multiple: 1), name);
     }
 
     /// <summary>Liquidations demand ten gas targets in the five slots of one minute.</summary>
@@ -63,7 +63,7 @@ public class GasMarketTests
     [MemberData(nameof(Chains))]
     public void Protocol_gas_raises_the_base_fee_temporarily(string name, Chain chain)
     {
-        var harness = Run(chain, 60).Step(100);
+        var harness = Run(chain, seconds: 60).Step(100);
         var fee = chain.Market.BaseFee.Span[0];
         var used = chain.Market.Utilisation.Span[0];
         harness.Set(chain.Host.ProtocolGas, 10 * 15e6 * (chain.Component is ProofOfStakeChain ? 2 : 1)).Step();
@@ -86,10 +86,10 @@ public class GasMarketTests
     [MemberData(nameof(Chains))]
     public void Protocol_gas_waits_for_the_end_of_the_slot(string name, Chain chain)
     {
-        double Fee(int at)
+        double Fee(int sendingTick)
         {
-            var harness = Run(chain, 3);
-            harness.Step(4, tick => harness.Set(chain.Host.ProtocolGas, tick == at ? 15e6 : 0));
+            var harness = Run(chain, seconds: 3);
+            harness.Step(4, tick => harness.Set(chain.Host.ProtocolGas, tick == sendingTick ? 15e6 : 0));
             return chain.Market.BaseFee.Span[0];
         }
 
@@ -109,17 +109,18 @@ public class GasMarketTests
     [Fact]
     public void The_lowest_included_tip_is_the_quantile_of_the_excluded_bids()
     {
-        Assert.Equal(2 * Math.Exp(0.8416212335729143), LowestTip(2, 10, 1, 0.1), 1e-14);
-        Assert.Equal(2, LowestTip(1, 2, 1, 0.1), 1e-15);
-        Assert.Equal(0.1, LowestTip(1, 1 + 1e-12, 1, 0.1));
+        Assert.Equal(
+            2 * Math.Exp(0.8416212335729143), LowestTip(used: 2, demanded: 10, deviation: 1, floor: 0.1), 1e-14);
+        Assert.Equal(2, LowestTip(used: 1, demanded: 2, deviation: 1, floor: 0.1), 1e-15);
+        Assert.Equal(0.1, LowestTip(used: 1, 1 + 1e-12, deviation: 1, floor: 0.1));
     }
 
     [Fact]
     public void The_lowest_included_tip_rises_with_demand_and_never_falls_below_the_floor() =>
-        Gen.Select(Gen.Double[1.001, 50], Gen.Double[1, 5], Gen.Double[0.01, 3]).Sample((want, more, deviation) =>
+        Gen.Select(Gen.Double[1.001, 50], Gen.Double[1, 5], Gen.Double[0.01, 3]).Sample((demanded, factor, deviation) =>
         {
-            var low = LowestTip(1, want, deviation, 0.5);
-            var high = LowestTip(1, want * more, deviation, 0.5);
+            var low = LowestTip(used: 1, demanded, deviation, floor: 0.5);
+            var high = LowestTip(used: 1, demanded * factor, deviation, floor: 0.5);
             Assert.True(high >= low && low >= 0.5);
         });
 
@@ -137,11 +138,11 @@ public class GasMarketTests
     }
 
     /// <summary>Returns the lowest included tip at the reference fee, where the median tip is 2 gwei.</summary>
-    private static double LowestTip(double used, double want, double deviation, double floor)
+    private static double LowestTip(double used, double demanded, double deviation, double floor)
     {
         var market = new GasMarket(new() { BidDeviation = new(deviation), TipFloor = new(floor) });
         market.CreateHarness().Set(market.BaseFee, 20);
-        market.SetTip(0, !default(Mask), used, want);
+        market.SetTip(0, !default(Mask), used, demanded);
         return market.Tip.Span[0];
     }
 

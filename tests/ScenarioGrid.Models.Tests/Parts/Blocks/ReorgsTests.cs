@@ -13,7 +13,7 @@ public class ReorgsTests
         {
             Reorgs = new() { AccidentRate = new(100), AccidentDepth = new(24) },
         });
-        var harness = new Harness(chain, Paths, 3600).Set(chain.MarketPrice, 60_000).Start();
+        var harness = new Harness(chain, Paths, seconds: 3600).Set(chain.MarketPrice, 60_000).Start();
         var depths = new List<double>();
         for (var tick = 0; tick < Ticks; tick++)
         {

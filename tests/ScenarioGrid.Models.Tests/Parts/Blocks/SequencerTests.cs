@@ -13,12 +13,14 @@ public class SequencerTests
     private static readonly SequencerParameters Reliable =
         new() { SequencerUptime = new(315_360_000), SequencerRepair = new(1) };
 
-    /// <summary>Two million gas a second are 40/3 transactions, 4000/3 bytes a second, 400,000 in 300 s.</summary>
+    /// <summary>
+    /// Two million gas a second make 4000 transactions of 100 bytes, or 400,000 bytes, in a batch of 300 s.
+    /// </summary>
     [Fact]
     public void A_calldata_batch_costs_sixteen_gas_a_byte_plus_the_batch_gas()
     {
         var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataLocation.Calldata } });
-        var harness = Run(rollup, 30).Step(9);
+        var harness = Run(rollup, seconds: 30).Step(9);
         Assert.Equal((0.0, 270.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
         harness.Step();
@@ -37,10 +39,10 @@ public class SequencerTests
             Assert.Equal((4 * (double)BlobMarket.BlobGas * blobFee + 200_000 * 20) * Gwei * Price, blobs, 1e-6);
             Assert.Equal(Math.Min(calldata, blobs), Cost(DataLocation.Cheapest), 1e-12);
 
-            double Cost(DataLocation place)
+            double Cost(DataLocation location)
             {
-                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = place } });
-                Run(rollup, 300).Set(rollup.Sequencer.BlobFee, blobFee).Step();
+                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = location } });
+                Run(rollup, seconds: 300).Set(rollup.Sequencer.BlobFee, blobFee).Step();
                 return rollup.Sequencer.BatchCost.Span[0];
             }
         }
@@ -49,9 +51,11 @@ public class SequencerTests
     [Fact]
     public void Executed_transactions_are_posted_exactly_once_after_a_parent_chain_halt()
     {
-        var rollup = new OptimisticRollup(new() { Sequencer =
-            Reliable with { Data = DataLocation.Calldata, BatchGas = new(21_000) } });
-        var harness = Run(rollup, 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
+        var rollup = new OptimisticRollup(new()
+        {
+            Sequencer = Reliable with { Data = DataLocation.Calldata, BatchGas = new(21_000) },
+        });
+        var harness = Run(rollup, seconds: 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
         Assert.Equal((0.0, 3180.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
         // The batch holds four minutes of work, including transactions that waited through the halt.
@@ -66,7 +70,7 @@ public class SequencerTests
     public void Long_ticks_pay_for_every_batch_in_them()
     {
         var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataLocation.Calldata } });
-        Run(rollup, 3600).Step();
+        Run(rollup, seconds: 3600).Step();
         Assert.Equal(12 * (16 * 400_000 + 200_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-5);
     }
 
@@ -74,12 +78,13 @@ public class SequencerTests
     public void Transactions_above_the_capacity_queue_and_are_abandoned()
     {
         var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { BacklogLife = new(600) } });
-        Run(rollup, 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
+        Run(rollup, seconds: 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
         Assert.Equal(1, rollup.Sequencer.Utilisation.Span[0]);
 
-        // Q = (Q + 3 M h) e^(-h/600). The excess of three million gas a second is abandoned.
-        var stays = Math.Exp(-0.1);
-        Assert.Equal(180e6 * stays / (1 - stays), rollup.Sequencer.Queue.Span[0], 1);
+        // Demand exceeds capacity by 180M gas per tick, and a share exp(-60 / 600) of the queue survives each tick. In
+        // the steady state, the whole excess is abandoned.
+        var retention = Math.Exp(-0.1);
+        Assert.Equal(180e6 * retention / (1 - retention), rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
         Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
         Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0],
@@ -93,29 +98,29 @@ public class SequencerTests
             var rollup = new OptimisticRollup(new() { Sequencer = Reliable });
             var harness = Run(rollup, seconds).Set(rollup.Sequencer.DemandMultiple, multiple)
                 .Set(rollup.Sequencer.ChainIsUp, up);
-            var asked = 0.0;
-            var gone = 0.0;
+            var demanded = 0.0;
+            var removed = 0.0;
             for (var tick = 0; tick < 20; tick++)
             {
                 harness.Step();
-                asked += 2e6 * multiple * seconds;
-                gone += rollup.Sequencer.Utilisation.Span[0] * 7e6 * seconds
+                demanded += 2e6 * multiple * seconds;
+                removed += rollup.Sequencer.Utilisation.Span[0] * 7e6 * seconds
                     + rollup.Sequencer.DroppedTransactions.Span[0] * 150_000;
             }
 
-            Assert.Equal(asked, gone + rollup.Sequencer.Queue.Span[0], 1e-9 * (1 + asked));
+            Assert.Equal(demanded, removed + rollup.Sequencer.Queue.Span[0], 1e-9 * (1 + demanded));
         });
 
     [Fact]
     public void A_higher_gas_price_never_makes_a_batch_cheaper() =>
-        Gen.Select(Gen.Enum<DataLocation>(), Gen.Double[0, 500], Gen.Double[1, 4]).Sample((place, gas, more) =>
+        Gen.Select(Gen.Enum<DataLocation>(), Gen.Double[0, 500], Gen.Double[1, 4]).Sample((location, gas, factor) =>
         {
-            Assert.True(Cost(gas * more) >= Cost(gas));
+            Assert.True(Cost(gas * factor) >= Cost(gas));
 
             double Cost(double price)
             {
-                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = place } });
-                Run(rollup, 300).Set(rollup.Sequencer.Parent.GasPrice, price).Step();
+                var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = location } });
+                Run(rollup, seconds: 300).Set(rollup.Sequencer.Parent.GasPrice, price).Step();
                 return rollup.Sequencer.BatchCost.Span[0];
             }
         });
@@ -124,7 +129,7 @@ public class SequencerTests
     public void Results_match_the_pinned_values()
     {
         var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { BatchInterval = new(70) } });
-        Run(rollup, 12).Set(rollup.Sequencer.DemandMultiple, 3.7).Set(rollup.Sequencer.BlobFee, 0.3).Step(6);
+        Run(rollup, seconds: 12).Set(rollup.Sequencer.DemandMultiple, 3.7).Set(rollup.Sequencer.BlobFee, 0.3).Step(6);
         double[] pinned = [rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.TransactionCost.Span[0],
             rollup.Sequencer.Queue.Span[0]];
         Assert.Equal(Pinned, pinned);

@@ -65,21 +65,21 @@ public class ShardBalancerTests
     public void Inconsistent_parameters_are_reported_with_their_values()
     {
         Assert.Empty(new ShardBalancerParameters().Check());
-        var broken = new ShardBalancerParameters
+        var inconsistent = new ShardBalancerParameters
         {
             Shards = new(4), HomeShard = new(4), Apps = new(5), HomeApp = new(5), Threshold = new(1.1),
         };
-        Assert.Equal(["homeShard", "homeApp", "release"], broken.Check().Select(b => b.Parameter));
-        Assert.Equal("homeShard is 4; there are 4 shards, numbered from 0", broken.Check().First().Message);
+        Assert.Equal(["homeShard", "homeApp", "release"], inconsistent.Check().Select(b => b.Parameter));
+        Assert.Equal("homeShard is 4; there are 4 shards, numbered from 0", inconsistent.Check().First().Message);
     }
 
     [Fact]
     public void Equal_apps_in_equal_numbers_are_spread_evenly() =>
-        Gen.Select(Gen.Int[1, 9], Gen.Int[1, 6]).Where((s, k) => s * k > 1).Sample((shards, each) =>
+        Gen.Select(Gen.Int[1, 9], Gen.Int[1, 6]).Where((s, k) => s * k > 1).Sample((shards, appsPerShard) =>
         {
             var chain = new Chain(Eager with
             {
-                Shards = new(shards), Apps = new(shards * each), ZipfExponent = new(0), HomeApp = new(1),
+                Shards = new(shards), Apps = new(shards * appsPerShard), ZipfExponent = new(0), HomeApp = new(1),
             });
             new Harness(chain).Start().Step(60);
             Assert.All(chain.Balancer.Imbalance.Span.ToArray(), x => Assert.Equal(1, x, 1e-9));
@@ -122,9 +122,9 @@ public class ShardBalancerTests
             var best = OptimalMaxLoad(sizes, shards);
             for (var path = 0; path < 8; path++)
             {
-                var at = sizes.Select((size, app) => (Size: size, Shard: chain.Balancer.Placement.Row(app)[path]))
+                var busiest = sizes.Select((size, app) => (Size: size, Shard: chain.Balancer.Placement.Row(app)[path]))
                     .GroupBy(x => x.Shard).MaxBy(g => g.Sum(x => x.Size))!;
-                Assert.InRange(at.Sum(x => x.Size), best - 1e-12, best + at.Min(x => x.Size) + 1e-12);
+                Assert.InRange(busiest.Sum(x => x.Size), best - 1e-12, best + busiest.Min(x => x.Size) + 1e-12);
             }
         }, iter: 60);
 
@@ -136,8 +136,8 @@ public class ShardBalancerTests
             Threshold = new(1.6), Release = new(1.1), Apps = new(256), ZipfExponent = new(0.5),
         });
         var harness = new Harness(chain, paths: 64).Start();
-        var begun = 0;
-        var left = 0;
+        var movesAbove = 0;
+        var movesBelow = 0;
         for (var tick = 0; tick < 120; tick++)
         {
             harness.Set(chain.HotAppMultiple, tick < 40 ? 1 : 7).Step();
@@ -145,14 +145,14 @@ public class ShardBalancerTests
             {
                 var imbalance = chain.Balancer.Imbalance.Span[path];
                 var isMoved = chain.Balancer.Migrations.Span[path] > 0;
-                begun += isMoved && imbalance > 1.6 ? 1 : 0;
-                left += isMoved && imbalance < 1.6 ? 1 : 0;
+                movesAbove += isMoved && imbalance > 1.6 ? 1 : 0;
+                movesBelow += isMoved && imbalance < 1.6 ? 1 : 0;
                 Assert.False(isMoved && imbalance <= 1.1);
                 Assert.True(tick >= 40 || !isMoved);
             }
         }
 
-        Assert.True(begun > 0 && left > 0, $"{begun} moves above the threshold, {left} below it");
+        Assert.True(movesAbove > 0 && movesBelow > 0, $"{movesAbove} moves above the threshold, {movesBelow} below it");
     }
 
     private static double OptimalMaxLoad(double[] sizes, int shards)
@@ -174,6 +174,7 @@ public class ShardBalancerTests
         return best;
     }
 
+    /// <summary>Returns an app's share of the normal traffic under Zipf's law.</summary>
     private static double Share(int app, int apps) => 1.0 / (app + 1) / Enumerable.Range(1, apps).Sum(k => 1.0 / k);
 
     private sealed class Chain(ShardBalancerParameters p) : Component

@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Parts.Claims;
 
 namespace ScenarioGrid.Models.Tests.Parts.Claims;
 
-/// <summary>Rows CW-5 to CW-9 and RU-9: closed forms evaluated with 40 digits (mpmath).</summary>
+/// <summary>Compares the dispute formulas with closed forms evaluated to 40 digits (Python's mpmath).</summary>
 public class DisputesProbabilityTests
 {
     /// <summary>
@@ -33,7 +33,8 @@ public class DisputesProbabilityTests
     [Fact]
     public void The_bribe_ratio_solves_the_bidding_game()
     {
-        // CW-6: f(T, k) = f(T, k-1) (1 + f(T-1, k)) / (1 + f(T, k-1)), f(0, k) = 0, f(T, 1) = T.
+        // The table holds the attacker's winning budget divided by the defender's, with t blocks left and k moves
+        // needed. ChallengeCensorship states the recurrence.
         const int Size = 50;
         var value = new double[Size + 1, Size + 1];
         for (var k = 1; k <= Size; k++)
@@ -60,15 +61,15 @@ public class DisputesProbabilityTests
     [Fact]
     public void Locking_a_bond_for_a_week_costs_one_week_of_interest()
     {
-        // CW-9 and RU-8.
-        AssertClose(958.904109589, DelayCost(1e6, 0.05, 7 * 86_400));
-        AssertClose(5_192_307.69231, DelayCost(5.4e9, 0.05, Tick.SecondsPerYear / 52));
+        AssertClose(958.904109589, DelayCost(bond: 1e6, rate: 0.05, 7 * 86_400));
+        AssertClose(5_192_307.69231, DelayCost(bond: 5.4e9, rate: 0.05, Tick.SecondsPerYear / 52));
     }
 
     [Fact]
     public void The_fraud_probability_combines_watchers_inclusion_and_dispute_errors()
     {
-        // RU-9: n = 3, a = .9, c = .01, inclusion .01 per block, 1000 blocks, bug .001.
+        // The window is chosen so that the watchers are too slow as often as 1000 blocks, each with an inclusion
+        // probability of 0.01, all miss the challenge.
         var window = -Math.Log(ChallengeWindowFormulas.Miss(0.01, 1000)) / (3 * 0.9);
         AssertClose(0.0120216640986, FraudProbability(new()
         {
@@ -87,8 +88,8 @@ public class DisputesProbabilityTests
         {
             Watchers = new(0), Bond = new(bond), Window = new(window), Rationality = new(1),
         };
-        var prize = bond * rate * window / 1e7;
-        return prize * (1 / new Disputes(unwatched, rate).AttackerShare(prize, 0)[0] - 1);
+        var gain = bond * rate * window / 1e7;
+        return gain * (1 / new Disputes(unwatched, rate).AttackerShare(gain, 0)[0] - 1);
     }
 
     private static double FraudProbability(DisputesParameters p) => new Disputes(p, 0).EstimatedFraudProbability;

@@ -11,13 +11,20 @@ public class DisputesTests
     /// <summary>One perfect watcher and one move, so that only inclusion decides a dispute.</summary>
     private static readonly DisputesParameters Bare = new()
     {
-        Moves = new(1), ClockExtension = new(0), StallTime = new(0), Watchers = new(1), Availability = new(1),
-        CommonCause = new(0), DetectionTime = new(0), DisputeErrorProbability = new(0), CensorshipOnset = new(
-            0), FraudRate = new(0),
+        Moves = new(1),
+        ClockExtension = new(0),
+        StallTime = new(0),
+        Watchers = new(1),
+        Availability = new(1),
+        CommonCause = new(0),
+        DetectionTime = new(0),
+        DisputeErrorProbability = new(0),
+        CensorshipOnset = new(0),
+        FraudRate = new(0),
         GriefRate = new(0),
     };
 
-    // CW-1 (first row), over many ticks, a few, and a window inside one tick.
+    // The window spans many ticks, a few ticks, or part of one tick.
     [Trait("Length", "Long")]
     [Theory]
     [InlineData(12)]
@@ -25,11 +32,13 @@ public class DisputesTests
     [InlineData(3600)]
     public void Fraud_succeeds_if_no_block_includes_the_challenge(double seconds)
     {
-        var run = new Run(Bare with { Window = new(50 * Slot) }, seconds, 0.1, 16_384).Attack(1e6).Resolve();
+        var run = new Run(Bare with { Window = new(50 * Slot) }, seconds, inclusion: 0.1, paths: 16_384)
+            .Attack(1e6).Resolve();
         run.AssertFraud(ChallengeWindowFormulas.Miss(0.1, 50));
     }
 
-    // CW-4: inclusion .9 open and .01 censored, a = .02, b = .05.
+    // The inclusion probability is 0.9 normally and 0.01 under censorship. In each block, censorship starts with
+    // probability 0.02 and ends with probability 0.05.
     [Trait("Length", "Long")]
     [Theory]
     [InlineData(true, 10, 60)]
@@ -47,22 +56,24 @@ public class DisputesTests
         var censored = ChallengeWindowFormulas.Miss(regimes, blocks, true);
         var open = ChallengeWindowFormulas.Miss(regimes, blocks, false);
         var share = waits ? 1 : regimes.CensoredShare;
-        new Run(p, seconds, 0.9, 8192).Attack(1e6).Resolve().AssertFraud(share * censored + (1 - share) * open);
+        new Run(p, seconds, inclusion: 0.9, paths: 8192)
+            .Attack(1e6).Resolve().AssertFraud(share * censored + (1 - share) * open);
     }
 
     [Fact]
     public void All_moves_must_be_included_before_the_honest_clock_runs_out()
     {
-        // CW-3, third row: 3 moves, 100 blocks, p = .05.
+        // Three moves must be included in 100 blocks, each with an inclusion probability of 0.05.
         var p = Bare with { Window = new(100 * Slot), Moves = new(3) };
-        new Run(p, 300, 0.05, 8192).Attack(1e6).Resolve().AssertFraud(ChallengeWindowFormulas.MissMoves(3, 100, 0.05));
+        new Run(p, seconds: 300, inclusion: 0.05, paths: 8192)
+            .Attack(1e6).Resolve().AssertFraud(ChallengeWindowFormulas.MissMoves(3, 100, 0.05));
     }
 
     [Fact]
     public void The_claimants_time_does_not_count_against_the_honest_clock()
     {
         var p = Bare with { Window = new(100 * Slot), Moves = new(3), StallTime = new(33 * Slot) };
-        var run = new Run(p, 300, 0.05, 4096).Attack(1e6).Resolve();
+        var run = new Run(p, seconds: 300, inclusion: 0.05, paths: 4096).Attack(1e6).Resolve();
         run.AssertFraud(ChallengeWindowFormulas.MissMoves(3, 100, 0.05));
     }
 
@@ -70,12 +81,13 @@ public class DisputesTests
     public void A_clock_extension_helps_the_honest_party()
     {
         var p = Bare with { Window = new(100 * Slot), Moves = new(3) };
-        var plain = new Run(p, 300, 0.03, 2048).Attack(1e6).Resolve().Fraud;
-        var longer = new Run(p with { ClockExtension = new(50 * Slot) }, 300, 0.03, 2048).Attack(1e6).Resolve().Fraud;
-        Assert.True(longer < plain - 0.05, $"{longer} is not well below {plain}");
+        var withoutExtension = new Run(p, seconds: 300, inclusion: 0.03, paths: 2048).Attack(1e6).Resolve().Fraud;
+        var withExtension = p with { ClockExtension = new(50 * Slot) };
+        var extended = new Run(withExtension, seconds: 300, inclusion: 0.03, paths: 2048).Attack(1e6).Resolve().Fraud;
+        Assert.True(extended < withoutExtension - 0.05, $"{extended} is not well below {withoutExtension}");
     }
 
-    // Systems row 1 (b): independent watchers miss with exp(-N l W).
+    // Independent watchers all miss the claim with probability exp(-watchers * detection rate * window).
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -85,26 +97,26 @@ public class DisputesTests
         const double Window = 72 * 600;
         const double Hazard = 0.7 / Window;
         var p = Bare with { Window = new(Window), Watchers = new(watchers), DetectionTime = new(1 / Hazard) };
-        var run = new Run(p, 1200, 1, 4096, blocks: 2).Attack(1e6).Resolve();
+        var run = new Run(p, seconds: 1200, inclusion: 1, paths: 4096, blocks: 2).Attack(1e6).Resolve();
         run.AssertFraud(Math.Exp(-watchers * Hazard * Window));
     }
 
     [Fact]
     public void Watchers_inclusion_and_dispute_errors_combine_as_independent_stages()
     {
-        // RU-9: n = 3, a = .9, c = .01, inclusion .01 per block, 1000 blocks, bug .001: .0120216640986.
+        // DisputesProbabilityTests checks the same expected value against the closed form.
         var p = Bare with
         {
             Window = new(1000 * Slot), Watchers = new(3), Availability = new(0.9), CommonCause = new(0.01),
             DisputeErrorProbability = new(0.001),
         };
-        new Run(p, 6000, 0.01, 8192).Attack(1e6).Resolve().AssertFraud(0.0120216640986);
+        new Run(p, seconds: 6000, inclusion: 0.01, paths: 8192).Attack(1e6).Resolve().AssertFraud(0.0120216640986);
     }
 
     [Fact]
     public void Censorship_lowers_the_inclusion_probability()
     {
-        var run = new Run(Bare with { Window = new(50 * Slot) }, 300, 0.5, 16_384);
+        var run = new Run(Bare with { Window = new(50 * Slot) }, seconds: 300, inclusion: 0.5, paths: 16_384);
         run.Harness.Set(run.Game.Disputes.Censorship, 0.8);
         run.Attack(1e6).Resolve().AssertFraud(ChallengeWindowFormulas.Miss(0.1, 50));
     }
@@ -112,7 +124,8 @@ public class DisputesTests
     [Fact]
     public void Fraudulent_claims_occur_at_the_rate_of_the_decision_rule()
     {
-        // h = rate / (1 + (c / pV)^4): p = .01 (one watcher, c = .01), V = 1e9, c = .99 bond + r bond W.
+        // A claim on 1bn USD succeeds with probability 0.01, through a common-cause outage. It costs the bond if it
+        // fails, and 5 % interest on the bond during the window.
         const double Bond = 8e6;
         const double Window = 600;
         var p = Bare with
@@ -120,7 +133,7 @@ public class DisputesTests
             Window = new(Window), FraudRate = new(2000), CommonCause = new(0.01), Bond = new(Bond),
             ClaimShare = new(1),
         };
-        var run = new Run(p, 3600, 1, 16_384).Ticks(3600);
+        var run = new Run(p, seconds: 3600, inclusion: 1, paths: 16_384).Advance(3600);
         var cost = 0.99 * Bond + 0.05 * Bond * Window / Tick.SecondsPerYear;
         var expected = (1 - Math.Exp(-2000.0 / 8760)) / (1 + Math.Pow(cost / (0.01 * 1e9), 4));
         AssertShare(expected, run.Game.Disputes.FraudulentClaims.Mean(), 16_384);
@@ -132,7 +145,8 @@ public class DisputesTests
         var p = Bare with { FraudRate = new(100_000), CommonCause = new(0.01), Rationality = new(32) };
         var deterrent = DisputeGame.DeterrentBond(0.01, 1e9);
         double Claims(double bond) =>
-            new Run(p with { Bond = new(bond) }, 3600, 1, 256).Ticks(3600).Game.Disputes.FraudulentClaims.Mean();
+            new Run(p with { Bond = new(bond) }, seconds: 3600, inclusion: 1, paths: 256)
+                .Advance(3600).Game.Disputes.FraudulentClaims.Mean();
         Assert.Equal(0, Claims(2 * deterrent));
         Assert.True(Claims(0.5 * deterrent) > 0.9);
     }
@@ -140,12 +154,13 @@ public class DisputesTests
     [Fact]
     public void A_halted_chain_stops_the_clock()
     {
-        var run = new Run(Bare with { Window = new(600), Watchers = new(0) }, 60, 1, 8).Attack(1e6).Ticks(300);
+        var run = new Run(Bare with { Window = new(600), Watchers = new(0) }, seconds: 60, inclusion: 1, paths: 8)
+            .Attack(1e6).Advance(300);
         run.Harness.Set(run.Game.IsUp, 0);
-        run.Ticks(6000);
+        run.Advance(6000);
         Assert.Equal(0, run.Fraud);
         run.Harness.Set(run.Game.IsUp, 1);
-        run.Ticks(360);
+        run.Advance(360);
         Assert.Equal(1, run.Fraud);
     }
 
@@ -155,19 +170,25 @@ public class DisputesTests
     [Fact]
     public void Griefing_challenges_burn_their_bonds_until_the_budget_is_spent()
     {
-        var run = new Run(Bare with { GriefRate = new(100_000), GriefBudget = new(5.5e6), ChallengeBond = new(1e6),
-            Moves = new(10), StallTime = new(360) }, 600, 1, 64);
+        var run = new Run(Bare with
+        {
+            GriefRate = new(100_000),
+            GriefBudget = new(5.5e6),
+            ChallengeBond = new(1e6),
+            Moves = new(10),
+            StallTime = new(360),
+        }, 600, 1, 64);
         double entered = 0;
-        double left = 0;
+        double released = 0;
         for (var tick = 0; tick < 200; tick++)
         {
             run.Harness.Step();
             entered += run.Game.Disputes.BondsIn.Span[0];
-            left += run.Game.Disputes.BondsOut.Span[0];
-            Assert.Equal(entered - left, run.Game.Disputes.BondsLocked.Span[0]);
+            released += run.Game.Disputes.BondsOut.Span[0];
+            Assert.Equal(entered - released, run.Game.Disputes.BondsLocked.Span[0]);
         }
 
-        Assert.Equal((5e6, 5e6), (entered, left));
+        Assert.Equal((5e6, 5e6), (entered, released));
         Assert.All(run.Game.Disputes.GriefBurn.Span.ToArray(), burned => Assert.Equal(5e6, burned));
     }
 
@@ -218,9 +239,9 @@ public class DisputesTests
             return this;
         }
 
-        public Run Ticks(double time)
+        public Run Advance(double seconds)
         {
-            Harness.Step((int)Math.Ceiling(time / _seconds));
+            Harness.Step((int)Math.Ceiling(seconds / _seconds));
             return this;
         }
 

@@ -8,8 +8,11 @@ public class ForgedProofsTests
     private const double Hour = 3600;
 
     /// <summary>An attacker who forges a proof in every tick in which it is possible.</summary>
-    private static readonly ForgeryParameters Eager = new() { FraudulentBlockRate = new(100_000),
-        ExecutionDelay = new(0) };
+    private static readonly ForgeryParameters Eager = new()
+    {
+        FraudulentBlockRate = new(100_000),
+        ExecutionDelay = new(0),
+    };
 
     [Fact]
     public void Without_a_prover_nothing_is_forged()
@@ -24,8 +27,9 @@ public class ForgedProofsTests
     {
         const int Paths = 4096;
         var (rollup, harness) = Run(Eager with { ExecutionDelay = new(5 * Hour) }, Paths);
-        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 5 * Hour).Set(
-            rollup.ForgedProofs.RollupTrustAssumptions.CouncilMissProbability, 0).Step(12);
+        harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 5 * Hour)
+            .Set(rollup.ForgedProofs.RollupTrustAssumptions.CouncilMissProbability, 0)
+            .Step(12);
         AssertShare(Math.Exp(-1), rollup.Successes.Mean(), Paths);
         Assert.Equal(1, rollup.ForgedProofs.IsFrozen.Mean());
     }

@@ -14,7 +14,7 @@ public class InterventionWindowTests
     [InlineData(100_000)]
     public void The_simulated_success_rate_matches_the_formula(double seconds)
     {
-        var action = new HarmfulAction(delay: 10_000, mean: 8000, overlooked: 0.1);
+        var action = new HarmfulAction(delay: 10_000, reactionTime: 8000, missProbability: 0.1);
         new Harness(action, Paths, seconds).Start().Step((int)(50_000 / seconds) + 2);
         var expected = InterventionWindow.SuccessProbability(10_000, 8000, 0.1)[0];
         Assert.Equal(0.1 + 0.9 * Math.Exp(-1.25), expected, 1e-12);
@@ -23,7 +23,7 @@ public class InterventionWindowTests
     }
 
     /// <summary>A single harmful action that starts in the first tick.</summary>
-    private sealed class HarmfulAction(double delay, double mean, double overlooked) : Component
+    private sealed class HarmfulAction(double delay, double reactionTime, double missProbability) : Component
     {
         public InterventionWindow InterventionWindow { get; } = new();
 
@@ -38,7 +38,8 @@ public class InterventionWindowTests
             Stopped[i] += stopped.ToIndicator();
             if (tick.Index == 0)
             {
-                InterventionWindow.Begin(i, Succeeded[i] <= 0, delay, mean, overlooked, tick.Uniform(0, i));
+                var uniform = tick.Uniform(0, i);
+                InterventionWindow.Begin(i, Succeeded[i] <= 0, delay, reactionTime, missProbability, uniform);
             }
         }
     }

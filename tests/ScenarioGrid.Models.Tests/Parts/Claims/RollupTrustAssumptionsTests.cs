@@ -28,8 +28,8 @@ public class RollupTrustAssumptionsTests
         var (rollup, harness) = Run(48 * Hour);
         harness.Set(rollup.RollupTrustAssumptions.Breaks, 0.1).Set(rollup.RollupTrustAssumptions.RepairTime, 24 * Hour)
             .Set(rollup.RollupTrustAssumptions.CaptureRate, 0.002).Step();
-        var used = 0.1 * (1 - Math.Exp(-12 * 3 / 365.0));
-        var rate = 0.5 / (1 / used + 1.0 / 12) + 0.002;
+        var exploitedBreaks = 0.1 * (1 - Math.Exp(-12 * 3 / 365.0));
+        var rate = 0.5 / (1 / exploitedBreaks + 1.0 / 12) + 0.002;
         var expected = 1e9 * (1 - Math.Exp(-rate / 8760));
         Assert.Equal(expected, rollup.RollupTrustAssumptions.ExpectedLoss.Span[0], 1e-6);
 
@@ -51,9 +51,11 @@ public class RollupTrustAssumptionsTests
     private static (Rollup Rollup, Harness Harness) Run(double upgradeWait)
     {
         var rollup = new Rollup();
-        return (rollup, new Harness(rollup, 8, Hour).Set(rollup.RollupTrustAssumptions.ForgeryCost, 1e20)
-            .Set(rollup.RollupTrustAssumptions.ProvingTime, 600).Set(
-                rollup.RollupTrustAssumptions.UpgradeWait, upgradeWait).Start());
+        return (rollup, new Harness(rollup, paths: 8, Hour)
+            .Set(rollup.RollupTrustAssumptions.ForgeryCost, 1e20)
+            .Set(rollup.RollupTrustAssumptions.ProvingTime, 600)
+            .Set(rollup.RollupTrustAssumptions.UpgradeWait, upgradeWait)
+            .Start());
     }
 
     /// <summary>A rollup of 1bn USD, of which a fraudulent claim steals half on average.</summary>
@@ -65,9 +67,10 @@ public class RollupTrustAssumptionsTests
 
         protected override void Step(in Tick tick, int i)
         {
-            RollupTrustAssumptions.Step(tick, i, 0);
-            RollupTrustAssumptions.Publish(
-                tick, i, 1e9, 12, LogitAttackChoice.Share(RollupTrustAssumptions.DeployedForgeryCost[i], 1e9, 4), 0.5);
+            RollupTrustAssumptions.Step(tick, i, work: 0);
+            var forgeryCost = RollupTrustAssumptions.DeployedForgeryCost[i];
+            var attemptedShare = LogitAttackChoice.Share(forgeryCost, gain: 1e9, rationality: 4);
+            RollupTrustAssumptions.Publish(tick, i, value: 1e9, rate: 12, tempted: attemptedShare, taken: 0.5);
         }
     }
 }

@@ -10,7 +10,7 @@ public class EscrowTests
     [Fact]
     public void A_double_spend_is_paid_out_of_the_locked_value()
     {
-        var run = new Run(Quiet, 600, 8);
+        var run = new Run(Quiet, seconds: 600, paths: 8);
         run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 200);
         run.Ticks(1);
         Assert.Equal(300e6 - 5.6e6, run.Escrow.Locked.Span[0]);
@@ -23,7 +23,7 @@ public class EscrowTests
     [Fact]
     public void The_price_moves_the_locked_and_the_minted_value_equally()
     {
-        var run = new Run(Quiet, 600, 8).Ticks(1);
+        var run = new Run(Quiet, seconds: 600, paths: 8).Ticks(1);
         run.Harness.Set(run.Escrow.Price, 0.5);
         run.Ticks(1);
         Assert.Equal(150e6, run.Escrow.Locked.Span[0], 1e-6);
@@ -33,10 +33,18 @@ public class EscrowTests
     [Fact]
     public void Demand_above_the_bucket_rate_is_queued()
     {
-        var p = Quiet with { Outflow = new(100), TransferSize = new(1), Limits =
-                Quiet.Limits with { Limit = Limiter.TokenBucket, BucketCapacity = new(10_000), BucketRate =
-                new(60) } };
-        var run = new Run(p, 600, 8).Ticks(100);
+        var p = Quiet with
+        {
+            Outflow = new(100),
+            TransferSize = new(1),
+            Limits = Quiet.Limits with
+            {
+                Limit = Limiter.TokenBucket,
+                BucketCapacity = new(10_000),
+                BucketRate = new(60),
+            },
+        };
+        var run = new Run(p, seconds: 600, paths: 8).Ticks(100);
         Assert.Equal(300e6 - 10_000 - 60 * 60_000, run.Escrow.Locked.Span[0], 1e-6);
         Assert.Equal(40 * 60_000 - 10_000, run.Escrow.Queue.Span[0], 5 * Math.Sqrt(6e6));
         Assert.True(run.Escrow.Delay.Span[0] > 20_000);
@@ -45,9 +53,14 @@ public class EscrowTests
     [Fact]
     public void Large_transfers_are_held_for_a_day()
     {
-        var p = Quiet with { Outflow = new(100), TransferSize = new(1), LargeShare = new(1), Limits =
-                Quiet.Limits with { Limit = Limiter.Governor } };
-        var run = new Run(p, 600, 8).Ticks(24 * 6);
+        var p = Quiet with
+        {
+            Outflow = new(100),
+            TransferSize = new(1),
+            LargeShare = new(1),
+            Limits = Quiet.Limits with { Limit = Limiter.Governor },
+        };
+        var run = new Run(p, seconds: 600, paths: 8).Ticks(24 * 6);
         Assert.Equal(300e6, run.Escrow.Locked.Span[0]);
         run.Ticks(6 * 30);
         Assert.InRange(run.Escrow.Held.Span[0] / 100, 86_000, 91_000);
@@ -58,9 +71,14 @@ public class EscrowTests
     [Fact]
     public void The_governor_enforces_its_daily_limit_and_releases_transfers_after_a_day()
     {
-        var p = Quiet with { Outflow = new(100), TransferSize = new(1), LargeShare = new(0), Limits =
-                Quiet.Limits with { Limit = Limiter.Governor, DailyLimit = new(4e6) } };
-        var run = new Run(p, 600, 8);
+        var p = Quiet with
+        {
+            Outflow = new(100),
+            TransferSize = new(1),
+            LargeShare = new(0),
+            Limits = Quiet.Limits with { Limit = Limiter.Governor, DailyLimit = new(4e6) },
+        };
+        var run = new Run(p, seconds: 600, paths: 8);
         for (var tick = 0; tick < 600; tick++)
         {
             run.Harness.Step();
@@ -75,20 +93,20 @@ public class EscrowTests
     public void Withdrawals_accelerate_as_the_known_backing_falls()
     {
         // 72,000 USD of 300M USD are unbacked, a share of 0.024 %.
-        double Withdrawn(double race)
+        double Withdrawn(double runMultiplier)
         {
             var p = Quiet with
             {
-                Inflow = new(50), Outflow = new(50), TransferSize = new(1), RunMultiplier = new(race),
+                Inflow = new(50), Outflow = new(50), TransferSize = new(1), RunMultiplier = new(runMultiplier),
                 Confirmations = new() { DoubleSpendAmount = new(72_000) },
             };
-            var run = new Run(p, 600, 8);
+            var run = new Run(p, seconds: 600, paths: 8);
             run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 200);
             run.Ticks(1);
             run.Harness.Set(run.Escrow.Confirmations.ReorgDepth, 0);
             var before = run.Escrow.Minted.Span[0];
             run.Ticks(10);
-            Assert.Equal(race > 0, run.Escrow.RunLoopGain.Span[0] > 0);
+            Assert.Equal(runMultiplier > 0, run.Escrow.RunLoopGain.Span[0] > 0);
             return before + 10 * 30_000 - run.Escrow.Minted.Span[0] + run.Escrow.Queue.Span[0];
         }
 
@@ -99,13 +117,17 @@ public class EscrowTests
     [Theory]
     [InlineData(LossAllocation.FirstComeFirstServed, 0)]
     [InlineData(LossAllocation.ProRata, 0.5)]
-    public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(LossAllocation hole, double backing)
+    public void The_shortfall_falls_on_the_last_holders_or_is_shared_pro_rata(LossAllocation allocation, double backing)
     {
         // Half of the funds are stolen, and three quarters of the claims are then redeemed.
         var run = new Run(Quiet with
         {
-            Tvl = new(1e6), Outflow = new(750), TransferSize = new(1), PauseTime = new(
-                0), LossAllocation = hole, RunMultiplier = new(0),
+            Tvl = new(1e6),
+            Outflow = new(750),
+            TransferSize = new(1),
+            PauseTime = new(0),
+            LossAllocation = allocation,
+            RunMultiplier = new(0),
             Limits = new() { Limit = Limiter.None },
         }, 10, 8);
         run.ForgedAmount = 5e5;
@@ -118,7 +140,7 @@ public class EscrowTests
     public void A_forged_message_empties_the_bucket_and_pauses_the_bridge()
     {
         var limits = new OutflowLimitParameters { Limit = Limiter.TokenBucket, BucketCapacity = new(5e6) };
-        var run = new Run(Quiet with { Limits = limits }, 600, 8);
+        var run = new Run(Quiet with { Limits = limits }, seconds: 600, paths: 8);
         run.ForgedAmount = 1e9;
         run.Ticks(1);
         Assert.Equal((295e6, 1), (run.Escrow.Locked.Span[0], run.Escrow.IsPaused.Span[0]));
@@ -155,8 +177,8 @@ public class EscrowTests
         {
             var isOpen = Escrow.Open(tick, i);
             Escrow.Steal(tick, i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
-            Escrow.Transfer(tick, i, draw: 3, isServed: isOpen | !isOpen);
-            Escrow.Publish(tick, i, verificationTime: 0, isHidden: isOpen & !isOpen, stolen: 0);
+            Escrow.Transfer(tick, i, draw: 3, isServed: true);
+            Escrow.Publish(tick, i, verificationTime: 0, stolen: 0);
         }
     }
 }

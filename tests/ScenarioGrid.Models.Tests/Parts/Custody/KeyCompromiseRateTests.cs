@@ -5,39 +5,41 @@ namespace ScenarioGrid.Models.Tests.Parts.Custody;
 
 public class KeyCompromiseRateTests
 {
-    private static readonly KeyParameters Single = new()
+    private static readonly KeyParameters OneKeyEach = new()
     {
         Signers = new(9), Threshold = new(5), KeyCompromise = new(0.1), KeyRotation = new(4), CommonCause = new(0),
     };
 
-    // XC-6: mean years to compromise from uncompromised keys. The initial state matters less when thefts are rare.
+    // The reference is the mean number of years until k of n keys are compromised, starting from none. The initial
+    // state matters less when thefts are rare.
     [Theory]
     [InlineData(5, 2, 4, 24.5, 0.1)]
     [InlineData(9, 5, 4, 52_420.3134921, 0.1)]
     [InlineData(19, 13, 1, 184_319_820.749, 0.25)]
-    public void The_rate_is_the_inverse_of_the_mean_time_XC_6(
-        int n, int k, double renewed, double years, double tolerance)
+    public void The_rate_is_the_inverse_of_the_mean_time_to_compromise(
+        int n, int k, double rotationRate, double years, double tolerance)
     {
-        var p = Single with { Signers = new(n), Threshold = new(k), KeyRotation = new(renewed) };
+        var p = OneKeyEach with { Signers = new(n), Threshold = new(k), KeyRotation = new(rotationRate) };
         Assert.InRange(KeyCompromiseRate.TheftsPerYear(p) * years, 1 - tolerance, 1 + tolerance);
     }
 
     [Fact]
     public void With_one_key_per_organisation_the_rate_is_that_of_the_last_breach_needed()
     {
-        // C(n, k-1) p^(k-1) (1-p)^(n-k+1) (n-k+1) breach, p = breach / (breach + renewal).
-        var lost = 0.1 / 4.1;
-        var four = BinomialTail.AtLeast(9, 4, lost) - BinomialTail.AtLeast(9, 5, lost);
-        Reference.AssertClose(four * 5 * 0.1 / BinomialTail.AtMost(9, 4, lost), KeyCompromiseRate.TheftsPerYear(Single),
-            1e-10);
+        // Each key is compromised for a share breach / (breach + rotation) of the time. A theft occurs when exactly
+        // four keys are compromised and one of the other five is breached.
+        var compromisedShare = 0.1 / 4.1;
+        var exactlyFour = BinomialTail.AtLeast(9, 4, compromisedShare) - BinomialTail.AtLeast(9, 5, compromisedShare);
+        var expected = exactlyFour * 5 * 0.1 / BinomialTail.AtMost(9, 4, compromisedShare);
+        Reference.AssertClose(expected, KeyCompromiseRate.TheftsPerYear(OneKeyEach), 1e-10);
     }
 
     [Fact]
     public void Concentrating_keys_in_one_organisation_raises_the_rate()
     {
         // Ronin: 4 of 9 keys in one place, 5 needed.
-        var shared = Single with { LargestOrganisation = new(4), Correlation = new(1) };
-        var apart = Single with { LargestOrganisation = new(1) };
+        var shared = OneKeyEach with { LargestOrganisation = new(4), Correlation = new(1) };
+        var apart = OneKeyEach with { LargestOrganisation = new(1) };
         Assert.True(KeyCompromiseRate.TheftsPerYear(shared) > 30 * KeyCompromiseRate.TheftsPerYear(apart));
     }
 
@@ -54,7 +56,7 @@ public class KeyCompromiseRateTests
         const int Steps = 2000;
         var vault = new Vault(p);
         var harness = new Harness(vault, Paths, Years * Tick.SecondsPerYear / Steps).Start();
-        var last = new double[Paths];
+        var couldSign = new double[Paths];
         var thefts = 0;
         var safeSteps = 0.0;
         for (var step = 0; step < Steps; step++)
@@ -62,10 +64,10 @@ public class KeyCompromiseRateTests
             harness.Step();
             for (var path = 0; path < Paths; path++)
             {
-                var now = vault.KeyHolders.KeysCompromised.Span[path] >= p.Threshold ? 1 : 0;
-                thefts += now > last[path] ? 1 : 0;
-                safeSteps += 1 - now;
-                last[path] = now;
+                var canSign = vault.KeyHolders.KeysCompromised.Span[path] >= p.Threshold ? 1 : 0;
+                thefts += canSign > couldSign[path] ? 1 : 0;
+                safeSteps += 1 - canSign;
+                couldSign[path] = canSign;
             }
         }
 

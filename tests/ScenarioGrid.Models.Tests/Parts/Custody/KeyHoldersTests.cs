@@ -9,20 +9,21 @@ public class KeyHoldersTests
     private static readonly KeyParameters Quiet =
         new() { KeyCompromise = new(0), KeyRotation = new(0), CommonCause = new(0), Correlation = new(0) };
 
-    // XC-6: mean years (9, 5, .1, 0) = 7.45634920635 and (5, 2, .1, 4) = 24.5; rates ten and a hundred times faster.
+    // The reference is the mean number of years until k of n keys are compromised. Both rates are sped up to keep the
+    // simulation short.
     [Theory]
     [InlineData(9, 5, 0.1, 0, 10, 7.45634920635)]
     [InlineData(5, 2, 0.1, 4, 100, 24.5)]
     public void The_mean_time_to_compromise_matches_the_birth_death_chain(
-        int n, int k, double lost, double renewed, double faster, double years)
+        int n, int k, double breachRate, double rotationRate, double speedUp, double years)
     {
-        var mean = years / faster;
+        var mean = years / speedUp;
         const int Paths = 1024;
         var step = mean / 8;
         var (keys, harness) = Run(Quiet with
         {
-            Signers = new(n), Threshold = new(k), KeyCompromise = new(lost * faster),
-            KeyRotation = new(renewed * faster),
+            Signers = new(n), Threshold = new(k), KeyCompromise = new(breachRate * speedUp),
+            KeyRotation = new(rotationRate * speedUp),
         }, step * Tick.SecondsPerYear, Paths);
         double sum = 0;
         double squares = 0;
@@ -50,7 +51,7 @@ public class KeyHoldersTests
     [InlineData(50)]
     public void The_annual_compromise_probability_does_not_depend_on_the_tick_length(int ticks)
     {
-        // 1 - exp(-1 / MTTC), five times the rates of (5, 2, .1, 4).
+        // The expected value is 1 - exp(-1 / mean years to compromise), for 2 of 5 keys at these rates.
         var paths = ticks == 1 ? 16_384 : 2048;
         var (keys, harness) = Run(Quiet with
         {
@@ -65,7 +66,7 @@ public class KeyHoldersTests
     [InlineData(1)]
     public void Keys_of_one_organisation_are_compromised_together(int largest)
     {
-        // XC-3: one organisation holds 4 of 9 keys, 5 are needed; p = .2 for each organisation.
+        // Five of nine keys are needed. Each organisation is breached within the day with probability 0.2.
         var (keys, harness) = Run(Quiet with
         {
             Signers = new(9), Threshold = new(5), LargestOrganisation = new(largest), Correlation = new(1),
@@ -80,7 +81,7 @@ public class KeyHoldersTests
     [Fact]
     public void Correlation_inside_an_organisation_makes_theft_likelier()
     {
-        var last = 0.0;
+        var previous = 0.0;
         foreach (var correlation in new[] { 0, 0.3, 1 })
         {
             var (keys, harness) = Run(Quiet with
@@ -89,9 +90,10 @@ public class KeyHoldersTests
                 KeyCompromise = new(365 * 0.3), Correlation = new(correlation),
             }, 86_400, 2048);
             harness.Step();
-            var likely = keys.IsCompromised.Mean();
-            Assert.True(likely > last + 0.005 || correlation == 0, $"{correlation}: {likely} after {last}");
-            last = likely;
+            var probability = keys.IsCompromised.Mean();
+            Assert.True(
+                probability > previous + 0.005 || correlation == 0, $"{correlation}: {probability} after {previous}");
+            previous = probability;
         }
     }
 

@@ -7,37 +7,41 @@ public class OutflowLimitTests
 {
     [Fact]
     public void The_bucket_level_matches_the_published_contract() =>
-        Gen.Select(Gen.Int[2, 1000], Gen.Int[1, 50], Gen.Int[0, 400].Array[1, 50]).Sample((capacity, rate, asked) =>
+        Gen.Select(Gen.Int[2, 1000], Gen.Int[1, 50], Gen.Int[0, 400].Array[1, 50]).Sample((capacity, rate, amounts) =>
         {
-            // XC-7: semantics of smartcontractkit/ccip at dee09c7, with a request at the start of every second.
-            var run = new Sender(new() { Limit = Limiter.TokenBucket, BucketCapacity = new(capacity), BucketRate =
-                new(rate) });
-            var contract = TokenBucket.Full(capacity, rate);
-            var harness = new Harness(run, seconds: 1).Start();
-            for (var second = 0; second < asked.Length; second++)
+            // The reference follows smartcontractkit/ccip at dee09c7. There is a request at the start of every second.
+            var sender = new Sender(new()
             {
-                var amount = Math.Min(asked[second], contract.At(second).Tokens);
+                Limit = Limiter.TokenBucket,
+                BucketCapacity = new(capacity),
+                BucketRate = new(rate),
+            });
+            var contract = TokenBucket.Full(capacity, rate);
+            var harness = new Harness(sender, seconds: 1).Start();
+            for (var second = 0; second < amounts.Length; second++)
+            {
+                var amount = Math.Min(amounts[second], contract.At(second).Tokens);
                 (contract, _, _) = contract.Request(amount, second);
-                run.Asked = amount;
+                sender.Requested = amount;
                 harness.Step();
-                Assert.Equal(contract.At(second + 1).Tokens, run.Limit.Tokens.Span[0]);
+                Assert.Equal(contract.At(second + 1).Tokens, sender.Limit.Tokens.Span[0]);
             }
         });
 
     [Fact]
     public void The_daily_limit_never_releases_more_than_the_published_governor() =>
-        Gen.Int[0, 600].Array[24, 72].Sample(asked =>
+        Gen.Int[0, 600].Array[24, 72].Sample(amounts =>
         {
-            // XC-8: rules of wormhole-foundation/wormhole at 640e184, a transfer at the beginning of every hour.
-            var run = new Sender(new() { Limit = Limiter.Governor, DailyLimit = new(1000) });
+            // The reference follows wormhole-foundation/wormhole at 640e184. A transfer starts every hour.
+            var sender = new Sender(new() { Limit = Limiter.Governor, DailyLimit = new(1000) });
             var governor = new Governor(1000, long.MaxValue);
-            var harness = new Harness(run, seconds: 3600).Start();
-            var released = new double[asked.Length];
-            for (var hour = 0; hour < asked.Length; hour++)
+            var harness = new Harness(sender, seconds: 3600).Start();
+            var released = new double[amounts.Length];
+            for (var hour = 0; hour < amounts.Length; hour++)
             {
-                run.Asked = asked[hour];
+                sender.Requested = amounts[hour];
                 harness.Step();
-                released[hour] = run.Released;
+                released[hour] = sender.Released;
                 Assert.InRange(released[Math.Max(hour - 23, 0)..(hour + 1)].Sum(), 0, 1000);
 
                 // Any transfer that the model releases is also released immediately by the published governor.
@@ -49,7 +53,7 @@ public class OutflowLimitTests
     {
         public OutflowLimit Limit { get; } = new(p);
 
-        public double Asked { get; set; }
+        public double Requested { get; set; }
 
         public double Released { get; private set; }
 
@@ -58,7 +62,7 @@ public class OutflowLimitTests
         protected override void Step(in Tick tick, int i)
         {
             Limit.Refill(i);
-            var released = Vec.Min(Asked, Vec.Min(Limit.Tokens[i], Limit.DailyAllowance(i)));
+            var released = Vec.Min(Requested, Vec.Min(Limit.Tokens[i], Limit.DailyAllowance(i)));
             Limit.RecordOutflow(i, released);
             Limit.Take(i, released);
             Released = released[0];

@@ -10,17 +10,17 @@ public class SignerAvailabilityTests
     [InlineData(20)]
     public void Quorum_availability_matches_the_binomial_distribution(int ticks)
     {
-        var committee = new Committee(5, 4, new() { Availability = new(0.8) });
-        new Harness(committee, 4096, 3600).Start().Step(1 + ticks);
+        var committee = new Committee(signers: 5, threshold: 4, new() { Availability = new(0.8) });
+        new Harness(committee, paths: 4096, seconds: 3600).Start().Step(1 + ticks);
         AssertShare(Quorum.Liveness(5, 4, 0.8), committee.HasQuorum.Mean(), 4096);
     }
 
-    /// <summary>GV-7: a 9-of-12 council whose members are each online 90 % of the time.</summary>
+    /// <summary>A 9-of-12 council whose members are each online 90 % of the time.</summary>
     [Fact]
     public void A_nine_of_twelve_council_matches_the_reference_availability()
     {
-        var committee = new Committee(12, 9, new() { Availability = new(0.9) });
-        new Harness(committee, 16_384, 3600).Start().Step();
+        var committee = new Committee(signers: 12, threshold: 9, new() { Availability = new(0.9) });
+        new Harness(committee, paths: 16_384, seconds: 3600).Start().Step();
         AssertShare(0.974362529835, committee.HasQuorum.Mean(), 16_384);
     }
 
@@ -30,20 +30,21 @@ public class SignerAvailabilityTests
     [Fact]
     public void Outages_last_for_the_mean_outage_time()
     {
-        var committee = new Committee(1, 1, new() { Availability = new(0.5), OutageTime = new(3600) });
-        var harness = new Harness(committee, 16_384, 1800).Start();
+        var committee = new Committee(
+            signers: 1, threshold: 1, new() { Availability = new(0.5), OutageTime = new(3600) });
+        var harness = new Harness(committee, paths: 16_384, seconds: 1800).Start();
         var before = committee.SignerAvailability.SignersOnline.Span.ToArray();
         harness.Step();
-        var changed = before.Zip(committee.SignerAvailability.SignersOnline.Span.ToArray()).Count(
-            x => x.First != x.Second);
+        var after = committee.SignerAvailability.SignersOnline.Span.ToArray();
+        var changed = before.Zip(after).Count(pair => pair.First != pair.Second);
         AssertShare(0.5 * (1 - Math.Exp(-2 * 1800 / 3600.0)), changed / 16_384.0, 16_384);
     }
 
     [Fact]
     public void The_signing_time_is_the_mean_time_of_the_last_signature_needed()
     {
-        // XC-10: the 13th of 19 signatures, mean 30 s.
-        var committee = new Committee(19, 13, new() { Availability = new(1) });
+        // The 13th of 19 signatures, each of which takes 30 s on average.
+        var committee = new Committee(signers: 19, threshold: 13, new() { Availability = new(1) });
         new Harness(committee).Start().Step();
         Assert.Equal(32.9321897143, committee.SignerAvailability.TimeToQuorum.Span[0], 1e-9);
     }

@@ -7,13 +7,13 @@ public class StolenFundsTests
     [Fact]
     public void Thefts_accumulate_and_a_zero_amount_is_not_a_theft()
     {
-        var loot = new StolenFunds();
-        loot.CreateHarness();
-        loot.Add(0, 0);
-        Assert.Equal((0, 0), (loot.Stolen.Span[0], loot.IsExploited.Span[0]));
-        loot.Add(0, 3);
-        loot.Add(0, 0);
-        loot.Add(0, 4);
-        Assert.Equal((7, 1), (loot.Stolen.Span[0], loot.IsExploited.Span[0]));
+        var funds = new StolenFunds();
+        funds.CreateHarness();
+        funds.Add(0, 0);
+        Assert.Equal((0, 0), (funds.Stolen.Span[0], funds.IsExploited.Span[0]));
+        funds.Add(0, 3);
+        funds.Add(0, 0);
+        funds.Add(0, 4);
+        Assert.Equal((7, 1), (funds.Stolen.Span[0], funds.IsExploited.Span[0]));
     }
 }

@@ -8,7 +8,7 @@ public class TheftTests
     /// <summary>An attacker who acts immediately.</summary>
     private static readonly TheftParameters Immediate = new() { LaunchRate = new(1e9), TheftCost = new(0) };
 
-    // XC-9, both rows, and a vault so small that its value limits the loss.
+    // In the last row, the vault is so small that its value limits the loss.
     [Trait("Length", "Long")]
     [Theory]
     [InlineData(1e8, 5e6, 1e7 / 86_400, 1800, 600, 5_277_777.77778)]
@@ -19,17 +19,17 @@ public class TheftTests
     {
         var vault = new Vault(Immediate with { DetectionTime = new(detection), ResponseTime = new(response) },
             new() { Limit = Limiter.TokenBucket, BucketCapacity = new(capacity), BucketRate = new(rate) }, value);
-        var harness = new Harness(vault, 2048, 600).Start().Step();
+        var harness = new Harness(vault, paths: 2048, seconds: 600).Start().Step();
         while (vault.Theft.IsDraining.Span.ContainsAnyExcept(0.0))
         {
             harness.Step();
         }
 
-        var closed = RateLimitedLoss.Mean(value, capacity, rate, detection, response);
-        Assert.Equal(expected, closed, 1e-6 * expected);
+        var closedForm = RateLimitedLoss.Mean(value, capacity, rate, detection, response);
+        Assert.Equal(expected, closedForm, 1e-6 * expected);
         var stolen = vault.Theft.StolenFunds.Stolen.Span.ToArray();
         var deviation = Math.Sqrt(stolen.Sum(s => (s - stolen.Average()) * (s - stolen.Average())) / stolen.Length);
-        AssertMean(closed, stolen.Average(), deviation, stolen.Length);
+        AssertMean(closedForm, stolen.Average(), deviation, stolen.Length);
         Assert.All(stolen, s => Assert.True(s <= value));
         Assert.Equal(1, vault.Theft.StolenFunds.IsExploited.Mean());
     }
@@ -41,29 +41,29 @@ public class TheftTests
         {
             var vault = new Vault(Immediate with { DetectionTime = new(0), ResponseTime = new(response) },
                 new() { Limit = Limiter.Governor, DailyLimit = new(1e7) }, 300e6);
-            new Harness(vault, 8, 600).Start().Step(ticks);
+            new Harness(vault, paths: 8, seconds: 600).Start().Step(ticks);
             return vault.Theft.StolenFunds.Stolen.Span[0];
         }
 
-        Assert.Equal(1e7, Stolen(12 * 3600, 201));
-        Assert.Equal(300e6, Stolen(6 * 86_400, 144));
+        Assert.Equal(1e7, Stolen(12 * 3600, ticks: 201));
+        Assert.Equal(300e6, Stolen(6 * 86_400, ticks: 144));
     }
 
     [Fact]
     public void An_attacker_steals_if_the_value_justifies_the_cost()
     {
-        // Hazard launchRate / (1 + (cost / V)^4); at cost = V half the rate.
+        // If the cost equals the value, half of the opportunities to steal are taken.
         double Drained(double cost, double rationality, int paths)
         {
             var vault = new Vault(
                 new() { LaunchRate = new(365), TheftCost = new(cost), Rationality = new(rationality) },
                 new() { Limit = Limiter.TokenBucket }, 300e6);
-            new Harness(vault, paths, 86_400).Start().Step();
+            new Harness(vault, paths, seconds: 86_400).Start().Step();
             return vault.Theft.StolenFunds.IsExploited.Mean();
         }
 
-        AssertShare((1 - Math.Exp(-1)) / 2, Drained(300e6, 4, 16_384), 16_384);
-        Assert.Equal(0, Drained(3e9, 32, 256));
+        AssertShare((1 - Math.Exp(-1)) / 2, Drained(cost: 300e6, rationality: 4, paths: 16_384), 16_384);
+        Assert.Equal(0, Drained(cost: 3e9, rationality: 32, paths: 256));
     }
 
     /// <summary>

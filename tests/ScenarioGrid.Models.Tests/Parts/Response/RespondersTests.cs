@@ -14,9 +14,10 @@ public class RespondersTests
     [InlineData(1, 20, 32)]
     [InlineData(2, 20, 21)]
     [InlineData(2, 2, 8)]
-    public void An_alarm_waits_for_working_hours(int regions, int alarm, int pause)
+    public void An_alarm_waits_for_working_hours(int regions, int alarmHour, int pauseHour)
     {
-        var guard = new Guard(new() { Reaction = new(Hour), Hold = new(Hour), Regions = new(regions) }, alarm);
+        var p = new ResponderParameters { Reaction = new(Hour), Hold = new(Hour), Regions = new(regions) };
+        var guard = new Guard(p, alarmHour);
         var harness = new Harness(guard, seconds: Hour).Start();
         var hours = 0;
         for (; guard.Responders.IsPaused.Span[0] < 0.5 && hours < 48; hours++)
@@ -24,7 +25,7 @@ public class RespondersTests
             harness.Step();
         }
 
-        Assert.Equal(pause, hours - 1);
+        Assert.Equal(pauseHour, hours - 1);
     }
 
     [Fact]
@@ -34,7 +35,7 @@ public class RespondersTests
         {
             Reaction = new(0), Hold = new(2 * Hour), Regions = new(2), RegionCost = new(1), PauseCost = new(10),
         };
-        var guard = new Guard(p, 10);
+        var guard = new Guard(p, alarmHour: 10);
         var harness = new Harness(guard, seconds: Hour).Start();
         var cost = 0.0;
         for (var hour = 0; hour < 24; hour++)
@@ -47,13 +48,13 @@ public class RespondersTests
     }
 
     /// <summary>A guard that receives one alarm in the given hour.</summary>
-    private sealed class Guard(ResponderParameters p, int alarm) : Component
+    private sealed class Guard(ResponderParameters p, int alarmHour) : Component
     {
         public Responders Responders { get; } = new(p);
 
         protected override void BeginTick(in Tick tick) => Responders.Begin(tick);
 
         protected override void Step(in Tick tick, int i) =>
-            Responders.Step(tick, i, (Vec)(tick.Index == alarm ? 1 : 0) > 0);
+            Responders.Step(tick, i, (Vec)(tick.Index == alarmHour ? 1 : 0) > 0);
     }
 }

@@ -4,6 +4,9 @@ using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Parts.Services;
 
+/// <summary>
+/// Tests of admission control. The reference case Q20 is in src/ScenarioGrid.Models/References/queueing.txt.
+/// </summary>
 public class AdmissionGateTests
 {
     [Fact]
@@ -30,7 +33,7 @@ public class AdmissionGateTests
                 Serving = Gateway.Serving with { CriticalShare = new(0.2), Priority = priority },
                 Resolution = resolution,
             });
-            Run(pool, 64, 5).Step(40);
+            Run(pool, paths: 64, seconds: 5).Step(40);
             return pool;
         }
 
@@ -64,7 +67,7 @@ public class AdmissionGateTests
             Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
             Resolution = resolution,
         });
-        var harness = Run(pool, 32, seconds);
+        var harness = Run(pool, paths: 32, seconds);
 
         // Total reads the lane before each tick, so the last tick is not included.
         var served = Total(pool, harness, (int)(100 / seconds) + 1, s => s.Served) / 32;
@@ -82,7 +85,7 @@ public class AdmissionGateTests
             Admission = new() { RateLimit = new(480) },
             Traffic = new() { BurstMultiple = new(1) },
         });
-        Assert.Equal(0, Total(pool, Run(pool, 8, 12), 50, s => s.Rejected), 1e-6);
+        Assert.Equal(0, Total(pool, Run(pool, paths: 8, seconds: 12), ticks: 50, s => s.Rejected), 1e-6);
     }
 
     /// <summary>A fifth of the load is critical and needs no tokens.</summary>
@@ -95,7 +98,7 @@ public class AdmissionGateTests
             Serving = new() { CriticalShare = new(0.2) },
             Traffic = new() { BurstMultiple = new(1) },
         });
-        Assert.Equal(0, Total(pool, Run(pool, 8, 12), 50, s => s.Rejected), 1e-6);
+        Assert.Equal(0, Total(pool, Run(pool, paths: 8, seconds: 12), ticks: 50, s => s.Rejected), 1e-6);
     }
 
     [Fact]
@@ -109,8 +112,8 @@ public class AdmissionGateTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(1600) },
                 Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo, QueueLimit = new(50) },
             });
-            var harness = Run(pool, 16).Step(60);
-            return Total(pool, harness, 60, s => s.Waiting);
+            var harness = Run(pool, paths: 16).Step(60);
+            return Total(pool, harness, ticks: 60, s => s.Waiting);
         }
 
         Assert.True(Waiting(true) < 0.9 * Waiting(false));
@@ -134,7 +137,7 @@ public class AdmissionGateTests
             Resolution = resolution,
             Fleet = Gateway.Fleet with { Mtbf = new(3.2e9) },
         });
-        var harness = Run(pool, 64).Step(10).Set(pool.ServerFleet.ServersDown, 1).Step(12);
+        var harness = Run(pool, paths: 64).Step(10).Set(pool.ServerFleet.ServersDown, 1).Step(12);
         double[] Trips() => pool.AdmissionGate.BreakerState.AllRows[64..].ToArray();
         Assert.All(Trips(), trips => Assert.True(trips > 0));
 
@@ -154,7 +157,7 @@ public class AdmissionGateTests
             Admission = Gateway.Admission with { Breaker = true, RateLimit = new(32), BucketSize = new(32) },
             Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
         });
-        Run(pool, 64).Step(100, _ =>
+        Run(pool, paths: 64).Step(100, _ =>
             Assert.All(pool.AdmissionGate.BreakerState.AllRows.ToArray(), x => Assert.Equal(0, x)));
     }
 

@@ -24,8 +24,8 @@ public class HostingTests
             .Set(hosting.First.PriceError, 1);
         if (second >= 0)
         {
-            harness.Set(hosting.Second.IsUp, second > 0 ? 1 : 0).Set(
-                hosting.Second.IsReportingFalseData, second == 2 ? 1 : 0);
+            harness.Set(hosting.Second.IsUp, second > 0 ? 1 : 0)
+                .Set(hosting.Second.IsReportingFalseData, second == 2 ? 1 : 0);
         }
 
         Assert.Equal((agrees, isDeceived), (hosting.Agrees(0).All, hosting.IsDeceived(0).All));
@@ -40,8 +40,9 @@ public class HostingTests
         harness.Set(hosting.First.Takeovers, 0.1).Set(hosting.First.FalseDataShare, 1e-4).Set(hosting.First.Price, 7);
         Assert.Equal((0.1, 7), (hosting.DeceptionRate(0)[0], hosting.Pay(0)[0]));
 
-        harness.Set(hosting.Second.Takeovers, 0.1).Set(hosting.Second.FalseDataShare, 1e-4).Set(
-            hosting.Second.Price, 7);
+        harness.Set(hosting.Second.Takeovers, 0.1)
+            .Set(hosting.Second.FalseDataShare, 1e-4)
+            .Set(hosting.Second.Price, 7);
         Assert.Equal((2e-5, 14), (hosting.DeceptionRate(0)[0], hosting.Pay(0)[0]));
         harness.Set(hosting.Second.HostId, 0);
         Assert.Equal((0.1, 7), (hosting.DeceptionRate(0)[0], hosting.Pay(0)[0]));

@@ -5,20 +5,21 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 public class LatencyMomentsTests
 {
     /// <summary>
-    /// With an exponential tail and a hedge at time h, the quantile t solves exp(-t) exp(-(t - h)) = q.
+    /// A hedged request is sent a second time after h seconds. With an exponential tail, both copies are unanswered at
+    /// time t with probability exp(-t) * exp(-(t - h)).
     /// </summary>
     [Fact]
     public void The_hedged_quantile_solves_the_tail_equation() =>
-        Gen.Select(Gen.Double[0.001, 0.04], Gen.Double[0.05, 0.5]).Sample((q, x) =>
+        Gen.Select(Gen.Double[0.001, 0.04], Gen.Double[0.05, 0.5]).Sample((tailShare, hedgedShare) =>
         {
             var times = new LatencyMoments { Count = 1, Sum = 1, SumOfSquares = 2 };
-            var z = Gaussian.Inverse(1 - q);
-            var late = Gaussian.Inverse(1 - x);
+            var z = Gaussian.Inverse(1 - tailShare);
+            var hedgeZ = Gaussian.Inverse(1 - hedgedShare);
             var unhedged = times.Quantile(z)[0];
-            var hedge = times.Quantile(late)[0];
-            var t = times.HedgedQuantile(z, late)[0];
-            Assert.Equal(Math.Exp(-unhedged), Math.Exp(-t) * Math.Exp(-(t - hedge)), 1e-12);
-            Assert.InRange(t, hedge, unhedged);
+            var hedgeTime = times.Quantile(hedgeZ)[0];
+            var t = times.HedgedQuantile(z, hedgeZ)[0];
+            Assert.Equal(Math.Exp(-unhedged), Math.Exp(-t) * Math.Exp(-(t - hedgeTime)), 1e-12);
+            Assert.InRange(t, hedgeTime, unhedged);
         });
 
     /// <summary>

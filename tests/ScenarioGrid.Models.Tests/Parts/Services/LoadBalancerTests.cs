@@ -16,8 +16,10 @@ public class LoadBalancerTests
     {
         var balancer = new TestBalancer(
             new() { Policy = policy }, new(new() { Servers = new(8), SpeedSpread = new(0.5) }));
-        new Harness(balancer).Start().Set(balancer.Fleet.InRotation, 0, 0).Set(balancer.Fleet.InRotation, 5, 0).Step(
-            200);
+        var harness = new Harness(balancer).Start();
+
+        // Take servers 0 and 5 out of rotation.
+        harness.Set(balancer.Fleet.InRotation, 0, 0).Set(balancer.Fleet.InRotation, 5, 0).Step(200);
         for (var path = 0; path < 8; path++)
         {
             double[] jobs = [.. Enumerable.Range(0, 8).Select(row => balancer.LoadBalancer.Jobs.Row(row)[path])];
@@ -57,8 +59,8 @@ public class LoadBalancerTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(128) },
                 Retry = Gateway.Retry with { Timeout = new(60) },
             });
-            var harness = Run(pool, 32).Step(30);
-            return Total(pool, harness, 60, s => s.HerdIndex) / (60 * 32);
+            var harness = Run(pool, paths: 32).Step(30);
+            return Total(pool, harness, ticks: 60, s => s.HerdIndex) / (60 * 32);
         }
 
         Assert.True(Herd(LoadBalancingPolicy.LeastOutstanding, 0) < 0.5);
@@ -124,12 +126,18 @@ public class LoadBalancerTests
             var pool = new ServicePool(Gateway with
             {
                 Fleet = Gateway.Fleet with { Servers = new(9) },
-                Dispatch = Gateway.Dispatch with { Policy = policy, Regions = new(3), InterRegionRoundTrip = new(0.1),
-                    LocalRoundTrip = new(0.01), RegionSkew = new(1.0 / 3) },
+                Dispatch = Gateway.Dispatch with
+                {
+                    Policy = policy,
+                    Regions = new(3),
+                    InterRegionRoundTrip = new(0.1),
+                    LocalRoundTrip = new(0.01),
+                    RegionSkew = new(1.0 / 3),
+                },
                 Traffic = Gateway.Traffic with { BaseLoad = new(20) },
             });
-            var harness = Run(pool, 32).Step(10);
-            return Total(pool, harness, 60, s => s.Delay) / (60 * 32);
+            var harness = Run(pool, paths: 32).Step(10);
+            return Total(pool, harness, ticks: 60, s => s.Delay) / (60 * 32);
         }
 
         // The mean distance between two random regions out of three on a line is 8/9.
@@ -142,8 +150,8 @@ public class LoadBalancerTests
         double Lost(LoadBalancingPolicy policy)
         {
             var pool = new ServicePool(Gateway with { Dispatch = Gateway.Dispatch with { Policy = policy } });
-            var harness = Run(pool, 64).Step(10).Set(pool.ServerFleet.ServersDown, 0.125);
-            return Total(pool, harness, 14, s => s.LostInFlight);
+            var harness = Run(pool, paths: 64).Step(10).Set(pool.ServerFleet.ServersDown, 0.125);
+            return Total(pool, harness, ticks: 14, s => s.LostInFlight);
         }
 
         Assert.True(Lost(LoadBalancingPolicy.JoinShortestQueue) < 0.3 * Lost(LoadBalancingPolicy.Random));
@@ -166,15 +174,15 @@ public class LoadBalancerTests
             Vec count = 0;
             for (var row = 0; row < ranks.Length; row++)
             {
-                var isListed = Fleet.IsInRotation(i, row);
-                ranks[row] = Vec.Select(isListed, count, -1.0);
-                count += isListed.ToIndicator();
+                var isInRotation = Fleet.IsInRotation(i, row);
+                ranks[row] = Vec.Select(isInRotation, count, -1.0);
+                count += isInRotation.ToIndicator();
             }
 
             LoadBalancer.RefreshLoadReport(i);
-            var words = tick.Words(0, i);
+            var draws = tick.Words(0, i);
             var target = LoadBalancer.SelectServer(
-                tick, i, 1, ranks, count, count > 0, words.Coarse0, LoadBalancer.SampleOrigin(words.Coarse1));
+                tick, i, 1, ranks, count, count > 0, draws.Coarse0, LoadBalancer.SampleOrigin(draws.Coarse1));
             for (var row = 0; row < ranks.Length; row++)
             {
                 LoadBalancer.Jobs[row, i] += Vec.Equal(target, row).ToIndicator();

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Tests.Parts.Services;
 /// <summary>Tests of the mean-field queue model.</summary>
 public class MeanFieldQueuesTests
 {
-    private static readonly ServicePool.Parameters Many =
+    private static readonly ServicePool.Parameters LargePool =
         Steady with
         {
             Fleet = Steady.Fleet with { Servers = new(256) },
@@ -18,7 +18,7 @@ public class MeanFieldQueuesTests
     private static ServicePool Settle(ServicePool.Parameters p, double seconds = 1, int ticks = 6000)
     {
         var pool = new ServicePool(p);
-        Run(pool, 8, seconds).Step(ticks);
+        Run(pool, paths: 8, seconds).Step(ticks);
         return pool;
     }
 
@@ -27,7 +27,8 @@ public class MeanFieldQueuesTests
     [InlineData(60)]
     public void Two_choices_converge_to_the_supermarket_model_for_any_tick_length(double seconds)
     {
-        var pool = Settle(Many with { Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } },
+        var pool = Settle(
+            LargePool with { Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD } },
             seconds);
         for (var k = 1; k <= 6; k++)
         {
@@ -41,7 +42,8 @@ public class MeanFieldQueuesTests
     [Fact]
     public void Random_selection_converges_to_independent_single_server_queues()
     {
-        var pool = Settle(Many with { Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.Random } });
+        var pool = Settle(
+            LargePool with { Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.Random } });
         Assert.Equal(10, pool.Delay.Span[0], 0.01);
         Assert.Equal(10 * Math.Log(100), pool.P99.Span[0], 0.5);
         Assert.Equal(1, pool.HerdIndex.Span[0], 0.02);
@@ -50,7 +52,8 @@ public class MeanFieldQueuesTests
     [Fact]
     public void Round_robin_converges_to_queues_with_Erlang_arrivals()
     {
-        var pool = Settle(Many with { Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.RoundRobin } });
+        var pool = Settle(
+            LargePool with { Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.RoundRobin } });
         Assert.Equal(RoundRobinQueue.MeanTime(0.9, 256, 1), pool.Delay.Span[0], 0.01);
     }
 
@@ -58,7 +61,7 @@ public class MeanFieldQueuesTests
     public void Latency_rises_from_shortest_queue_to_random_selection()
     {
         double Delay(LoadBalancingPolicy policy) =>
-            Settle(Many with { Dispatch = Many.Dispatch with { Policy = policy } }).Delay.Span[0];
+            Settle(LargePool with { Dispatch = LargePool.Dispatch with { Policy = policy } }).Delay.Span[0];
 
         Assert.True(Delay(LoadBalancingPolicy.JoinShortestQueue) < Delay(LoadBalancingPolicy.PowerOfD));
         Assert.True(Delay(LoadBalancingPolicy.PowerOfD) < Delay(LoadBalancingPolicy.RoundRobin));
@@ -72,10 +75,10 @@ public class MeanFieldQueuesTests
     [Fact]
     public void No_request_waits_under_bounded_consistent_hashing_at_half_load()
     {
-        var pool = Settle(Many with
+        var pool = Settle(LargePool with
         {
-            Traffic = Many.Traffic with { BaseLoad = new(128) },
-            Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.ConsistentHash },
+            Traffic = LargePool.Traffic with { BaseLoad = new(128) },
+            Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.ConsistentHash },
         }, ticks: 200);
         Assert.Equal(0, pool.MeanFieldQueues.Shares.AllRows[8]);
         Assert.Equal(0.5, pool.MeanFieldQueues.Shares.AllRows[0], 1e-6);
@@ -98,8 +101,8 @@ public class MeanFieldQueuesTests
             Dispatch = Steady.Dispatch with { Policy = policy },
         };
         var exact = MeasureRequestCount(p, paths: 8, ticks: 200, seconds: 10).Mean;
-        var shares = Settle(p with { Resolution = ServicePool.QueueModel.MeanField }, ticks: 2000).Waiting.Span[0];
-        Assert.Equal(1, shares / exact, tolerance);
+        var meanField = Settle(p with { Resolution = ServicePool.QueueModel.MeanField }, ticks: 2000).Waiting.Span[0];
+        Assert.Equal(1, meanField / exact, tolerance);
     }
 
     /// <summary>An outage of 78 minutes at 40 % load queues 187,200 requests, which take 52 minutes to drain.</summary>
@@ -107,13 +110,13 @@ public class MeanFieldQueuesTests
     public void The_backlog_of_an_outage_drains_as_in_the_fluid_model()
     {
         var outage = new Outage(40, 100, 4680);
-        var pool = new ServicePool(Many with
+        var pool = new ServicePool(LargePool with
         {
-            Fleet = Many.Fleet with { Servers = new(100) },
-            Traffic = Many.Traffic with { BaseLoad = new(40) },
-            Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD },
+            Fleet = LargePool.Fleet with { Servers = new(100) },
+            Traffic = LargePool.Traffic with { BaseLoad = new(40) },
+            Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.PowerOfD },
         });
-        var harness = Run(pool, 8, 60).Step(100);
+        var harness = Run(pool, paths: 8, seconds: 60).Step(100);
         harness.Set(pool.ChainIsUp, 0).Step(78);
         Assert.Equal(outage.Backlog, pool.Waiting.Span[0], 100.0);
         Assert.Equal(0, pool.IsUp.Span[0]);
@@ -130,16 +133,16 @@ public class MeanFieldQueuesTests
     [Fact]
     public void Retries_settle_at_the_stable_equilibrium_or_overload_the_server()
     {
-        var p = Many with
+        var p = LargePool with
         {
-            Fleet = Many.Fleet with { Servers = new(1) },
-            Serving = Many.Serving with { ServiceRate = new(100), QueueLimit = new(200) },
-            Traffic = Many.Traffic with { BaseLoad = new(65) },
-            Retry = Many.Retry with
+            Fleet = LargePool.Fleet with { Servers = new(1) },
+            Serving = LargePool.Serving with { ServiceRate = new(100), QueueLimit = new(200) },
+            Traffic = LargePool.Traffic with { BaseLoad = new(65) },
+            Retry = LargePool.Retry with
             {
                 Timeout = new(0.1), Retries = new(3), RetryBudget = new(10), Backoff = new(0.001),
             },
-            Dispatch = Many.Dispatch with { Policy = LoadBalancingPolicy.Random },
+            Dispatch = LargePool.Dispatch with { Policy = LoadBalancingPolicy.Random },
             Resolution = ServicePool.QueueModel.MeanField,
         };
         var settled = Settle(p, ticks: 2000);

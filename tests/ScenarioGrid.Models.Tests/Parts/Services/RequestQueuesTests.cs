@@ -75,7 +75,7 @@ public class RequestQueuesTests
             Traffic = Steady.Traffic with { BaseLoad = new(0.9) },
             Serving = Steady.Serving with { QueueLimit = new(10) },
         });
-        var harness = Run(pool, 64, 20).Step(20);
+        var harness = Run(pool, paths: 64, seconds: 20).Step(20);
         double attempts = 0;
         double rejected = 0;
         for (var tick = 0; tick < 1000; tick++)
@@ -97,9 +97,10 @@ public class RequestQueuesTests
         }, paths: 32, ticks: 300);
         foreach (var policy in Enum.GetValues<LoadBalancingPolicy>())
         {
-            var (mean, other) = MeasureRequestCount(Steady with { Dispatch = Steady.Dispatch with { Policy = policy } },
+            var (mean, policyError) = MeasureRequestCount(
+                Steady with { Dispatch = Steady.Dispatch with { Policy = policy } },
                 paths: 32, ticks: 300);
-            Assert.True(mean > best - 4 * (error + other), $"{policy}: {mean} against {best}");
+            Assert.True(mean > best - 4 * (error + policyError), $"{policy}: {mean} against {best}");
         }
     }
 
@@ -111,7 +112,7 @@ public class RequestQueuesTests
             Dispatch = Gateway.Dispatch with { Policy = LoadBalancingPolicy.CentralQueue },
             Traffic = Gateway.Traffic with { BaseLoad = new(155) },
         });
-        var harness = Run(pool, 16);
+        var harness = Run(pool, paths: 16);
         var waited = 0;
         for (var tick = 0; tick < 200; tick++)
         {
@@ -141,8 +142,8 @@ public class RequestQueuesTests
                 Traffic = Gateway.Traffic with { BaseLoad = new(150) },
                 Retry = Gateway.Retry with { Timeout = new(60) },
             });
-            var harness = Run(pool, 32).Step(60);
-            return Total(pool, harness, 60, s => s.CriticalP99) / (60 * 32);
+            var harness = Run(pool, paths: 32).Step(60);
+            return Total(pool, harness, ticks: 60, s => s.CriticalP99) / (60 * 32);
         }
 
         Assert.True(P99(QueueDiscipline.CriticalFirst) < 0.6 * P99(QueueDiscipline.Fifo));

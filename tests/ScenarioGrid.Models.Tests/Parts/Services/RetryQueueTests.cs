@@ -34,7 +34,7 @@ public class RetryQueueTests
             Retry = Gateway.Retry with { Timeout = new(0.5), RetryBudget = new(budget), Backoff = new(0.05) },
             Serving = Gateway.Serving with { Priority = QueueDiscipline.Fifo },
         });
-        var harness = Run(pool, 16).Step(60);
+        var harness = Run(pool, paths: 16).Step(60);
         Assert.Equal(0, pool.Metastable.Span.ToArray().Sum());
         harness.Set(pool.Traffic.LoadMultiple, 4).Step(60).Set(pool.Traffic.LoadMultiple, 1).Step(700);
         var stuck = pool.Metastable.Span.ToArray().Average();
@@ -54,17 +54,22 @@ public class RetryQueueTests
     public void The_time_to_a_retry_storm_matches_a_discrete_event_simulation()
     {
         const double End = 2000;
-        const double Longest = 2;
+        const double CollapseDelay = 2;
         var random = new Random(1);
         var expected = Enumerable.Range(0, 400).Average(_ => RetrySimulation.TimeToCollapse(
-            1, isOneLine: true, 100, 50, timeout: 0.1, backoff: 0.1, retries: 3, Longest, End, random));
+            1, isOneLine: true, 100, 50, timeout: 0.1, backoff: 0.1, retries: 3, CollapseDelay, End, random));
         var pool = new ServicePool(Steady with
         {
             Fleet = Steady.Fleet with { Servers = new(1) },
             Serving = Steady.Serving with { ServiceRate = new(100) },
             Traffic = Steady.Traffic with { BaseLoad = new(50) },
-            Retry = Steady.Retry with { Timeout = new(0.1), Backoff = new(0.1), Retries = new(3),
-                RetryBudget = new(10) },
+            Retry = Steady.Retry with
+            {
+                Timeout = new(0.1),
+                Backoff = new(0.1),
+                Retries = new(3),
+                RetryBudget = new(10),
+            },
         });
         var harness = Run(pool, paths: 256);
         var times = Enumerable.Repeat(End, harness.Paths).ToArray();
@@ -73,7 +78,10 @@ public class RetryQueueTests
             harness.Step();
             for (var path = 0; path < times.Length; path++)
             {
-                times[path] = pool.Waiting.Span[path] > 100 * Longest ? Math.Min(times[path], second) : times[path];
+                if (pool.Waiting.Span[path] > 100 * CollapseDelay)
+                {
+                    times[path] = Math.Min(times[path], second);
+                }
             }
         }
 

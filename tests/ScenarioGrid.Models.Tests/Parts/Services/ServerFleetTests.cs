@@ -16,20 +16,24 @@ public class ServerFleetTests
     {
         var pool = new ServicePool(Gateway with
         {
-            Fleet = Gateway.Fleet with { HealthInterval = new(interval), HealthThreshold = new(threshold),
-                HealthTimeout = new(timeout) },
+            Fleet = Gateway.Fleet with
+            {
+                HealthInterval = new(interval),
+                HealthThreshold = new(threshold),
+                HealthTimeout = new(timeout),
+            },
         });
         var harness = Run(pool).Step(30);
         var bound = (int)(interval * threshold + timeout) + 1;
         harness.Set(pool.ServerFleet.ServersDown, 1).Step(1);
         Assert.True(pool.LostInFlight.Span[0] > 0);
         harness.Step(bound - 1);
-        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(0, listed));
+        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), inRotation => Assert.Equal(0, inRotation));
         harness.Step();
         Assert.Equal(0, pool.LostInFlight.Span[0]);
         Assert.Equal(pool.Attempts.Span[0], pool.Rejected.Span[0]);
         harness.Set(pool.ServerFleet.ServersDown, 0).Step(bound);
-        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), listed => Assert.Equal(1, listed));
+        Assert.All(pool.ServerFleet.InRotation.AllRows.ToArray(), inRotation => Assert.Equal(1, inRotation));
         harness.Step(30);
         Assert.Equal(1, pool.Availability.Span.ToArray().Average(), 0.02);
     }
@@ -59,7 +63,7 @@ public class ServerFleetTests
             Fleet = Gateway.Fleet with { Mtbf = new(500), Mttr = new(100) },
             Traffic = Gateway.Traffic with { BaseLoad = new(0) },
         });
-        var harness = Run(pool, 64, 5).Step(200);
+        var harness = Run(pool, paths: 64, seconds: 5).Step(200);
         var down = 0.0;
         harness.Step(400, _ => down += pool.ServerFleet.Status.AllRows.ToArray().Count(d => d > 0) / (400.0 * 8 * 64));
         Assert.Equal(1.0 / 6, down, 0.01);
@@ -75,24 +79,24 @@ public class ServerFleetTests
                 CompromiseRate = new(1e5), CompromiseDetection = new(60), CleanTime = new(120),
             },
         });
-        var harness = Run(pool, 64).Step(500);
-        double bad = 0;
+        var harness = Run(pool, paths: 64).Step(500);
+        double compromised = 0;
         double cleaning = 0;
-        double tainted = 0;
+        double compromisedRequests = 0;
         double served = 0;
         harness.Step(500, _ =>
         {
-            bad += pool.ServerFleet.IsCompromised.AllRows.ToArray().Sum() / (500.0 * 512);
+            compromised += pool.ServerFleet.IsCompromised.AllRows.ToArray().Sum() / (500.0 * 512);
             cleaning += pool.ServerFleet.Status.AllRows.ToArray().Count(d => d == 2) / (500.0 * 512);
-            tainted += pool.CompromisedRequests.Span.ToArray().Sum();
+            compromisedRequests += pool.CompromisedRequests.Span.ToArray().Sum();
             served += pool.Served.Span.ToArray().Sum();
         });
 
         // On average, a server is clean for 315.4 s, compromised for 60 s and being cleaned for 120 s.
         var cycle = 315.36 + 60 + 120;
-        Assert.Equal(60 / cycle, bad, 0.02);
+        Assert.Equal(60 / cycle, compromised, 0.02);
         Assert.Equal(120 / cycle, cleaning, 0.02);
-        Assert.Equal(60 / (60 + 315.36), tainted / served, 0.05);
+        Assert.Equal(60 / (60 + 315.36), compromisedRequests / served, 0.05);
     }
 
     [Fact]
@@ -104,7 +108,7 @@ public class ServerFleetTests
             Traffic = Gateway.Traffic with { BaseLoad = new(24) },
             Retry = Gateway.Retry with { RetryBudget = new(0.1) },
         });
-        var harness = Run(pool, 8, 2).Step(600);
+        var harness = Run(pool, paths: 8, seconds: 2).Step(600);
         Assert.InRange(pool.ServerFleet.ServersInUse.Span.ToArray().Average(), 1.9, 3.7);
         harness.Set(pool.Traffic.LoadMultiple, 10).Step(55);
         Assert.InRange(pool.ServerFleet.ServersInUse.Span.ToArray().Average(), 1.9, 3.7);
@@ -122,17 +126,24 @@ public class ServerFleetTests
         {
             var pool = new ServicePool(Gateway with
             {
-                Fleet = Gateway.Fleet with { Servers = new(1), Standby = standby, Mtbf = new(3600), Mttr = new(1800),
-                    FailoverTime = new(10), FailoverSuccess = new(success) },
+                Fleet = Gateway.Fleet with
+                {
+                    Servers = new(1),
+                    Standby = standby,
+                    Mtbf = new(3600),
+                    Mttr = new(1800),
+                    FailoverTime = new(10),
+                    FailoverSuccess = new(success),
+                },
                 Traffic = Gateway.Traffic with { BaseLoad = new(0.1) },
             });
-            var harness = Run(pool, 128, 30);
-            return Total(pool, harness, 1000, s => s.IsUp) / (1000.0 * 128);
+            var harness = Run(pool, paths: 128, seconds: 30);
+            return Total(pool, harness, ticks: 1000, s => s.IsUp) / (1000.0 * 128);
         }
 
-        var alone = Up(false, 1);
+        var alone = Up(standby: false, success: 1);
         Assert.Equal(3600.0 / 5400, alone, 0.03);
-        Assert.Equal(alone, Up(true, 0), 0.01);
-        Assert.True(Up(true, 1) > 0.98);
+        Assert.Equal(alone, Up(standby: true, success: 0), 0.01);
+        Assert.True(Up(standby: true, success: 1) > 0.98);
     }
 }

@@ -37,7 +37,7 @@ public class TrafficTests
         {
             BaseLoad = new(10), BurstMultiple = new(5), BurstGap = new(100), BurstLength = new(50),
         });
-        new Harness(source, 16_384, seconds).Start().Step(ticks);
+        new Harness(source, paths: 16_384, seconds).Start().Step(ticks);
         var share = (1 - Math.Exp(-0.03 * ticks * seconds)) / 3;
         AssertShare(share, source.Traffic.IsBurst.Mean(), 16_384);
         Assert.Equal(10 * (1 + 4 * source.Traffic.IsBurst.Mean()), source.Rate.Mean(), 1e-9);
@@ -51,8 +51,8 @@ public class TrafficTests
             Retry = Gateway.Retry with { Retries = new(0) },
             Traffic = Gateway.Traffic with { BaseLoad = new(10) },
         });
-        var harness = Run(pool, 64).Set(pool.Traffic.MarketVolatility, 4 * 0.93);
-        Assert.Equal(80, Total(pool, harness, 100, s => s.Arrivals) / 6400, 1.0);
+        var harness = Run(pool, paths: 64).Set(pool.Traffic.MarketVolatility, 4 * 0.93);
+        Assert.Equal(80, Total(pool, harness, ticks: 100, s => s.Arrivals) / 6400, 1.0);
     }
 
     [Fact]
@@ -61,11 +61,16 @@ public class TrafficTests
         var pool = new ServicePool(Gateway with
         {
             Retry = Gateway.Retry with { Retries = new(0) },
-            Traffic = Gateway.Traffic with { BaseLoad = new(10), BurstMultiple = new(5), BurstGap = new(100),
-                BurstLength = new(50) },
+            Traffic = Gateway.Traffic with
+            {
+                BaseLoad = new(10),
+                BurstMultiple = new(5),
+                BurstGap = new(100),
+                BurstLength = new(50),
+            },
         });
-        var harness = Run(pool, 128, 20);
-        Assert.Equal(10 * (1 + 4.0 / 3), Total(pool, harness.Step(50), 400, s => s.Arrivals) / (400 * 128), 1.0);
+        var harness = Run(pool, paths: 128, seconds: 20);
+        Assert.Equal(10 * (1 + 4.0 / 3), Total(pool, harness.Step(50), ticks: 400, s => s.Arrivals) / (400 * 128), 1.0);
     }
 
     private sealed class TrafficSource(TrafficParameters p) : Component

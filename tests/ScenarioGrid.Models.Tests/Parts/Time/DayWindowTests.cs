@@ -8,17 +8,17 @@ public class DayWindowTests
     public void An_amount_expires_after_24_to_25_hours() =>
         Gen.Select(Gen.Int[60, 20_000], Gen.Int[0, 100].Array[10, 200]).Sample((seconds, added) =>
         {
-            var run = new Recorder();
-            var harness = new Harness(run, seconds: seconds);
+            var recorder = new Recorder();
+            var harness = new Harness(recorder, seconds: seconds);
             var expired = 0.0;
             for (var tick = 0; tick < added.Length; tick++)
             {
-                run.Added = added[tick];
+                recorder.Added = added[tick];
                 harness.Step();
-                expired += run.Expired;
+                expired += recorder.Expired;
                 double Since(double age) => added[..(tick + 1)].Where((_, n) => (tick - n) * seconds < age).Sum();
-                Assert.InRange(run.Window.Sum.Span[0], Since(86_400), Since(86_400 + 3600));
-                Assert.Equal(added[..(tick + 1)].Sum(), expired + run.Window.Sum.Span[0]);
+                Assert.InRange(recorder.Window.Sum.Span[0], Since(86_400), Since(86_400 + 3600));
+                Assert.Equal(added[..(tick + 1)].Sum(), expired + recorder.Window.Sum.Span[0]);
             }
         });
 
@@ -26,9 +26,9 @@ public class DayWindowTests
     public void No_amount_expires_within_a_day_for_any_tick_that_divides_an_hour() =>
         Gen.Int[1, 60].Sample(ticksPerHour =>
         {
-            var run = new Recorder { Added = 1 };
-            var harness = new Harness(run, seconds: 3600.0 / ticksPerHour).Step(10 * ticksPerHour);
-            Assert.Equal(harness.Ticks, run.Window.Sum.Span[0]);
+            var recorder = new Recorder { Added = 1 };
+            var harness = new Harness(recorder, seconds: 3600.0 / ticksPerHour).Step(10 * ticksPerHour);
+            Assert.Equal(harness.Ticks, recorder.Window.Sum.Span[0]);
         });
 
     private sealed class Recorder : Component

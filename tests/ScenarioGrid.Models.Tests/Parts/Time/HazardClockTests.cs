@@ -15,10 +15,11 @@ public class HazardClockTests
     [InlineData(40, 0.1)]
     public void The_event_count_is_Poisson_with_the_integrated_hazard_for_any_tick_length(int ticks, double seconds)
     {
-        var run = new EventCounter();
+        var counter = new EventCounter();
         double Hazard(int tick) => tick < ticks / 2 ? 0.5 : 1.5;
-        new Harness(run, Paths, seconds).Start().Step(ticks, tick => run.Hazard = ticks == 1 ? 1 : Hazard(tick));
-        var events = run.Events.Span.ToArray();
+        var harness = new Harness(counter, Paths, seconds).Start();
+        harness.Step(ticks, tick => counter.Hazard = ticks == 1 ? 1 : Hazard(tick));
+        var events = counter.Events.Span.ToArray();
         var mean = events.Average();
         var variance = events.Sum(n => (n - mean) * (n - mean)) / (Paths - 1);
 
@@ -31,22 +32,22 @@ public class HazardClockTests
     [Fact]
     public void The_event_selector_is_uniform_given_that_an_event_occurs()
     {
-        var run = new EventCounter { Hazard = 1 };
-        new Harness(run, Paths, 4).Start().Step();
-        var events = run.Events.Span.ToArray().Sum();
-        var low = run.Low.Span.ToArray().Sum();
+        var counter = new EventCounter { Hazard = 1 };
+        new Harness(counter, Paths, seconds: 4).Start().Step();
+        var events = counter.Events.Span.ToArray().Sum();
+        var low = counter.Low.Span.ToArray().Sum();
         Assert.Equal(0.25, low / events, 4 * Math.Sqrt(0.25 * 0.75 / events));
     }
 
     [Fact]
     public void A_hazard_of_zero_causes_no_events_and_leaves_the_clock_unchanged()
     {
-        var run = new EventCounter();
-        var harness = new Harness(run, 64, 1e9).Start();
-        var before = run.Clock.RemainingHazard.Span.ToArray();
+        var counter = new EventCounter();
+        var harness = new Harness(counter, paths: 64, seconds: 1e9).Start();
+        var before = counter.Clock.RemainingHazard.Span.ToArray();
         harness.Step(10);
-        Assert.Equal(0, run.Events.Span.ToArray().Max());
-        Assert.Equal(before, run.Clock.RemainingHazard.Span.ToArray());
+        Assert.Equal(0, counter.Events.Span.ToArray().Max());
+        Assert.Equal(before, counter.Clock.RemainingHazard.Span.ToArray());
     }
 
     private sealed class EventCounter : Component
