@@ -149,8 +149,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PauseRemaining[i] = Vec.Select(fails, p.PauseTime, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
-        Delay[i] = DelayMax[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + Queue[i] / Math.Max(
-            p.Outflow, 1e-9);
+        var queueTime = Queue[i] / Math.Max(p.Outflow, 1e-9);
+        Delay[i] = Confirmations.ConfirmationTime(i) + PauseRemaining[i] + queueTime;
+        DelayMax[i] = Delay[i];
         ExpectedLoss[i] = InTransit[i] * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);

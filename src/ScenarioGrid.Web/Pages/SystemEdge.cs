@@ -23,14 +23,11 @@ internal sealed record SystemEdge(int From, int To, string Text)
     private static IEnumerable<SystemEdge> FindIncoming(IReadOnlyList<InstanceSpec> instances, int index)
     {
         var instance = instances[index];
-        (int Index, InstanceSpec? Item) Find(string name) =>
-            instances.Index().FirstOrDefault(candidate => candidate.Item.Name == name);
-
         return
             from slot in instance.Slots
             from name in slot.Value.Distinct()
-            let other = Find(name)
-            where other.Item is not null && other.Index != index
+            from other in instances.Index()
+            where other.Item.Name == name && other.Index != index
             select new SystemEdge(other.Index, index, $"{instance.Name} {Describe(instance, slot.Key, other.Item)}");
     }
 

@@ -76,7 +76,7 @@ public class AuthoringCommandTests(SmallRun run)
     [InlineData("twap-oracle.venue", "(slot)")]
     [InlineData("price-path", "logShift")]
     [InlineData("expected shortfall (ES 99) of bad debt", "INSTANCE.badDebt.es99")]
-    [InlineData("Chance of a successful attack (twap-manipulation)", "twap-manipulation.success")]
+    [InlineData("Probability of a successful attack (twap-manipulation)", "twap-manipulation.success")]
     public async Task Statistics_units_ports_and_shocks_are_explained(string name, string text) =>
         Assert.Contains(
             text, (await ConsoleRun.RunAsync("explain", name)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
