@@ -123,7 +123,8 @@ internal static class OutcomePrinter
             return (IReadOnlyList<StyledText>)
                 [limit.Text, FormatValue(estimate.Value, unit), interval, FormatVerdict(cell.Limits[i].Verdict)];
         }).ToList();
-        var name = data.Recommendation?.Cell.Index == cell.Index ? "recommended cell" : cell.Title;
+        var role = data.Recommendation is { Passes: true } ? "recommended cell" : "closest to passing";
+        var name = data.Recommendation?.Cell.Index == cell.Index ? role : cell.Title;
         terminal.WriteTable([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
     }
 
@@ -137,10 +138,13 @@ internal static class OutcomePrinter
         var shown = others.Take(MaxFrontierRows - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
         var hidden = others.Count - (MaxFrontierRows - 1);
         Terminal.WriteLine();
-        var scope = outcome.Campaign.Limits.Count > 0 ? " (ignoring limits)" : "";
+        var scope = outcome.Campaign.Limits.Count > 0 ? " (base case, ignoring limits)" : " (base case)";
+        var role = chosen.Passes ? "the recommended cell" : "the cell closest to passing";
+        var legend = others.Count == members.Count ? $"{role}, which is not one of them" : role;
         terminal.WriteParagraph("Pareto frontier" + scope
             + $": {members.Count} of {frontier.Cells.Count} cells"
-            + (hidden > 0 ? $", {hidden} of them not shown" : ""));
+            + (hidden > 0 ? $", {hidden} of them not shown" : "")
+            + $". ◆ marks {legend}.");
         var isNamed = shown.Exists(m => m.Name is not null);
         var headings = new List<string> { "", "CELL" };
         headings.AddRange(isNamed ? ["NAME"] : []);

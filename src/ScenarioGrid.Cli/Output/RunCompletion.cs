@@ -39,7 +39,7 @@ internal static class RunCompletion
         terminal.WriteMessage(folder.IsLarge
             ? $"{message}; folder: {folder.FullPath}"
             : $"{message}; report: {Path.Combine(folder.FullPath, "report.html")}");
-        terminal.WriteMessage($"next: scenariogrid show {folder.Id} | scenariogrid verify {folder.Id} | "
+        terminal.WriteMessage($"next: scenariogrid show {folder.Id}, or: scenariogrid verify {folder.Id}, or: "
             + $"scenariogrid query {folder.Id} \"select ...\"");
     }
 

@@ -34,6 +34,13 @@ public static class CampaignOverrides
     internal static SpecMap? Apply(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
     {
+        if (CampaignUpgrade.FindNumberedEntry(root) is { } numbered && overrides.Any(MayRenumberStressEntries))
+        {
+            problems.Add(numbered, "OVERRIDE", "this entry has an old kind name and a generated name, which the "
+                + "override could change; give each entry of this kind a 'name'");
+            return null;
+        }
+
         // The file and the overrides may use different names for one setting, so both get current names first.
         root = CampaignUpgrade.Apply(root, catalog, problems);
         string GetCurrentName(string name) => CampaignUpgrade.RenameOverride(
@@ -70,6 +77,13 @@ public static class CampaignOverrides
         }
 
         return changes.Count > 0 ? null : CampaignUpgrade.Apply((SpecMap)changed, catalog, problems);
+    }
+
+    private static bool MayRenumberStressEntries(string text)
+    {
+        var name = text.Split('=')[0];
+        return name.StartsWith("scenario.stress[", StringComparison.Ordinal)
+            || name.Split('.') is [_, .., "enabled" or "name" or "attack" or "shock" or "with"];
     }
 
     private static SpecNode? ParseValue(string place, string text, DiagnosticBag problems) =>
@@ -117,7 +131,10 @@ public static class CampaignOverrides
     private static string? ResolvePath(SpecMap root, string name)
     {
         var first = name.Split('.')[0];
-        if (CampaignFile.Keys.Contains(name) || root.TryGet(first, out _))
+
+        // An instance may be named like a top-level key. A section that is not a map has no members to set.
+        var namesSection = root.TryGet(first, out var section) && (section is SpecMap || first == name);
+        if (CampaignFile.Keys.Contains(name) || namesSection)
         {
             return name;
         }

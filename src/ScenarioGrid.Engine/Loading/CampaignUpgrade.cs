@@ -54,10 +54,20 @@ internal static partial class CampaignUpgrade
             }
         }
 
-        var instances = GetChild(GetChild(root, "scenario"), "instances");
-        if (parts.Length == 1 || GetChild(instances, parts[0]) is null)
+        var scenario = GetChild(root, "scenario");
+        var stress = GetChildren(GetChild(scenario, "stress")).ToList();
+        var namesEntry = GetChild(GetChild(scenario, "instances"), parts[0]) is not null
+            || stress.Any(entry => GetText(entry, "name") == parts[0]);
+        if (parts.Length == 1 || !namesEntry)
         {
             RenamePart(0, RenameScope.Key, RenameTable.CampaignOwner);
+        }
+
+        if (parts is ["scenario", var position, _]
+            && stress.Where((_, index) => position == "stress" + SpecList.Segment(index)).FirstOrDefault() is { } listed
+            && GetStressKind(listed) is { } kind)
+        {
+            RenamePart(2, RenameScope.Parameter, kind);
         }
 
         if (parts[0] == Uncertainties && parts.Length == 2)
@@ -79,6 +89,22 @@ internal static partial class CampaignUpgrade
 
         warn(renamed.Rename);
         return string.Join('.', [.. parts[..settingStart], renamed.Text]);
+    }
+
+    /// <summary>Returns the second of two unnamed stress entries with the same old kind name, or null.</summary>
+    /// <remarks>
+    /// Such entries are numbered among those that are enabled. The upgrade fixes their names, so an override that
+    /// enables, disables or replaces one of them would make references point at another entry than before.
+    /// </remarks>
+    public static SpecNode? FindNumberedEntry(SpecMap root)
+    {
+        static IEnumerable<SpecNode> Flatten(SpecNode? entries) =>
+            GetChildren(entries).SelectMany(entry => Flatten(GetChild(entry, "with")).Prepend(entry));
+        static bool HasOldKind(SpecNode entry) =>
+            RenameTable.Find(RenameScope.Kind, RenameTable.CampaignOwner, GetStressKind(entry) ?? "") is not null;
+
+        var unnamed = Flatten(GetChild(GetChild(root, "scenario"), "stress")).Where(e => GetChild(e, "name") is null);
+        return unnamed.Where(HasOldKind).GroupBy(GetStressKind).SelectMany(alike => alike.Skip(1)).FirstOrDefault();
     }
 
     /// <summary>Renames the kind, the parameters and the choices of an instance, a shock or an attack.</summary>
@@ -218,6 +244,10 @@ internal static partial class CampaignUpgrade
             }
         }
     }
+
+    private static string? GetStressKind(SpecNode entry) => GetText(entry, "shock") ?? GetText(entry, "attack");
+
+    private static string? GetText(SpecNode node, string key) => (GetChild(node, key) as SpecScalar)?.Text;
 
     private static SpecNode? GetChild(SpecNode? node, string key) =>
         node is SpecMap map && map.TryGet(key, out var child) ? child : null;

@@ -311,13 +311,18 @@ internal sealed class StressBinder(
         if (_crisis is null && map.TryGet("name", out var node))
         {
             var given = keys.As<SpecScalar>(node, "name", "one value")?.Text ?? "";
-            if (keys.ValidateName(node.File, node.Line, node.Column, given) && IsTaken(given))
+            var isValid = keys.ValidateName(node.File, node.Line, node.Column, given);
+            if (!IsTaken(given))
+            {
+                return given;
+            }
+
+            // The entry gets a generated name below, because the remaining checks rely on distinct names.
+            if (isValid)
             {
                 Problems.Add(node, "DUPLICATE_NAME",
                     $"{Diagnostic.Quote(given)} is already the name of another instance or stress entry");
             }
-
-            return given;
         }
 
         var stem = _crisis is { } crisis ? $"{crisis.Name}-{kind}" : kind;

@@ -28,7 +28,7 @@ internal abstract class ComponentProperty
     public abstract string? Check(TestSubject subject, int seed);
 
     /// <summary>Checks all scenarios, and returns a description of the first violation or null.</summary>
-    public string? FindViolation(TestSubject subject) => Enumerable.Range(1, Scenarios)
+    public string? FindViolation(TestSubject subject) => Enumerable.Range(subject.FirstScenario, Scenarios)
         .Select(seed => CheckAndCatch(subject, seed))
         .FirstOrDefault(violation => violation is not null);
 

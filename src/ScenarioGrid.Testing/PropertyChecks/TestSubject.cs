@@ -1,11 +1,14 @@
 namespace ScenarioGrid.Testing.PropertyChecks;
 
 /// <summary>A kind under test. It caches its scenarios, so that each is run once for all properties.</summary>
-internal sealed class TestSubject(ComponentKind kind, ComponentCatalog catalog)
+internal sealed class TestSubject(ComponentKind kind, ComponentCatalog catalog, int firstScenario)
 {
     private readonly Dictionary<int, Trial> _trials = [];
 
     public ComponentKind Kind { get; } = kind;
+
+    /// <summary>The number of the first random scenario. Each number always gives the same scenario.</summary>
+    public int FirstScenario { get; } = firstScenario;
 
     public PortRanges Ranges { get; } = new(catalog);
 

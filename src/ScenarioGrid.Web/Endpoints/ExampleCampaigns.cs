@@ -10,7 +10,7 @@ public static partial class ExampleCampaigns
     private const string Suffix = ".yaml";
 
     /// <summary>The example that the editor opens by default.</summary>
-    public const string DefaultName = "oracle-window";
+    public const string DefaultName = "liquidation-threshold";
 
     /// <summary>The names of the examples, sorted.</summary>
     public static IReadOnlyList<string> Names { get; } =

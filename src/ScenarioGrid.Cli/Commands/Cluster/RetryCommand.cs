@@ -21,7 +21,7 @@ internal static class RetryCommand
             Terminal.WriteLine(before.Failed > 0
                 ? FormattableString.Invariant($"{id}: {before.Failed} cells will be recomputed")
                 : $"{id}: no cell failed; checking all results and recomputing any that are damaged");
-            terminal.WriteMessage($"next: scenariogrid watch {id} | scenariogrid show {id}");
+            terminal.WriteMessage($"next: scenariogrid watch {id}, or: scenariogrid show {id}");
             return ExitCode.Ok;
         });
     }

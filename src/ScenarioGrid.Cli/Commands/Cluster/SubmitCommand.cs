@@ -99,7 +99,7 @@ internal static class SubmitCommand
         if (isDetached)
         {
             terminal.WriteMessage(
-                $"next: scenariogrid watch {response.Campaign} | scenariogrid show {response.Campaign}");
+                $"next: scenariogrid watch {response.Campaign}, or: scenariogrid show {response.Campaign}");
         }
     }
 

@@ -39,7 +39,8 @@ internal static class ResumeCommand
             {
                 throw new CommandException(ExitCode.Usage,
                     $"{folder.Id} was started by version {folder.Manifest.Engine}, this is {engine}: "
-                    + "mixing would break reproducibility; start a new run");
+                    + "mixing would break reproducibility; start a new run, or resume with the same build and exactly "
+                    + "the same plug-ins");
             }
 
             var terminal = new Terminal(parsed.GetValue(noColor));
