@@ -7,7 +7,10 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// A cell with its objective estimates and limit verdicts, which are the inputs to the recommendation.
 /// </summary>
 /// <param name="Index">Number of the cell in the sweep.</param>
-/// <param name="Settings">Value of each swept parameter, in base units, in the order of the sweep.</param>
+/// <param name="Settings">
+/// Value of each swept parameter, in the order of the sweep. Values are in base units, such as seconds, dollars and
+/// fractions of one.
+/// </param>
 /// <param name="Objectives">The base case estimate of each objective, in campaign order.</param>
 /// <param name="Limits">The base case verdict of each limit, in campaign order.</param>
 public sealed record EvaluatedCell(
@@ -30,8 +33,8 @@ public sealed record EvaluatedCell(
     public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
 
     /// <summary>
-    /// True if every limit passes at 95 % confidence in the base case and in the required number of user-defined stress
-    /// cases. It is also true if there are no limits.
+    /// True if every limit passes at 95 % confidence in the base case (the scenario as written) and in as many
+    /// user-defined stress cases as the campaign requires. It is also true if there are no limits.
     /// </summary>
     public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 

@@ -22,8 +22,8 @@ public enum Priority
 /// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
 /// <param name="BlockPaths">Number of paths in a block.</param>
 /// <param name="IsPartitioned">
-/// True if each scenario is partitioned across several silos. Its JSON name is the one that existing records in the job
-/// store use.
+/// True if the scenario's instances are divided among several silos. Its JSON name is the one that existing records in
+/// the job store use.
 /// </param>
 /// <param name="Priority">The campaign's share of the workers.</param>
 /// <param name="Id">The requested id, or null to use the campaign's name followed by the next free number.</param>

@@ -3,7 +3,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>A campaign as it was submitted.</summary>
 /// <param name="Text">The campaign file with all overrides applied.</param>
 /// <param name="BlockPaths">Number of paths in a block.</param>
-/// <param name="Partitioned">True if each scenario is partitioned across several silos.</param>
+/// <param name="Partitioned">True if the scenario's instances are divided among several silos.</param>
 /// <param name="Priority">low, normal or high.</param>
 /// <param name="Id">The requested id, or null.</param>
 public sealed record SubmissionDocument(string Text, int BlockPaths, bool Partitioned, Priority Priority, string? Id)

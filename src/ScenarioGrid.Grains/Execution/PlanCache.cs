@@ -11,8 +11,9 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
-/// A silo's cache of scenario plans. Each campaign is parsed once per silo, and only when the silo needs it. Campaigns
-/// that reuse an id are distinguished by their content hash.
+/// A silo's cache of campaigns that are ready to simulate, each as a <see cref="ScenarioPlan"/>. Each campaign is
+/// parsed once per silo, and only when the silo needs it. Campaigns that reuse an id are distinguished by their content
+/// hash.
 /// </summary>
 /// <param name="repository">The stored campaigns.</param>
 /// <param name="catalog">The available component kinds.</param>
@@ -28,7 +29,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
     public async Task<ScenarioPlan> GetAsync(string campaign, string contentHash) =>
         (await FindAsync(campaign, contentHash)).Plan;
 
-    /// <summary>Returns true if the campaign's scenarios are partitioned across silos.</summary>
+    /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<bool> IsPartitionedAsync(string campaign, string contentHash) =>
         (await FindAsync(campaign, contentHash)).IsPartitioned;
@@ -54,7 +55,10 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
         }
     }
 
-    /// <summary>Creates the plan of a campaign from its text and its owner's tables.</summary>
+    /// <summary>
+    /// Creates the plan of a campaign from its text and from the input data that the text refers to, such as price
+    /// series. That data is loaded from the tables that the campaign's owner has uploaded.
+    /// </summary>
     /// <exception cref="GridException">INVALID with one line per error, TABLE_MISSING, TABLE_DAMAGED.</exception>
     public async Task<ScenarioPlan> CreateAsync(CampaignSubmission submission, string owner)
     {

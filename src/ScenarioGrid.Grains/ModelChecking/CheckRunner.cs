@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.ModelChecking;
 /// <summary>The service that runs admitted model checks on the silos of a cluster and stores their outcomes.</summary>
 /// <param name="checks">The stored checks.</param>
 /// <param name="grains">The grain factory.</param>
-/// <param name="placement">The silos that may hold states.</param>
+/// <param name="placement">The policy that chooses the silos among which the explored states are divided.</param>
 /// <param name="compute">This silo's compute threads.</param>
 /// <param name="budget">The memory budget of this silo's checks.</param>
 /// <param name="heartbeat">The heartbeat service, which knows the version of this silo.</param>
@@ -26,7 +26,7 @@ internal sealed class CheckRunner(
 
     /// <summary>Runs a check and stores its result or its error.</summary>
     /// <param name="record">The running check.</param>
-    /// <param name="progress">Receives the counts after each level.</param>
+    /// <param name="progress">Receives the progress after each level of the breadth-first search.</param>
     /// <param name="stop">Stops the check without storing anything.</param>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task RunAsync(CheckRecord record, Action<ExplorationProgress> progress, CancellationToken stop)

@@ -30,8 +30,13 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
     private int _stealCursor;
     private int _emptyRequests;
     private long _idleSince;
+
+    /// <summary>Number of cells for which a second silo has computed an identical result, as last read.</summary>
     private long _confirmed;
+
+    /// <summary>Number of confirmed cells when this silo began to wait for the remaining verifications.</summary>
     private long _confirmedBeforeIdle;
+
     private long _retryAt;
     private double _pauseSeconds = MinPauseSeconds;
     private long _pausedUntil;
@@ -95,8 +100,9 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
     }
 
     /// <summary>
-    /// Returns true if every cell has a result, but other silos are taking too long to verify their sample. The
-    /// deadline grows with each completed verification, so a silo that makes steady progress is given time to finish.
+    /// Returns true if every cell has a result, but replica verification is taking too long. In replica verification, a
+    /// second silo computes a sample of the cells again. The deadline grows with each confirmed cell, so a silo that
+    /// makes steady progress is given time to finish.
     /// </summary>
     public bool IsVerificationOverdue(TimeProvider time) => _idleSince is not 0 and var since
         && time.GetElapsedTime(since).TotalMilliseconds

@@ -257,8 +257,8 @@ public abstract class Lane
         where TUnit : IUnit => new(LaneKind.StressInput, neutral, 1, null, null, Aggregation.None);
 
     /// <summary>
-    /// Declares a risk factor with one standard normal variate per row and tick. The correlations of the scenario apply
-    /// to each row separately.
+    /// Declares a risk factor, which is a lane that the engine fills with one standard normal random draw per row, path
+    /// and tick. The correlations of the scenario apply to each row separately.
     /// </summary>
     public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Aggregation.None);
 }

@@ -23,8 +23,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// after the onset.
 /// </para>
 /// <para>
-/// Shapes: all lanes [paths]. The added breach rate reaches the bridge one tick later. Any theft after the onset is
-/// attributed to the attacker. Compromised keys remain compromised when the attack ends.
+/// The added breach rate reaches the bridge one tick later. Any theft after the onset is attributed to the attacker.
+/// Compromised keys remain compromised when the attack ends.
 /// </para>
 /// <para>
 /// Source: the cost and gain comparison common to all attacks, derived for this model. See also the post-mortem of

@@ -18,9 +18,9 @@ namespace ScenarioGrid.Models.Attacks;
 /// profit          = stolen since the onset - payments - bonds slashed since the onset
 /// </code>
 /// <para>
-/// Shapes: all lanes [paths]. Payments are made one tick ahead for all of its blocks, so the last tick of a claim is
-/// paid in full. P0 is the target's probability that its watchers are offline or too slow. If the rollup already has an
-/// open claim, that claim is attributed to the attacker.
+/// Payments are made one tick ahead for all of its blocks, so the last tick of a claim is paid in full. P0 is the
+/// target's probability that its watchers are offline or too slow. If the rollup already has an open claim, that claim
+/// is attributed to the attacker.
 /// </para>
 /// <para>
 /// The price per block follows from a bidding game in which censored tips are refunded. Let f(T, k) be the attacker's

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. After
 /// a failure, the attacker tries again while it is profitable and affordable.
 /// </para>
-/// <para>Shapes: every lane is [paths]. The attacker is assumed to rent at most 1.5 times the honest hash power.</para>
+/// <para>The attacker is assumed to rent at most 1.5 times the honest hash power.</para>
 /// <para>
 /// Source: Ethereum Classic, August 2020: 204,000 USD paid for hash power, blocks worth 93,000 USD, 5.6M USD double
 /// spent. The cost and gain formulas are derived for this model.

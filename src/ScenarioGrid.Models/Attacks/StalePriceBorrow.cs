@@ -24,7 +24,6 @@ namespace ScenarioGrid.Models.Attacks;
 /// <see cref="Formulas.Routing.LiquidityLadder"/>) is traded range by range, and any other venue as a constant product
 /// pool.
 /// </para>
-/// <para>Shapes: all lanes [paths].</para>
 /// <para>
 /// Source: Venus and Blizz, 12 May 2022, when the feed's minimum answer held LUNA at 0.107 USD while it traded at 0.01.
 /// The equations are derived for this model.

@@ -25,8 +25,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// the theft is detected, so the remaining tokens sell for less.
 /// </para>
 /// <para>
-/// Shapes: all lanes [paths]. An order is filled in the tick of the theft at the earliest. The attacker is assumed to
-/// trade ahead of other sellers at the same venue, and not to wait for a better price.
+/// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
+/// at the same venue, and not to wait for a better price.
 /// </para>
 /// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>

@@ -11,8 +11,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// </code>
 /// <para>The attack starts if the gain exceeds the cost and the budget covers the cost.</para>
 /// <para>
-/// Shapes: every lane is [paths]. Validators are assumed to sell their votes for their loss plus a margin, and the
-/// pledge is assumed to be binding.
+/// Validators are assumed to sell their votes for their loss plus a margin, and the pledge is assumed to be binding.
 /// </para>
 /// <para>
 /// Source: Buterin, "The p + epsilon attack" (2015), for pledged bribes. The equations are derived for this model.

@@ -46,8 +46,7 @@ public enum VoteSource
 /// component applies that price fall to the token's market.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. The attacker is assumed to know the median turnout, but not the turnout of the actual
-/// vote.
+/// The attacker is assumed to know the median turnout, but not the turnout of the actual vote.
 /// </para>
 /// <para>Sources: Compound, July 2024 (682,191 bought votes for, 633,636 against, the token 6 % lower); Beanstalk,
 /// April 2022 (1bn USD borrowed for a transaction); Tóth and others, "Anomalous price impact and the critical nature

@@ -24,8 +24,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// remaining funds are distributed.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. The custodian is assumed to omit the largest accounts, whose owners verify as often
-/// as others. There are no deposits or withdrawals. A price recovery closes the shortfall without detection.
+/// The custodian is assumed to omit the largest accounts, whose owners verify as often as others. There are no deposits
+/// or withdrawals. A price recovery closes the shortfall without detection.
 /// </para>
 /// <para>
 /// Sources: Ji and Chalkias, "Generalized proof of liabilities" (2021); FTX, November 2022. The equations are derived

@@ -33,9 +33,9 @@ namespace ScenarioGrid.Models.Bridges;
 /// branches.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. A double spend is assumed to use the whole limit. Credited funds can be withdrawn
-/// immediately, and honest deposits that a reorg removes are resubmitted. P and effort overstate the attacker's
-/// strength, because the attacker is assumed to keep mining for as long as needed at no further cost.
+/// A double spend is assumed to use the whole limit. Credited funds can be withdrawn immediately, and honest deposits
+/// that a reorg removes are resubmitted. P and effort overstate the attacker's strength, because the attacker is
+/// assumed to keep mining for as long as needed at no further cost.
 /// </para>
 /// <para>Sources: <see cref="BlockRace"/>. Effort is compared with gain in the same way as for key thefts.</para>
 /// </remarks>

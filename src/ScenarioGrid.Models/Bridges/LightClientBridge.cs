@@ -18,8 +18,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// keys. It steals all that the outflow limits allow, or claimShare of that for a forged proof. The bridge then pauses.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. The bridge has no signers or watchers. It is as secure as the source chain, the
-/// proofs and the council that can upgrade its contracts. Compromised nodes cannot forge the validators' signatures.
+/// The bridge has no signers or watchers. It is as secure as the source chain, the proofs and the council that can
+/// upgrade its contracts. Compromised nodes cannot forge the validators' signatures.
 /// </para>
 /// <para>Sources: ICS-07 (light clients of IBC). The equations are derived for this model.</para>
 /// </remarks>

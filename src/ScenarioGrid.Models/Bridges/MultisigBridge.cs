@@ -17,8 +17,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// undetected by then receives them.
 /// </para>
 /// <para>
-/// Shapes: lanes [paths], keys [organisations x paths], three ring buffers of 25 hours. Signer outages are independent
-/// of key breaches. An attacker uses the rate limit ahead of honest transfers. All keys are replaced during a pause.
+/// Keys are tracked for each organisation. Signer outages are independent of key breaches. An attacker uses the rate
+/// limit ahead of honest transfers. All keys are replaced during a pause.
 /// </para>
 /// <para>
 /// Sources: wormhole-foundation/wormhole at 640e184 (quorum, governor); smartcontractkit/ccip at dee09c7 (bucket);

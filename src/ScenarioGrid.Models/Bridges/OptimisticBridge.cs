@@ -17,8 +17,8 @@ namespace ScenarioGrid.Models.Bridges;
 ///                 + losses to the scenario's attacks, shocks and censorship + reorg losses
 /// </code>
 /// <para>
-/// Shapes: every lane is [paths]. One honest watcher is enough, if it is online and its transaction is included in
-/// time. No key can steal the funds, but an attacker who censors the chain for a whole window can.
+/// One honest watcher is enough, if it is online and its transaction is included in time. No key can steal the funds,
+/// but an attacker who censors the chain for a whole window can.
 /// </para>
 /// <para>Sources: Nomad and Across (windows of 30 minutes and two hours). See the parts for the rest.</para>
 /// </remarks>

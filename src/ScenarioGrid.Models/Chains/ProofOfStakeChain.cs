@@ -61,8 +61,8 @@ public enum BidRule
 /// accumulates in between.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. Missed slots are assumed to be evenly spread. A bid above the clearing price is
-/// always included, except in the blocks of attackers, who censor.
+/// Missed slots are assumed to be evenly spread. A bid above the clearing price is always included, except in the
+/// blocks of attackers, who censor.
 /// </para>
 /// <para>Source: EIP-1559; Buterin and Griffith, "Casper the friendly finality gadget" (2017); the Ethereum consensus
 /// specification; D'Amato and Schwarz-Schilling, "Proposer boost considerations" (2022). Log-demand: daily average

@@ -27,8 +27,8 @@ namespace ScenarioGrid.Models.Chains;
 /// </para>
 /// <para>A byte of a block counts as a unit of gas, and one satoshi a byte is 10 gwei.</para>
 /// <para>
-/// Shapes: every lane is [paths]. Blocks are counted in expectation. R is assumed to stay constant when honest miners
-/// switch off, so a falling price slows the chain and strengthens the attacker.
+/// Blocks are counted in expectation. R is assumed to stay constant when honest miners switch off, so a falling price
+/// slows the chain and strengthens the attacker.
 /// </para>
 /// <para>
 /// Sources: Bitcoin Core (2016 blocks, factor 4). For the reorg probability and the network delay, see

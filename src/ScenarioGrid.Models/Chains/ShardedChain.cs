@@ -32,8 +32,8 @@ namespace ScenarioGrid.Models.Chains;
 /// gas is also used on that shard.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths], except shard lanes [S x paths] and app lanes [A x paths]. The hash assignment is
-/// drawn once per path, and the hot app starts on shard 0. An app keeps running while it is moved. All bids follow the
+/// The state of the shards has one row per shard, and that of the apps one row per app. The hash assignment is drawn
+/// once per path, and the hot app starts on shard 0. An app keeps running while it is moved. All bids follow the
 /// market. A tick costs about 60 operations per path, shard and slot until the shard's fee reaches equilibrium. It
 /// costs 5 more per app when a migration starts or ends.
 /// </para>

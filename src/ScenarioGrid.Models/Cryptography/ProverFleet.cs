@@ -23,8 +23,8 @@ namespace ScenarioGrid.Models.Cryptography;
 /// two systems are broken together at the rate of joint breaks.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. All machines work together on one batch at a time. A shock that removes bits of
-/// security affects both systems if they rely on the same curve.
+/// All machines work together on one batch at a time. A shock that removes bits of security affects both systems if
+/// they rely on the same curve.
 /// </para>
 /// <para>
 /// Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of cards

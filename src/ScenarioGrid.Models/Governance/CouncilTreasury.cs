@@ -17,8 +17,8 @@ namespace ScenarioGrid.Models.Governance;
 /// runway = V / spending
 /// </code>
 /// <para>
-/// Shapes: every lane is [paths]. Bills are fixed in dollars and accumulate while there is no quorum. After a theft,
-/// the council halts and replaces its keys.
+/// Bills are fixed in dollars and accumulate while there is no quorum. After a theft, the council halts and replaces
+/// its keys.
 /// </para>
 /// <para>Source: derived for this model. Keys, limits and thefts are modelled as for bridges.</para>
 /// </remarks>

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Governance;
 /// value to its council, and all that share a council are lost together.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. Freezing is assumed not to require the upgrade keys, as is the case for guardians.
+/// Freezing is assumed not to require the upgrade keys, as is the case for guardians.
 /// </para>
 /// <para>
 /// Sources: 9 of 12 keys on Arbitrum One and ZKsync; a response time of five hours on a holiday at ZKsync (December

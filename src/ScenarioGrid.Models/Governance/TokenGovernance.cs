@@ -31,9 +31,8 @@ namespace ScenarioGrid.Models.Governance;
 /// malicious one. If too few delegates vote in time, the vote is repeated.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. Only one malicious proposal is open at a time. Honest holders are assumed to
-/// recognise a malicious proposal, and vetoes are never abused. The measure passProbability ignores the time that
-/// guardians take to sign.
+/// Only one malicious proposal is open at a time. Honest holders are assumed to recognise a malicious proposal, and
+/// vetoes are never abused. The measure passProbability ignores the time that guardians take to sign.
 /// </para>
 /// <para>
 /// Sources: Compound's governor (delay 13,140 blocks, period 19,710, quorum 400,000, timelock 2 days); its guardians, 4

@@ -31,8 +31,10 @@ namespace ScenarioGrid.Models.Lending;
 /// absorb a position if its market value exceeds its store front price by more than the gas cost. Comet does not check
 /// the age of a price.
 /// </para>
-/// <para>Other collateral: WBTC 70 / 77 / 95 %, COMP 65 / 70 / 93 %, UNI 75 / 81 / 93 %, LINK 79 / 85 / 93 % as
-/// borrowFactor / liquidationThreshold / liquidationFactor.</para>
+/// <para>
+/// The defaults are for WETH. The descriptions of borrowFactor, liquidationThreshold and liquidationFactor give the
+/// values for WBTC, COMP, UNI and LINK.
+/// </para>
 /// <para>
 /// Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral) and the configuration of mainnet USDC,
 /// mid-2026. The buyers' behaviour is derived for this model.
@@ -118,7 +120,10 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
     /// <summary>Collateral seized and not sold yet.</summary>
     [Balance("base")] [Bounds(0)] public Lane<Token> Inventory { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
-    /// <summary>Cost basis of the seized collateral: absorbed debt plus credits to the accounts.</summary>
+    /// <summary>
+    /// Amount that the protocol paid for the seized collateral that it still holds (the cost basis). It is the debt
+    /// that the protocol took over, less bad debt, plus the amounts credited to the accounts' owners.
+    /// </summary>
     public Lane<Usd> InventoryCost { get; } = Lane.State<Usd>();
 
     /// <summary>Cumulative proceeds from store front sales.</summary>

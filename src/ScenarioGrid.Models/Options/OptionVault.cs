@@ -95,10 +95,10 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         [Bounds(0, 1), Uncertain("auctions that fail more often", AdverseDirection.Higher)]
         public Quantity<Fraction> FailedAuctionShare { get; init; } = new(0.02);
 
-        /// <summary>Best bid in a failed auction, as a share of the market price.</summary>
+        /// <summary>Best bid in a failed auction, as a share of the options' value.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> FailedAuctionPriceRatio { get; init; } = new(0.35);
 
-        /// <summary>Minimum price at which the vault sells, as a share of the market price.</summary>
+        /// <summary>Minimum price at which the vault sells, as a share of the options' value.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> ReservePrice { get; init; } = new(0);
 
         /// <summary>

@@ -20,9 +20,8 @@ namespace ScenarioGrid.Models.Rollups;
 /// waited are paid at the rate exitCapacity. The wait is suspended while the parent chain is down or a dispute is open.
 /// </para>
 /// <para>
-/// Shapes: all lanes [paths], withdrawal cohorts [33 x paths]. A dispute is simulated block by block. It pauses all
-/// withdrawals, because all later roots build on the disputed one. A dispute that opens and closes within one tick
-/// pauses none.
+/// Pending withdrawals are grouped into cohorts. A dispute is simulated block by block. It pauses all withdrawals,
+/// because all later roots build on the disputed one. A dispute that opens and closes within one tick pauses none.
 /// </para>
 /// <para>
 /// The expected loss counts failures of the watchers and of the dispute game at their rates. Losses to the scenario's

@@ -22,8 +22,8 @@ namespace ScenarioGrid.Models.Rollups;
 /// delay, an attacker who steals the council's keys can take everything immediately.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths], withdrawal cohorts [33 x paths]. The rollup keeps running during a freeze, and only
-/// withdrawals wait. False alarms are not modelled.
+/// Pending withdrawals are grouped into cohorts. The rollup keeps running during a freeze, and only withdrawals wait.
+/// False alarms are not modelled.
 /// </para>
 /// <para>
 /// Sources: ZKsync's delay of 21 h, and the proposal to cut it to 3 h (ZIP-2, 2024). The equations are derived for this

@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Staking;
 /// fault is also lost to the base chain.
 /// </para>
 /// <para>
-/// Shapes: every lane is [paths]. Each service is assumed to be able to slash all of an operator's restaked stake.
+/// Each service is assumed to be able to slash all of an operator's restaked stake.
 /// </para>
 /// <para>Source: <see cref="RestakingGraph"/>; EigenLayer for the concept. The ring layout is an assumption.</para>
 /// </remarks>

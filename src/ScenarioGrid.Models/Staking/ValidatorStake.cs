@@ -3,8 +3,8 @@ using ScenarioGrid.Models.Parts.Claims;
 namespace ScenarioGrid.Models.Staking;
 
 /// <summary>
-/// Tokens staked to secure a chain, with their yield, exits and slashing. It tracks whether the slashing loss of a
-/// third of the stake exceeds the value that it could steal.
+/// Tokens staked to secure a chain, with their yield, exits and slashing. It tracks whether attackers who control a
+/// third of the stake would lose more through slashing than they could steal.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -30,9 +30,9 @@ namespace ScenarioGrid.Models.Staking;
 /// </code>
 /// <para>
 /// The inactivity leak burns offline stake until finality resumes, and does not eject validators. It runs while a chain
-/// that names this stake does not finalise or, without a chain, while participation is below 2/3. It burns only the
-/// stake that is offline here. It therefore does not end a stall that is caused only by the chain's own participation
-/// or attackerShare.
+/// that names this stake does not finalise or, without a chain, while participation is below 2/3. It burns only stake
+/// that a shock or a corruption has taken offline in this component. It therefore does not end a stall that is caused
+/// only by the chain's parameters participation or attackerShare.
 /// </para>
 /// <para>
 /// After a corruption nothing is left to protect. The measures cost and coverPrice keep their last values, and
@@ -41,8 +41,7 @@ namespace ScenarioGrid.Models.Staking;
 /// </para>
 /// <para>
 /// Stake is measured in tokens and the secured value in dollars, so a falling token price reduces security but not the
-/// value at risk. Shapes: every lane is [paths]. An attacker is assumed to be able to buy or bribe a third of the
-/// stake.
+/// value at stake. An attacker is assumed to be able to buy or bribe a third of the stake.
 /// </para>
 /// <para>
 /// Sources: Ethereum consensus specification (base reward factor 64, proportional slashing multiplier 3, inactivity
@@ -231,7 +230,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [DisplayName("price below which stake is insufficient")]
     [Bounds(0)] public Lane<UsdPerToken> CoverPrice { get; } = Lane.Output<UsdPerToken>(0, Aggregation.Max);
 
-    /// <summary>True while the cost of corruption is below the value at risk, and after a corruption.</summary>
+    /// <summary>True while the cost of corruption is below the value at stake, and after a corruption.</summary>
     [DisplayName("share of time uncovered")]
     public FlagLane IsUncovered { get; } = FlagLane.Output(false, Aggregation.Mean);
 

@@ -158,7 +158,9 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
     private double ConfidenceShare(double confidence) =>
         confidence < rules.ConfidenceThreshold ? (1 - confidence) * rules.ConfidenceFactor : 0;
 
-    /// <summary>Adds one expiry to the unweighted profits, [scenario x portfolio], and to the basis losses.</summary>
+    /// <summary>
+    /// Adds one expiry to the basis losses and to the unweighted profit of each portfolio in each scenario.
+    /// </summary>
     private void AddExpiry(in DeriveMarket market, in DeriveExpiry expiry, double[][] portfolios, Span<Vec> profits,
         Span<Vec> basisLosses)
     {

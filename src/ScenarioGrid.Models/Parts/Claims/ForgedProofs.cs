@@ -28,7 +28,7 @@ public sealed record ForgeryParameters : PartParameters
 /// <remarks>
 /// <code>
 /// fraudProbability = o + (1 - o) * exp(-D / m)                 1 without a council
-/// expected gain    = fraudProbability * claimShare * value at risk
+/// expected gain    = fraudProbability * claimShare * value at stake
 /// attempt rate     = fraudulentBlockRate / (1 + (cost of a forgery / expected gain)^rationality)
 /// </code>
 /// <para>
@@ -71,7 +71,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
     /// <param name="i">The vector of paths.</param>
     /// <param name="uniform">Uniform draw that decides whether an attempt is made.</param>
     /// <param name="running">Seconds of the tick during which the execution delay runs.</param>
-    /// <param name="value">Value at risk, in USD.</param>
+    /// <param name="value">Value at stake, in USD.</param>
     /// <param name="others">Annual rate of total losses from other causes.</param>
     /// <returns>The paths on which a fraudulent block takes effect.</returns>
     public Mask Step(in Tick tick, int i, Vec uniform, Vec running, Vec value, Vec others = default)

@@ -111,7 +111,7 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Publishes the expected loss and the proof cost, and reports the secured value to the council.</summary>
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
-    /// <param name="value">Value at risk, in USD.</param>
+    /// <param name="value">Value at stake, in USD.</param>
     /// <param name="rate">Fraudulent claims per year when they are clearly profitable.</param>
     /// <param name="tempted">Share of those claims that is made at the current cost of forgery.</param>
     /// <param name="taken">Mean share of the value that one claim steals.</param>

@@ -30,8 +30,9 @@ public sealed record VarianceParameters : PartParameters
 /// Heston-style stochastic variance: a square-root process that drives a price, with or without jumps.
 /// </summary>
 /// <remarks>
-/// The variances use a separate factor with the same correlation as the markets. So the returns of markets with equal
-/// leverage have that correlation too, for any value of the leverage.
+/// The variance is driven by a second standard normal draw per tick. These draws have the same correlation between
+/// markets as the draws for the prices. The returns of markets with equal leverage therefore have that correlation too,
+/// for any value of the leverage.
 /// </remarks>
 /// <param name="p">Parameters of the variance.</param>
 /// <param name="intensity">Expected number of the asset's own jumps per year.</param>
@@ -64,7 +65,7 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
         _jumpsPerTick = intensity * tick.Years;
     }
 
-    /// <summary>Advances the variance and the price, which must have two factors.</summary>
+    /// <summary>Advances the variance and the price. The price must provide two normal draws per tick.</summary>
     public void Step(in Tick tick, int i, MarketPrice price)
     {
         var (logPrice, multiple, normal) = price.BeginStep(tick, i);

@@ -9,10 +9,10 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A venue publishes its liquidity as a depth ladder, which lists the input that moves the price by each of a fixed set
-/// of distances (see <see cref="LiquidityLadder"/>). Depths are net of the fee and are measured from the spot price at
-/// the end of the tick. Liquidity is assumed to be constant between two points of the ladder. All senders get the same
-/// fill ratio and the same average price (see <see cref="OrderFill"/>).
+/// A venue publishes its liquidity as a depth ladder, which lists the order size that is needed for each of a fixed set
+/// of price moves (see <see cref="LiquidityLadder"/>). Depths are net of the fee and are measured from the spot price
+/// at the end of the tick. Liquidity is assumed to be constant between two points of the ladder. All senders get the
+/// same fill ratio and the same average price (see <see cref="OrderFill"/>).
 /// </para>
 /// </remarks>
 /// <param name="isLadder">

@@ -27,7 +27,7 @@ public class LiquidatorsTests
     }
 
     [Fact]
-    public void Keepers_that_use_the_chain_rule_are_included_with_its_probability()
+    public void Keepers_that_use_the_fixed_bid_of_the_chain_are_included_with_its_inclusion_probability()
     {
         const int Paths = 4096;
         var p = Unconstrained.With(
@@ -41,7 +41,7 @@ public class LiquidatorsTests
     }
 
     [Fact]
-    public void Liquidations_use_gas_and_raise_the_gas_loop_gain()
+    public void Liquidations_use_gas_and_more_gas_use_lowers_the_share_of_keepers_that_are_included()
     {
         var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
@@ -54,7 +54,9 @@ public class LiquidatorsTests
             Assert.Equal(rig.Lending.Liquidated.Span[path] > 0, rig.Lending.Liquidators.Keepers.GasUsed.Span[path] > 0);
         }
 
-        // Half of the bids are included, so the elasticity is the normal density 0.3989 divided by 0.5.
+        // The gas loop gain is the percentage fall in the share of included keepers when liquidations use 1 % more gas.
+        // It is the fee response of 0.8 times the elasticity of that share to the gas price. Half of the bids are
+        // included, so the elasticity is the normal density 0.3989 divided by 0.5 and by the spread of the bids.
         Assert.Equal(0.8 * 0.3989422804014327 / 0.5 / p.Loans.Liquidators.BidSpread,
             rig.Lending.Liquidators.GasLoopGain.Span[0], 1e-9);
     }
