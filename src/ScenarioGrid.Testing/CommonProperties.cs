@@ -50,10 +50,11 @@ public static class CommonProperties
     /// <summary>Checks all properties of a kind. Use this overload to test every kind of a catalog.</summary>
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
+    /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
     /// <exception cref="ComponentAssertionException">A property is violated. The message lists them all.</exception>
-    public static void Verify(ComponentKind kind, ComponentCatalog catalog)
+    public static void Verify(ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1)
     {
-        var violations = FindViolations(kind, catalog);
+        var violations = FindViolations(kind, catalog, firstScenario);
         if (violations.Count > 0)
         {
             throw new ComponentAssertionException(string.Join('\n', violations));
@@ -63,11 +64,13 @@ public static class CommonProperties
     /// <summary>Returns the first violation of each property that a kind does not satisfy.</summary>
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
-    public static IReadOnlyList<PropertyViolation> FindViolations(ComponentKind kind, ComponentCatalog catalog)
+    /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
+    public static IReadOnlyList<PropertyViolation> FindViolations(
+        ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1)
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(catalog);
-        var subject = new TestSubject(kind, catalog);
+        var subject = new TestSubject(kind, catalog, firstScenario);
         var results = kind.Shock is null
             ? ComponentProperty.All.Select(property => (property.Name, Details: property.FindViolation(subject)))
             : ShockProperties.All.Select(property => (Name: property.Key, Details: property.Value(kind, catalog)));

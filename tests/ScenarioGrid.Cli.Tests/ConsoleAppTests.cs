@@ -82,6 +82,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Results_go_to_standard_output_and_messages_to_standard_error()
     {
         using var folder = new TempFolder();
@@ -95,6 +96,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Piped_output_has_no_colour_and_no_redrawn_line()
     {
         using var folder = new TempFolder();
@@ -125,6 +127,7 @@ public class ConsoleAppTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_closed_pipe_is_not_an_error()
     {
         using var child = CliProcess.StartShell("$SG schema | head -1");

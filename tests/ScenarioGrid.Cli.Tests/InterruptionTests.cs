@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>Commands end after a signal or a timeout even while they are blocked in code that ignores both.</summary>
+[Trait("Length", "Long")]
 public sealed class InterruptionTests : IDisposable
 {
     private readonly TempFolder _folder = new();

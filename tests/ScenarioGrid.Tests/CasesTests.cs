@@ -10,6 +10,7 @@ namespace ScenarioGrid.Tests;
 public class CasesTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void An_oracle_window_that_can_be_exploited_in_a_thinner_pool_is_not_recommended()
     {
         var outcome = Run("cliff", paths: 64);

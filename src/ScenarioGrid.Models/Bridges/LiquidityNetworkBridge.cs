@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// liquid'  = liquid + settled - paid (1 - fee) - reorg loss  paid for deposits that a reorg removed
 /// </code>
 /// <para>
-/// Shapes: every lane is [paths]. Nothing is locked, because users receive native tokens on the destination chain.
+/// Nothing is locked, because users receive native tokens on the destination chain.
 /// Providers are assumed not to add or withdraw liquidity, and to rebalance the pool at no cost.
 /// </para>
 /// <para>Sources: Across (providers are repaid after two hours). The equations are derived for this model.</para>

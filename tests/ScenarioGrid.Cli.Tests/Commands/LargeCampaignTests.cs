@@ -16,6 +16,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 /// A campaign with more cells than the CLI keeps in memory. By default it is just above that limit.
 /// SCENARIOGRID_TEST_CELLS sets another size; 1000000 takes a few minutes.
 /// </summary>
+[Trait("Length", "Long")]
 public class LargeCampaignTests
 {
     private const int MaxMemoryMegabytes = 300;

@@ -8,6 +8,7 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Tests.Commands;
 
 [Collection(SmallRun.Collection)]
+[Trait("Length", "Long")]
 public class SubmitCommandTests(SmallRun run)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 /// <summary>Creating tokens, and sending them from a file that only its owner can read.</summary>
 [Collection(SmallRun.Collection)]
 [UnsupportedOSPlatform("windows")]
+[Trait("Length", "Long")]
 public class TokenCommandTests
 {
     [Fact]

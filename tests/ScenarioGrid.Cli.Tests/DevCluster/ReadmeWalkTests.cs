@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Output;
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 /// <summary>The README's cluster walkthrough, with real processes.</summary>
+[Trait("Length", "Long")]
 public class ReadmeWalkTests
 {
     private static readonly string[] s_work = ["--paths", "256"];

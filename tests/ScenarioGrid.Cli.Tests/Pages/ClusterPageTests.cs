@@ -17,7 +17,7 @@ public sealed class ClusterPageTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _service.SubmitAsync(
-            new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.DefaultName)), 64),
+            new CampaignSubmission(Encoding.UTF8.GetString(ExampleCampaigns.Read("oracle-window")), 64),
             Caller.Local);
         _site = await PageSite.StartAsync(
             new ClusterRuns(_service, BuiltInComponents.Catalog, "http://grid.example", TimeProvider.System));

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>The campaigns of a cluster as the source of the pages.</summary>
 public sealed class ClusterRunsTests
 {
-    private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read(ExampleCampaigns.DefaultName));
+    private static readonly string Text = Encoding.UTF8.GetString(ExampleCampaigns.Read("oracle-window"));
 
     private readonly FakeCampaignService _front = new();
 

@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests of partitioned scenarios when a silo that hosts partitions leaves the cluster.</summary>
+[Trait("Length", "Long")]
 public sealed class PartitionLossTests
 {
     private const int Cells = 40;

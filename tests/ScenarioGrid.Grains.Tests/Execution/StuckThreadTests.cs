@@ -8,6 +8,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Grains.Tests.Execution;
 
 /// <summary>Tests of a worker whose compute thread hangs.</summary>
+[Trait("Length", "Long")]
 public sealed class StuckThreadTests
 {
     private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)

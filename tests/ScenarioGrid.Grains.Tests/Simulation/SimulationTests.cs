@@ -14,7 +14,17 @@ public sealed class SimulationTests(ITestOutputHelper output)
 {
     private const int SeedsByDefault = 50;
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(5)]
+    public void No_invariant_is_violated_under_the_random_faults_of_a_seed(int seed) =>
+        Assert.Null(new Simulation(seed, SimulationOptions.FromSeed(seed)).Run());
+
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_campaign_ends_with_exactly_one_correct_result_per_cell_under_random_faults()
     {
         if (Environment.GetEnvironmentVariable("SCENARIOGRID_SIM_SEED") is { Length: > 0 } seedText)
@@ -101,6 +111,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_third_silo_identifies_a_faulty_silo_and_no_wrong_result_remains()
     {
         var found = 0;
@@ -123,6 +134,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_disagreement_between_the_only_two_silos_leaves_the_campaign_disputed()
     {
         for (var seed = 1; seed <= 10; seed++)

@@ -10,6 +10,7 @@ public class HestonMarketTests
     [Theory]
     [InlineData(13, 400_000)]
     [InlineData(91, 400_000)]
+    [Trait("Length", "Long")]
     public void The_simulated_call_price_matches_the_closed_form(int ticks, int paths)
     {
         var (market, _) = MarketRig.Run(new HestonMarket(new()), ticks, paths, Quarter / ticks);

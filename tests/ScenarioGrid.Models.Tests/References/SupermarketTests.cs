@@ -26,6 +26,7 @@ public class SupermarketTests
     // The simulations have 4e7 and 8e7 events. Their standard errors, estimated from thirty seeds of 2e7 events each,
     // are 0.00088 and 0.0030.
     [Fact]
+    [Trait("Length", "Long")]
     public void A_hundred_servers_are_slightly_slower_than_the_mean_field_limit()
     {
         var halfLoad = ChoiceSimulation.MeanTime(servers: 100, choices: 2, load: 0.5, events: 40_000_000);

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Tests.Bands;
 public class PushSizingTests
 {
     [Fact]
-    public void The_attacker_of_the_first_example_breaks_a_short_window_without_being_given_the_multiple()
+    public void The_attacker_of_the_oracle_window_example_breaks_a_short_window_without_being_given_the_multiple()
     {
         var adaptive = Simulate();
         var fixedProfits = new[] { 1.5, 1.7, 2, 2.3 }

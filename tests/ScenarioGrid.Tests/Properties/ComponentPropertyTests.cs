@@ -18,8 +18,14 @@ public class ComponentPropertyTests
 
     [Theory]
     [MemberData(nameof(Components))]
-    public void Every_component_satisfies_every_property(string kind) =>
-        CommonProperties.Verify(Catalog.Components[kind], Catalog);
+    [Trait("Length", "Long")]
+    public void Every_component_satisfies_every_property(string kind)
+    {
+        // One of the first scenarios of the service pool overloads its request-by-request simulation with millions of
+        // events per tick, and would run for many minutes.
+        var firstScenario = kind == "service-pool" ? 9 : 1;
+        CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario);
+    }
 
     [Theory]
     [MemberData(nameof(Shocks))]

@@ -64,6 +64,7 @@ internal static class InitCommand
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
         Terminal.WriteLine(campaign);
         Terminal.WriteLine(schema);
-        new Terminal(noColor: true).WriteMessage($"next: scenariogrid plan {campaign}, then: scenariogrid run {campaign}");
+        new Terminal(noColor: true).WriteMessage(
+            $"next: scenariogrid plan {campaign}, then: scenariogrid run {campaign}");
     }
 }

@@ -24,7 +24,7 @@ internal static partial class QueryCommand
         var sql = new Argument<string>("sql")
         {
             Description = "A SELECT over the tables cells (one row per cell), paths (one row per path in the base "
-                + "case), stress_cases (the same in stress cases), series (quantiles over time) and loops (losses "
+                + "case), stress_cases (the same in stress cases), series (quantiles over time) and feedback (losses "
                 + "caused by liquidation feedback)",
             HelpName = "sql",
         };

@@ -92,6 +92,7 @@ public class MeanFieldQueuesTests
     [InlineData(LoadBalancingPolicy.RoundRobin, 0.05)]
     [InlineData(LoadBalancingPolicy.JoinIdleQueue, 0.2)]
     [InlineData(LoadBalancingPolicy.JoinShortestQueue, 0.15)]
+    [Trait("Length", "Long")]
     public void The_mean_field_model_matches_the_request_simulation(LoadBalancingPolicy policy, double tolerance)
     {
         var p = Steady with

@@ -51,6 +51,7 @@ public class RetryQueueTests
 
     /// <summary>The server runs at half its capacity, so it would never be overloaded without retries.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_time_to_a_retry_storm_matches_a_discrete_event_simulation()
     {
         const double End = 2000;

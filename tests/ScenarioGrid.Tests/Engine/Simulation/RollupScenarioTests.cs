@@ -10,6 +10,7 @@ public class RollupScenarioTests
     [Theory]
     [InlineData("3h")]
     [InlineData("21h")]
+    [Trait("Length", "Long")]
     public void An_intermediate_upgrade_delay_minimises_the_expected_loss(string executionDelay)
     {
         double Loss(string upgradeDelay) => Run(executionDelay, upgradeDelay)("rollup.expectedLoss");

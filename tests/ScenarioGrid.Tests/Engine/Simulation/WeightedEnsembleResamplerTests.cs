@@ -63,6 +63,7 @@ public class WeightedEnsembleResamplerTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_key_compromise_probability_matches_the_binomial_tail()
     {
         // At least 10 of 19 keys are compromised within a year, at a rate of 0.1 per key and year.
@@ -81,6 +82,7 @@ public class WeightedEnsembleResamplerTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Confidence_intervals_have_their_nominal_coverage()
     {
         // With a true coverage of 95 %, about one in a thousand sets of seeds would fail this test.
