@@ -39,10 +39,10 @@ public enum ToxicRule
 /// </para>
 /// <para>
 /// A share of a cohort's positions is liquidated, and the cohort is then averaged again. Aave does not check the age of
-/// a price, so a stale feed has no effect unless maxPriceAge is set. Borrowing, defending positions and liquidating
-/// stop while the price is rejected or the chain is down. An insolvent position is seized for C P / b, so keepers still
-/// earn the bonus. The treasury is not part of the loss waterfall. Deposits are constant unless depositTurnover or
-/// depositRunSpeed is set.
+/// a price, so a stale price is still accepted unless maxPriceAge is set. Borrowing, defending positions and
+/// liquidating stop while the price is rejected or the chain is down. An insolvent position is seized for C P / b, so
+/// keepers still earn the bonus. The treasury is not part of the loss waterfall. Deposits are constant unless
+/// depositTurnover or depositRunSpeed is set.
 /// </para>
 /// <para>
 /// Values for other Aave v3 assets, as loan-to-value / liquidationThreshold / liquidationBonus: DAI 75 / 80 / 5 %, USDC

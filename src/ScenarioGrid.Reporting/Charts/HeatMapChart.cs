@@ -67,7 +67,8 @@ internal static class HeatMapChart
         {
             Id = "heat",
             Title = "Response to two parameters",
-            About = $"One statistic over two parameters. All other parameters are set as in the {centre}.",
+            About = "One statistic over two parameters, in the base case."
+                + $" All other parameters are set as in the {centre}.",
             Option = CreateOption(),
             Pickers =
             [

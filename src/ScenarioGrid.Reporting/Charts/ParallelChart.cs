@@ -35,7 +35,7 @@ internal static class ParallelChart
             Title = "Settings and outcomes together",
             About = "Each line is a cell: its settings on the left axes, the estimates of its objectives on the right."
                 + " Hover over a line, a point of the frontier chart or a table row to highlight that cell"
-                + " everywhere." + (data.NamedCells.Count > 0 ? $" Dashed lines: {data.NamedCellsLabel}." : ""),
+                + " everywhere." + (data.NamedCells.Count > 0 ? $" Dashed lines show {data.NamedCellsPhrase}." : ""),
             Option = new
             {
                 animation = false,

@@ -36,9 +36,9 @@ internal static class ParetoChart
         {
             Id = "pareto",
             Title = "Frontier",
-            About = "Each point is a cell, plotted by its estimates of two objectives. Frontier cells are"
+            About = "Each point is a cell, plotted by its base-case estimates of two objectives. Frontier cells are"
                 + " highlighted, dominated cells are faint and the chosen cell is a diamond."
-                + (data.NamedCells.Count > 0 ? $" Rings: {data.NamedCellsLabel}." : "")
+                + (data.NamedCells.Count > 0 ? $" Rings mark {data.NamedCellsPhrase}." : "")
                 + (withCrosses ? " Crosses are 95 % confidence intervals." : ""),
             Option = CreateOption(data, withCrosses),
             Pickers = [new Picker("X axis", names), new Picker("Y axis", names, Picked: 1)],

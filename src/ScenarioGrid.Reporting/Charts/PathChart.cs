@@ -55,7 +55,7 @@ public static class PathChart
             Title = "Price and losses over time",
             About =
                 $"The upper chart shows the {priceName}. The lower chart shows cumulative losses, excluding changes "
-                + "in the value of holdings. The numbers refer to the event timeline.",
+                + "in the value of holdings and liquidation penalties. The numbers refer to the event timeline.",
             Option = new
             {
                 animation = false,
@@ -89,7 +89,7 @@ public static class PathChart
             .Select(l => ($"{l.Port.DisplayName}, {path.System[l.Instance].Name}", l.Values)).ToList();
         if (namedCount < path.Losses.Count || namedCount == 0)
         {
-            lines.Add((namedCount == 0 ? "nothing lost" : $"{path.Losses.Count - namedCount} others",
+            lines.Add((namedCount == 0 ? "no counted losses" : $"{path.Losses.Count - namedCount} others",
                 [.. path.Seconds.Select((_, t) => path.Losses.Skip(namedCount).Sum(l => l.Values[t]))]));
         }
 

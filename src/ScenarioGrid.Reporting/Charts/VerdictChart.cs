@@ -44,7 +44,7 @@ internal static class VerdictChart
             Id = "verdicts",
             Title = "Configurations that meet the limits",
             About = "Number of configurations that pass, are undecided or fail at each level of a parameter."
-                + (data.NamedCells.Count > 0 ? $" Separate bars: {data.NamedCellsLabel}." : ""),
+                + (data.NamedCells.Count > 0 ? $" Separate bars show {data.NamedCellsPhrase}." : ""),
             Option = new
             {
                 animation = false,

@@ -12,7 +12,7 @@ internal static class ServiceText
         var median = Describe(curve.Median, curve.FullService);
         var tail = Describe(curve.Tail, curve.FullService);
         var weakest = curve.WeakestInstance is { } name ? $" The instance with the lowest service is {name}." : "";
-        return $"In the median case service {median}. At the 95th percentile it {tail}.{weakest}";
+        return $"On the median path, service {median}. At the 95th percentile it {tail}.{weakest}";
     }
 
     private static string Describe(ServiceLoss loss, double fullService)
@@ -29,7 +29,7 @@ internal static class ServiceText
 
         var recovery = double.IsInfinity(loss.RecoverySeconds)
             ? "has not recovered when the scenario ends"
-            : $"takes {Duration(loss.RecoverySeconds)} to recover from the longest outage";
+            : $"takes {Duration(loss.RecoverySeconds)} to recover from the longest degradation";
         return $"falls to {Percent(loss.LowestLevel)}, is below {Percent(fullService)} for "
             + $"{Duration(loss.DegradedSeconds)} in total and {recovery}";
     }

@@ -175,7 +175,10 @@ public static class ExecutiveSummary
         var values = cell.StressCases.Select(c => c.Objectives[index].Value).Append(cell.Objectives[index].Value);
         var worst = QuantityFormatter.Format(objective.Maximise ? values.Min() : values.Max(), unit);
         var isMean = !ReferenceEquals(cell.Means, cell.Objectives);
-        return isMean && worst != mean ? $"{mean} ({worst} in the worst case)" : mean;
+        var isInStressCase = cell.StressCases.Any(
+            c => QuantityFormatter.Format(c.Objectives[index].Value, unit) == worst);
+        var worstCase = isInStressCase ? "the worst stress case" : "the base case";
+        return isMean && worst != mean ? $"{mean} ({worst} in {worstCase})" : mean;
     }
 
     /// <summary>
@@ -203,7 +206,7 @@ public static class ExecutiveSummary
         {
             var unit = campaign.GetUnit(objective.Measure, objective.Statistic);
             var value = QuantityFormatter.FormatPair(change.From, change.To, unit).To;
-            return $"{GetShortLabel(campaign, objective)} is {value}";
+            return $"{MeasureLabels.Get(campaign, objective.Measure, objective.Statistic)} is {value}";
         }
 
         IEnumerable<string> DescribeLargest(Change kind) => other.Changes.Zip(campaign.Objectives)
@@ -214,7 +217,14 @@ public static class ExecutiveSummary
 
         string[] changes = [.. DescribeLargest(Change.Worse), .. DescribeLargest(Change.Better)];
         var basis = other.Cell.StressCases.Count == other.Chosen.StressCases.Count ? "" : " in the base case";
-        return changes.Length > 0 ? string.Join(" but ", changes) + basis : "no objective changes significantly";
+        if (changes.Length > 0)
+        {
+            return string.Join(" but ", changes) + basis;
+        }
+
+        return other.Changes.Any(RecommendationText.IsUntested)
+            ? "there are too few paths to test every objective for a change"
+            : "no objective changes significantly";
     }
 
     /// <summary>Describes, in parentheses, the limit or stress case that an alternative fails.</summary>
@@ -288,7 +298,7 @@ public static class ExecutiveSummary
         var failed = cell.StressCases.Where(c => c.Fails).ToList();
         if (failed.MinBy(GetMargin) is { } worst)
         {
-            var worstText = worst == failed[0] ? "" : $" In the worst case, with {Describe(worst)}";
+            var worstText = worst == failed[0] ? "" : $" In the worst stress case, with {Describe(worst)}";
             return $"{passedCases}. With {Describe(failed[0])}{worstText}";
         }
 
@@ -328,7 +338,7 @@ public static class ExecutiveSummary
         var side = isUpperLimit ? "above" : "below";
         return worst.Margin < 0
             ? $"{result}, {side} the limit of {bound}"
-            : $"{result}, but it is not within the limit of {bound} at 95 % confidence";
+            : $"{result}, within the limit of {bound}, but there are too few paths to confirm this at 95 % confidence";
     }
 
     private static bool FailsBaseCase(EvaluatedCell cell) => Array.Exists(cell.Limits, t => t.Verdict == Verdict.Fail);
@@ -340,13 +350,6 @@ public static class ExecutiveSummary
             { MinPassShare: < 1 } => " in the required share of stress cases",
             _ => " in every stress case",
         };
-
-    /// <summary>Returns the label of an objective, without the statistic if that is unambiguous.</summary>
-    private static string GetShortLabel(Campaign campaign, ObjectiveSpec objective) =>
-        campaign.Measures[objective.Measure].Port.IsEvent
-        || campaign.Objectives.Count(o => o.Measure == objective.Measure) > 1
-            ? MeasureLabels.Get(campaign, objective.Measure, objective.Statistic)
-            : MeasureLabels.Get(campaign, objective.Measure);
 
     /// <summary>
     /// Lists the settings of a cell, as in "the threshold of bridge to 12 and the daily limit to 10M USD". Consecutive

@@ -17,11 +17,6 @@ public sealed class RecommendationText(
     Func<int, double, string> formatSetting,
     Func<int, double, string> formatObjective)
 {
-    /// <summary>
-    /// Largest relative change that is written as a percentage. Larger ones are written as multiples.
-    /// </summary>
-    private const double MaxPercentageChange = 9;
-
     /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
     public static string DescribeAllLimits(int count) => count switch
     {
@@ -53,6 +48,11 @@ public sealed class RecommendationText(
             reasons.Add(choice.TieBreak is { } tieBreak ? DescribeTieBreak(tieBreak) : DescribeRule(choice));
         }
 
+        if (IsAveraged(choice.Cell))
+        {
+            reasons.Add("Comparisons use means over the base case and the stress cases, unless stated otherwise.");
+        }
+
         reasons.AddRange(choice.Steps.Select(step => DescribeStep(choice.Cell, step)));
         return reasons;
     }
@@ -65,6 +65,12 @@ public sealed class RecommendationText(
             ", ", parameters.Select((name, p) => $"{name} {formatSetting(p, cell.Settings[p])}"));
         return $"{Prose.Capitalise(cell.Title)} ({settings}) {DescribeConsequences(alternative)}";
     }
+
+    /// <summary>Returns true if there are too few paths to bound the confidence interval of a change.</summary>
+    internal static bool IsUntested(ObjectiveChange change) =>
+        change.Change == Change.NotSignificant && double.IsPositiveInfinity(change.Difference.StandardError);
+
+    private static bool IsAveraged(EvaluatedCell cell) => !ReferenceEquals(cell.Means, cell.Objectives);
 
     private static string DescribeLimits(Recommendation choice)
     {
@@ -165,10 +171,20 @@ public sealed class RecommendationText(
             .Select(limit => $"{(limit.Verdict == Verdict.Fail ? "fails" : "may fail")} '{limit.Text}'");
         var cases = alternative.LostStressCases.Select(result => $"fails the stress case '{result.Name}'");
         var failures = Prose.List(limits.Concat(cases));
-        return $"{DescribeChanges(alternative.Changes)}." + (failures.Length == 0 ? "" : $" It {failures}.");
+        var hasSameCases = alternative.Cell.StressCases.Count == alternative.Chosen.StressCases.Count;
+        var basis = IsAveraged(alternative.Chosen) && !hasSameCases ? " (base case only)" : "";
+        var tested = DescribeChanges(alternative.Changes);
+        var untested = Prose.List(alternative.Changes.Where(IsUntested).Select(change => change.Measure));
+        var changes = (tested, untested) switch
+        {
+            (_, "") => $"{tested}{basis}.",
+            ("", _) => $"may change {untested}, but there are too few paths to test this.",
+            _ => $"{tested}{basis}. There are too few paths to test the change in {untested}.",
+        };
+        return failures.Length == 0 ? changes : $"{changes} It {failures}.";
     }
 
-    /// <summary>Lists the gains, then the losses, then the objectives without a significant change.</summary>
+    /// <summary>Lists the gains, then the losses, then the tested objectives without a significant change.</summary>
     private string DescribeChanges(IReadOnlyList<ObjectiveChange> changes)
     {
         string ListChanges(Change kind) => Prose.List(
@@ -177,26 +193,22 @@ public sealed class RecommendationText(
         var gains = ListChanges(Change.Better);
         var losses = ListChanges(Change.Worse);
         var changed = gains.Length > 0 && losses.Length > 0 ? $"{gains} but {losses}" : gains + losses;
-        var unchanged = Prose.List(changes.Where(c => c.Change == Change.NotSignificant).Select(c => c.Measure));
-        if (changed.Length == 0)
+        var insignificant = changes.Where(c => c.Change == Change.NotSignificant && !IsUntested(c));
+        var unchanged = Prose.List(insignificant.Select(c => c.Measure));
+        return (changed, unchanged) switch
         {
-            return $"makes no significant difference to {unchanged}";
-        }
-
-        return unchanged.Length == 0 ? changed : $"{changed}, with no significant change in {unchanged}";
+            (_, "") => changed,
+            ("", _) => $"makes no significant difference to {unchanged}",
+            _ => $"{changed}, with no significant change in {unchanged}",
+        };
     }
 
     private string DescribeChange(ObjectiveChange change, int objective)
     {
         var effect = $"{(change.To < change.From ? "lowers" : "raises")} {change.Measure}";
-        if (Math.Abs(change.Relative) <= MaxPercentageChange && change.From > 0 && change.To >= 0)
-        {
-            return $"{effect} by {FormatPercent(Math.Abs(change.Relative))}";
-        }
-
-        return change.From > 0 && change.To > 0 && double.IsFinite(change.Relative)
-            ? string.Create(CultureInfo.InvariantCulture, $"{effect} {Math.Round(change.To / change.From):G4}-fold")
-            : $"{effect} from {formatObjective(objective, change.From)} to {formatObjective(objective, change.To)}";
+        var from = formatObjective(objective, change.From);
+        var to = formatObjective(objective, change.To);
+        return from == to ? $"slightly {effect} (about {to} in both)" : $"{effect} from {from} to {to}";
     }
 
     private static string FormatPercent(double share)

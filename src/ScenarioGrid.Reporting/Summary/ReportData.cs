@@ -63,6 +63,14 @@ public sealed class ReportData
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
 
+    /// <summary>Describes <see cref="NamedCells"/> for use in a sentence.</summary>
+    internal string NamedCellsPhrase => (Campaign.Current, Campaign.Sweep.Presets.Count) switch
+    {
+        (null, _) => "the presets",
+        (_, 0) => "the current configuration",
+        _ => "the current configuration and the presets",
+    };
+
     /// <summary>A collective label for <see cref="NamedCells"/>: "current", "presets" or both.</summary>
     public string NamedCellsLabel => string.Join(" and ", new[]
     {

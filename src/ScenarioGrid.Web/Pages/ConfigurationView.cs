@@ -51,7 +51,7 @@ public sealed class ConfigurationView
 
             var summary = $"It passes {RecommendationText.DescribePassedCases(_cell)}";
             return _cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure
-                ? $"{summary}, and fails first with {ExecutiveSummary.DescribeStressCase(_data, failure.Name)}."
+                ? $"{summary}, and fails with {ExecutiveSummary.DescribeStressCase(_data, failure.Name)}."
                 : $"{summary}.";
         }
     }

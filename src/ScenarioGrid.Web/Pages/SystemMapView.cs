@@ -54,9 +54,17 @@ public sealed class SystemMapView : IPageView
 
     public string LossTitle => _series.MeanLosses is null ? "share of the loss" : "mean loss over all paths";
 
-    public string LossSummary => _totalLoss == 0
-        ? $"This configuration has no losses {LossScope}."
-        : $"Darker instances have a larger share of the losses, which total {FormatUsd(_totalLoss)} {LossScope}.";
+    public string LossSummary
+    {
+        get
+        {
+            var summary = _totalLoss == 0
+                ? $"This configuration has no losses {LossScope}."
+                : $"Darker instances have a larger share of the losses, which total {FormatUsd(_totalLoss)} "
+                    + $"{LossScope}.";
+            return $"{summary} Liquidation penalties are not counted.";
+        }
+    }
 
     /// <summary>The data that system.js uses to draw the edges and replay the path.</summary>
     public object ScriptData

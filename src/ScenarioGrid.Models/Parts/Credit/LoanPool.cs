@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// backstop token price  = min((collateral price / its initial value)^tokenBeta, 1) * (1 - mintImpact)
 /// </code>
 /// <para>
-/// Interest rates follow a <see cref="RateCurve"/> of the utilisation. A loss falls on the reserve, the insurance fund,
+/// Interest rates are a function of the utilisation. A loss falls on the reserve, the insurance fund,
 /// the backstop tokens (slashed stake, then minted tokens) and finally on depositors or stablecoin holders. Amounts are
 /// in units of the borrowed token.
 /// </para>

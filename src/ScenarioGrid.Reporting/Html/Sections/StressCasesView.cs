@@ -90,9 +90,11 @@ public sealed class StressCasesView(ReportData data)
 
     private string Summarise(EvaluatedCell cell)
     {
-        if (cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure)
+        var failures = cell.StressCases.Where(result => result.Fails).ToList();
+        if (failures.Count > 0)
         {
-            return $"fails first with {ExecutiveSummary.DescribeStressCase(data, failure.Name)}";
+            var example = ExecutiveSummary.DescribeStressCase(data, failures[0].Name);
+            return failures.Count == 1 ? $"fails with {example}" : $"fails {failures.Count} cases, including {example}";
         }
 
         return cell.StressCases.Any(result => result.IsInconclusive) ? "undecided in some cases" : "no failures";

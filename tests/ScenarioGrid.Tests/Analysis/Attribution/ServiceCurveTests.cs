@@ -32,7 +32,7 @@ public class ServiceCurveTests
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));
         var service = DiagnosticReruns.Run(new ScenarioPlan(outcome.Campaign), outcome.Frontier, []).Service!;
-        Assert.StartsWith("In the median case service ", ServiceText.Describe(service), StringComparison.Ordinal);
+        Assert.StartsWith("On the median path, service ", ServiceText.Describe(service), StringComparison.Ordinal);
         var data = new ReportData(outcome with { Service = service });
         var chart = FanChart.Create(data).Single(c => c.Id == "fan-service");
         Assert.Equal(ServiceText.Describe(service), chart.About);

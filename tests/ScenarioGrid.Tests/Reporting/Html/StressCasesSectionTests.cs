@@ -17,7 +17,7 @@ public class StressCasesSectionTests
         var row = Assert.Single(table.Element("tbody")!.Elements());
         Assert.Equal(["\u2713", "\u2717"], row.Elements().Skip(1).Select(c => c.Value));
         Assert.StartsWith("\u25c6 ", row.Value, StringComparison.Ordinal);
-        Assert.Equal("fails first with richer attackers", row.Descendants("small").Single().Value);
+        Assert.Equal("fails with richer attackers", row.Descendants("small").Single().Value);
     }
 
     [Fact]
