@@ -13,7 +13,7 @@ public class MarkdownPagesTests
     {
         var page = Pages["merton-jump-market.md"];
 
-        Assert.Contains("price = spot exp(x + logShift + s)", page, StringComparison.Ordinal);
+        Assert.Contains("price = spot * exp(x + logShift + swing)", page, StringComparison.Ordinal);
         Assert.Contains("| jumpIntensity |", page, StringComparison.Ordinal);
         Assert.Contains("| drawdown |", page, StringComparison.Ordinal);
 
