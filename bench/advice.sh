@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Scores each campaign's recommendation in held-out stress cases, relative to the best single configuration in
 # hindsight.
-# usage: bench/advice.sh [--paths N] [--world-paths N] [--worlds N] [--seed N] [CAMPAIGN.yaml...]
+# usage: bench/advice.sh [--paths N] [--case-paths N] [--cases N] [--seed N] [CAMPAIGN.yaml...]
 # If no campaign is given, all examples are used.
 set -euo pipefail
 cd "$(dirname "$0")/.."

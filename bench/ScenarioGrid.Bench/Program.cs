@@ -23,7 +23,7 @@ static int Usage()
                bench cells [--count N] [--workers N]                                      measure overhead per cell
                bench instances FILE [--block N]                                           time each instance
                bench first FILE [--cells N] [--warm]                                      measure cold-start cost
-               bench advice FILE... [--paths N] [--world-paths N] [--worlds N] [--seed N] score recommendations
+               bench advice FILE... [--paths N] [--case-paths N] [--cases N] [--seed N] score recommendations
                bench search RUN_FOLDER                                                    compare search with full run
                bench options                                                              time option pricing
                bench kernels [BenchmarkDotNet options]                                    time the numerical kernels

@@ -18,8 +18,8 @@ public static class AdviceRun
     public static int Run(string[] args)
     {
         var paths = ReferenceRun.GetIntOption(args, "--paths", 1024);
-        var heldOutPaths = ReferenceRun.GetIntOption(args, "--world-paths", 256);
-        var caseCount = ReferenceRun.GetIntOption(args, "--worlds", 10);
+        var heldOutPaths = ReferenceRun.GetIntOption(args, "--case-paths", 256);
+        var caseCount = ReferenceRun.GetIntOption(args, "--cases", 10);
         var seed = (ulong)ReferenceRun.GetIntOption(args, "--seed", 1);
         Console.WriteLine(FormattableString.Invariant($"""
             Recommendations use up to {paths} paths. They are scored on up to {heldOutPaths} other paths in {caseCount}

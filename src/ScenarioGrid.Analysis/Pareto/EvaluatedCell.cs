@@ -33,7 +33,7 @@ public sealed record EvaluatedCell(
     public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
 
     /// <summary>
-    /// True if every limit passes at 95 % confidence in the base case (the scenario as written) and in as many
+    /// True if every limit passes at 95 % confidence in the base case and in as many
     /// user-defined stress cases as the campaign requires. It is also true if there are no limits.
     /// </summary>
     public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);

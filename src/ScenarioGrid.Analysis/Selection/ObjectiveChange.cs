@@ -18,8 +18,11 @@ public enum Change
 
 /// <summary>The change of one objective from a reference cell to another cell.</summary>
 /// <param name="Measure">The display label of the objective.</param>
-/// <param name="From">The value in the reference cell.</param>
-/// <param name="To">The value in the other cell.</param>
+/// <param name="From">
+/// The value in the reference cell: the mean over the base case and the user-defined stress cases, or the base-case
+/// value if the two cells were not evaluated in the same number of cases.
+/// </param>
+/// <param name="To">The corresponding value in the other cell.</param>
 /// <param name="Difference">To - From, paired by path where the cells share random numbers.</param>
 /// <param name="Change">The direction of the change.</param>
 public sealed record ObjectiveChange(string Measure, double From, double To, Estimate Difference, Change Change)

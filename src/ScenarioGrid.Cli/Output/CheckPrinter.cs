@@ -99,8 +99,8 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
     }
 
     /// <summary>
-    /// Prints one row for each combination of constants. Each property gets a column. Other findings, such as a
-    /// deadlock, differ between combinations and share the last column.
+    /// Prints one row for each combination of constants. Each property, including the deadlock check, gets a column.
+    /// Other findings, such as an action that is never enabled, share the last column.
     /// </summary>
     private void PrintSweep()
     {

@@ -5,7 +5,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Renames;
 
 /// <summary>A dotted name in which an old name has been replaced.</summary>
-/// <param name="Text">The whole name as it is written today.</param>
+/// <param name="Text">The whole name with current names.</param>
 /// <param name="Rename">The rename that was applied.</param>
 public sealed record RenamedReference(string Text, Rename Rename);
 

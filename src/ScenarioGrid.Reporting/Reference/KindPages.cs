@@ -29,7 +29,7 @@ internal static class KindPages
         Fact[] facts =
         [
             Fact.FromText("source", crisis.Source),
-            Fact.FromText("number", crisis.Id),
+            Fact.FromText("id", crisis.Id),
             Fact.FromText("schedule", $"{string.Join(", ", StressTime.Fields)}, {RelativeTiming}"),
         ];
         var roles = FactTable.FromText(
@@ -149,7 +149,7 @@ internal static class KindPages
         Text(row.Id),
         Abbreviate(row.Case),
         Abbreviate(string.Join(" ", row.Expected.Select(Number))),
-        Text(row.UsesTestOracle ? "through a test oracle" : "directly"),
+        Text(row.UsesTestOracle ? "by an independent implementation" : "directly"),
         Text(Number(row.Tolerance)),
         Text(ErrorText(row)),
         Text(row.Source),
@@ -157,8 +157,8 @@ internal static class KindPages
 
     private static string ErrorText(ReferenceCase row) => row switch
     {
-        { Error: null } => "not checked here",
-        { UsesTestOracle: true } => $"{Number(row.Error.Value)} (oracle)",
+        { Error: null } => "not checked: the data cannot be redistributed",
+        { UsesTestOracle: true } => $"{Number(row.Error.Value)} (independent implementation)",
         _ => Number(row.Error.Value),
     };
 
@@ -220,7 +220,7 @@ internal static class KindPages
 
         if (port.Fallback is { } fallback)
         {
-            facts.Add(new Fact("fallback", CellValues.Quantity(fallback, port.Unit)));
+            facts.Add(new Fact("value if the slot is not set", CellValues.Quantity(fallback, port.Unit)));
         }
 
         return new Explanation($"{kind.Name}.{port.Name}", port.Aggregation == Aggregation.None ? "port" : "measure",

@@ -6,11 +6,15 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="runs">All runs that the user may see.</param>
 /// <param name="text">Text that the name of a run or its campaign must contain.</param>
 /// <param name="state">The state to filter by, or an empty string.</param>
-/// <param name="revision">The revision of the run list.</param>
+/// <param name="revision">A counter that increases whenever the list of runs changes.</param>
 /// <param name="nowUtc">The current time.</param>
 public sealed class RunListView(
     IReadOnlyList<RunListItem> runs, string text, string state, long revision, DateTime nowUtc) : IPageView
 {
+    /// <summary>
+    /// The states of a run. A killed run is recorded as running, but no process holds its lock. The folder of a broken
+    /// run cannot be read.
+    /// </summary>
     public static IReadOnlyList<string> States { get; } =
         ["running", "completed", "interrupted", "cancelled", "killed", "broken"];
 

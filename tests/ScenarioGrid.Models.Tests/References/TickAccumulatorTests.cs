@@ -3,6 +3,7 @@ using System.Numerics;
 namespace ScenarioGrid.Models.Tests.References;
 
 /// <summary>
+/// Tests of Uniswap's price accumulator. A tick here is its price step of 0.01 %, not a time step.
 /// The reference cases, identified by their ids, are in src/ScenarioGrid.Models/References/oracles.txt.
 /// </summary>
 public class TickAccumulatorTests

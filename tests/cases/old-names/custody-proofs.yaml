@@ -1,9 +1,6 @@
 version: 1
 campaign: custody-proofs
-about: >-
-  How often must a custodian prove what he owes before a lender may take his wrapped bitcoin as collateral, and at which
-  threshold? He ventures a part of his customers' money in a token of his own. When it falls he has a hole, and ventures
-  more to fill it, until an account that a proof leaves out is missed by its owner. His token then falls at once.
+about: The example of the same name, with the names of the previous release.
 seed: 20221111
 paths: 512
 scenario:
@@ -13,9 +10,7 @@ scenario:
     btc: {kind: merton-jump-market, spot: 21000 USD, volatility: 55 %/yr}
     own-token: {kind: merton-jump-market, spot: 25 USD, volatility: 100 %/yr}
     ethereum: {kind: proof-of-stake-chain}
-    # What a proof costs is assumed, and decides the interval: at 100k USD one an hour is hardly dearer than one in six.
     custodian: {kind: custodian, market: own-token, owed: 1000M USD, proofCost: 200k USD}
-    # Withdrawals are closed once the hole is found: nobody can run, and the token is worth its share of the rest.
     wrapped: {kind: peg-market, underlying: btc, bridge: custodian, par: 21000 USD, spot: 21000 USD, supply: 10k token,
               runSpeed: 0 /yr, pegReversion: 2000 /yr}
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}

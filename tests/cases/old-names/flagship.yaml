@@ -1,9 +1,6 @@
 version: 1
 campaign: flagship
-about: >-
-  A whole market over three chains, in the ten days of a crisis: lending on Ethereum and on a validity rollup, perpetual
-  contracts on an optimistic one, a bridge between them, and the validators, provers, councils and hosts behind it all.
-  What should be changed first, what does it cost, and what would still break it?
+about: The example of the same name, with the names of the previous release.
 seed: 20260101
 paths: 128
 scenario:
@@ -16,12 +13,10 @@ scenario:
     elsewhere: {kind: shared-host}
     validators: {kind: validator-stake, market: eth, securedValue: 2000M USD}
     council: {kind: security-council}
-    # One chain and two rollups on it.
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
     prover: {kind: prover-fleet, chain: ethereum}
     optimistic: {kind: optimistic-rollup, chain: ethereum, host: region, council: council, tvl: 600M USD}
     validity: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, tvl: 400M USD}
-    # Bitcoin comes over a bridge, and is as good as what lies there.
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, host: region, secondHost: region, signers: 9,
              threshold: 5, largestOrganisation: 4, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr,
              detectionTime: 3h}
@@ -52,7 +47,6 @@ scenario:
     - {at: 2d, shock: liquidity-flight, venue: wrapped-pool, fraction: 60 %, for: 2d}
     - {at: 2d, shock: liquidity-flight, venue: perps-book, fraction: 60 %, for: 2d}
     - {name: outage, at: 54h, shock: pause, target: region, for: 6h}
-    # Who has taken over a host tells whoever believes it what he likes.
     - {name: takeover, at: 6d, shock: host-takeover, host: region, for: 2h, severity: 0}
     - {name: halt, at: 50h, shock: chain-halt, chain: ethereum, for: 30m}
 ledger:
@@ -74,7 +68,6 @@ across:
   fall.size: [-45 %]
   outage.for: [15h]
   halt.for: [6h]
-  # Once in a hundred years or so, and then for everybody at once: it must be survived, not expected.
   takeover.severity: [1]
 objectives:
   robustness: minimise ledger.mean
@@ -82,6 +75,5 @@ objectives:
   efficiency: maximise vaults.capitalEfficiency.mean
   margin: minimise perps.capitalPerNotional.mean
 thresholds:
-  # A thousandth of the two billion dollars at stake, a day.
   - ledger.mean < 20M USD
   - vaults.haircut.mean < 1 %

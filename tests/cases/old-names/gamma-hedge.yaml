@@ -1,16 +1,12 @@
 version: 1
 campaign: gamma-hedge
-about: >-
-  A vault is short of options. Hedging their delta does not help against a jump. Two things do: to sell fewer, and to
-  buy others from a desk, which costs a part of the premium. Which earns more, where the worst cases may cost no more
-  than a quarter?
+about: The example of the same name, with the names of the previous release.
 seed: 20200312
 paths: 1024
 scenario:
   horizon: 91d
   tick: 4h
   instances:
-    # Four times a year ether falls by an eighth at once, on any day of the vault's calendar.
     eth: {kind: bates-market, spot: 2900 USD, jumpIntensity: 4 /yr, jumpMean: -0.13, jumpVolatility: 0.06}
     rollup: {kind: proof-of-stake-chain, market: eth}
     venues: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 20B USD, fee: 5 bps,

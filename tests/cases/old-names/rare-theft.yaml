@@ -1,9 +1,6 @@
 version: 1
 campaign: rare-theft
-about: >-
-  How many of 15 signers must sign, so that the odds of a theft by stolen keys stay below one in a million a year? No
-  thousand paths would show one such theft: 'rare' leads them there, key by key. Faults that give all keys away at once
-  are no question of the number of signatures, and left out.
+about: The example of the same name, with the names of the previous release.
 seed: 20230706
 paths: 4096
 scenario:

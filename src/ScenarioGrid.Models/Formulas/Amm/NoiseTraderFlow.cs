@@ -6,7 +6,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Z is a standard normal variate, drawn anew in each equation. The cap is 5 % of the quote amount that raises the
+/// Z is a standard normal variate, drawn again in each equation. The cap is 5 % of the quote amount that raises the
 /// price by 1 %.
 /// </para>
 /// <code>

@@ -45,8 +45,10 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 
     /// <summary>
     /// Creates 16 scenarios modelled on CME SPAN. The price moves in thirds of the range, with volatility up and down
-    /// by ten points. Two extreme moves of twice the range have a weight of one third.
+    /// by an absolute amount. Two extreme moves of twice the range have a weight of one third.
     /// </summary>
+    /// <param name="range">The largest relative price move of the regular scenarios.</param>
+    /// <param name="shock">Volatility moves by 0.2 times this value, which is ten points at the default.</param>
     public static MarginGrid Create16(double range, double shock = 0.5)
     {
         StressPoint[] scenarios =
@@ -62,6 +64,8 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     /// Creates 35 scenarios modelled on Deribit. The price moves in quarters of the range, with volatility up,
     /// unchanged and down. Extreme moves have the weight range / move (assumed).
     /// </summary>
+    /// <param name="range">The largest relative price move of the regular scenarios.</param>
+    /// <param name="shock">The relative rise of volatility for a 30-day expiry. The fall is half as large.</param>
     public static MarginGrid Create35(double range, double shock = 0.5)
     {
         StressPoint[] scenarios =

@@ -98,8 +98,8 @@ public class VenueDepthTests
             Assert.Equal(plain[1], laddered[1], 1e-6 * plain[1] + 1e-6);
         }, iter: 100);
 
-    // The range ends 22 % above and 18 % below the anchor. There is little liquidity beyond it, so further moves are
-    // almost free.
+    // The range ends 22 % above and 18 % below the price on which it is centred. There is little liquidity beyond it,
+    // so further moves are almost free.
     [Theory]
     [InlineData(2, 5.3e6)]
     [InlineData(5.4, 8.5e6)]
