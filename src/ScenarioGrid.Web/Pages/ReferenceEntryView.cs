@@ -74,8 +74,8 @@ public sealed partial class ReferenceEntryView : IPageView
         "slots" => ("Slots", "References to other instances, and the kinds that can fill them."),
         "measures" => ("Measures", "Results of each path. Objectives and limits are defined on them."),
         "stress inputs" => ("Stress inputs", "Inputs that shocks can change."),
-        "reference cases" => ("Reference cases", "Results that the model reproduces, directly or through a test "
-            + "oracle. An oracle is an independent implementation that reproduces the figures. Tests compare the "
+        "reference cases" => ("Reference cases", "Results that the model reproduces, directly or by way of an "
+            + "independent implementation. That implementation reproduces the figures, and tests compare the "
             + "model with it at a separate tolerance."),
         "ports" => ("Ports", "Quantities that the component reads from other instances or provides to them."),
         "roles" => ("Roles", "The targets of the crisis. Assign an instance to each role that your system has."),

@@ -31,8 +31,10 @@ public class OutcomePrinterTests(SmallRun run)
                 MembershipProbability = new double[41],
             },
         });
-        Assert.Contains($"Pareto frontier: {line}", text);
-        var first = Array.IndexOf(text, $"Pareto frontier: {line}") + 2;
+        var legend = isChosenOn ? "the recommended cell" : "the recommended cell, which is not one of them";
+        var heading = $"Pareto frontier (base case): {line}. \u25c6 marks {legend}.";
+        Assert.Contains(heading, text);
+        var first = Array.IndexOf(text, heading) + 2;
         var table = text[first..].TakeWhile(l => !l.StartsWith("Recommended", StringComparison.Ordinal));
         Assert.Equal(rows, table.Count());
         Assert.Single(table, l => l.StartsWith('\u25c6'));
