@@ -3,7 +3,7 @@ using DuckDB.NET.Data;
 
 namespace ScenarioGrid.Query;
 
-/// <summary>Runs one SQL SELECT statement that can read only the tables of a run.</summary>
+/// <summary>Runs one SQL SELECT statement that can read only a run's result tables (its Parquet files).</summary>
 /// <remarks>
 /// The database is in memory. Access to other folders, extensions, ATTACH and settings is locked before the query is
 /// parsed, and only SELECT statements are accepted. A query therefore cannot write, or read other files.
@@ -15,7 +15,10 @@ public sealed class RunQuery : IDisposable
     /// <summary>Opens the tables.</summary>
     /// <param name="tables">The Parquet files of each table, by table name.</param>
     /// <param name="memoryBytes">The memory limit of a query.</param>
-    /// <param name="names">The categorical columns of the table <c>cells</c>, with the label of each number.</param>
+    /// <param name="names">
+    /// The columns of the table <c>cells</c> that store a choice as a number, with the label that queries see in place
+    /// of each number.
+    /// </param>
     public RunQuery(
         IReadOnlyDictionary<string, IReadOnlyList<string>> tables, long memoryBytes,
         IEnumerable<(string Column, IEnumerable<(double Number, string Name)> Names)>? names = null)

@@ -9,11 +9,17 @@ namespace ScenarioGrid.Silo.Retention;
 [GrainInterfaceType("ScenarioGrid.IRetentionGrain")]
 internal interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
 {
-    /// <summary>Sets the retention period and starts the hourly sweep. Zero keeps results indefinitely.</summary>
+    /// <summary>
+    /// Sets the retention period and schedules <see cref="Sweep"/> to run every hour. Zero stops the schedule and keeps
+    /// results indefinitely.
+    /// </summary>
     [Alias("SetPeriod")]
     Task SetPeriod(TimeSpan period);
 
-    /// <summary>Deletes the campaigns that ended longer ago than the retention period.</summary>
+    /// <summary>
+    /// Deletes expired table uploads, and the campaigns that ended longer ago than the retention period. This clean-up
+    /// is unrelated to a campaign's parameter sweep.
+    /// </summary>
     /// <returns>The total number of campaigns that have been deleted in this cluster.</returns>
     [Alias("Sweep")]
     Task<long> Sweep();

@@ -58,7 +58,9 @@ internal sealed record SiloSettings
     /// <summary>The time for which the results of an ended campaign are kept. Zero means no limit.</summary>
     public TimeSpan Retention { get; init; }
 
-    /// <summary>The quotas that admission control enforces.</summary>
+    /// <summary>
+    /// The quotas that a submission must stay within to be accepted, and the share of cells for replica verification.
+    /// </summary>
     public required AdmissionLimits Limits { get; init; }
 
     public LogFormat LogFormat { get; init; }

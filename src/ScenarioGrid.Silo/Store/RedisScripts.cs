@@ -21,7 +21,10 @@ internal static class RedisScripts
     /// <summary>The length of the time that precedes a heartbeat's payload.</summary>
     public const int TimeDigits = 15;
 
-    /// <summary>Changes a record by compare-and-set and applies its effects.</summary>
+    /// <summary>
+    /// Changes a record by compare-and-set, together with the effects of the change: preconditions and writes on other
+    /// keys (<c>StoreEffect</c>).
+    /// </summary>
     /// <remarks>
     /// <para>
     /// The keys are the record and one key for each effect. The arguments are the expected version, 1 if there is a
@@ -151,7 +154,7 @@ internal static class RedisScripts
         return { string.format('%d', ms), redis.call('HGETALL', KEYS[1]) }
         """;
 
-    /// <summary>Returns the epoch. If the key has no value, the argument is stored as the epoch first.</summary>
+    /// <summary>Returns the store epoch. If the key has no value, the argument is stored as the epoch first.</summary>
     public const string Epoch =
         """
         local epoch = redis.call('GET', KEYS[1])

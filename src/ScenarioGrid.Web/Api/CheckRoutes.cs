@@ -38,6 +38,10 @@ internal static class CheckRoutes
     private static async Task<IResult> PollAsync(string id, HttpContext http, ICampaignService service) =>
         Results.Ok(new CheckDocument(await service.PollCheckAsync(id, http.Caller()).WaitAsync(http.RequestAborted)));
 
+    /// <summary>
+    /// Starts a model check. The query parameter <c>set</c> overrides constants of the model, as in <c>n=7</c>, and
+    /// <c>states</c> is the maximum number of states to visit.
+    /// </summary>
     private static async Task<IResult> SubmitAsync(
         HttpContext http, ICampaignService service, AuditLog audit, [FromQuery] string[] set,
         long states = long.MaxValue)

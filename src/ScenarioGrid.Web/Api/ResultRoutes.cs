@@ -15,6 +15,10 @@ internal static class ResultRoutes
             .Produces<byte[]>(200, ShardPageFormat.ContentType).ProducesErrors(400, 404).WithTags("results")
             .WithName("campaignResults").WithSummary("Returns a page of a shard's results in a binary format.");
 
+    /// <summary>
+    /// Returns a page of a shard's results. <c>from</c> is a position in the order in which the results arrived, not a
+    /// cell number.
+    /// </summary>
     private static async Task<IResult> GetResultsAsync(
         string id, HttpContext http, ICampaignService service, int shard = 0, long from = 0)
     {

@@ -13,7 +13,8 @@ internal static class CompareRoutes
     public static void MapCompare(this IEndpointRouteBuilder app, RunCache cache) =>
         app.MapGet(PageUrls.Compare, async (HttpContext http, string? a, string? b, string[]? run) =>
         {
-            // The list of runs submits the selection newest first. The older run is the baseline.
+            // The list of runs submits the selection newest first. The older run is the baseline, from which
+            // differences are measured.
             if (run is [var newer, var older])
             {
                 return Results.Redirect(PageUrls.ForComparison(older, newer));

@@ -26,8 +26,14 @@ public interface IRunSource
     /// <exception cref="RunFolderException">The run cannot be read.</exception>
     Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);
 
-    /// <summary>Returns the price tables with these hashes that earlier runs of the caller contain.</summary>
-    /// <remarks>Tables that are not available are omitted. Loading the campaign then reports them as missing.</remarks>
+    /// <summary>
+    /// Returns the price tables with these hashes: from the folders of earlier runs or, on a cluster, from the caller's
+    /// own tables.
+    /// </summary>
+    /// <remarks>
+    /// If a table is not available, it is omitted; a cluster then returns no tables at all. Loading the campaign
+    /// reports them as missing.
+    /// </remarks>
     Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller);
 
     /// <summary>Starts a campaign.</summary>

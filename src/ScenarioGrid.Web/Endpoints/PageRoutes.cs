@@ -18,7 +18,10 @@ namespace ScenarioGrid.Web.Endpoints;
 /// </summary>
 internal static class PageRoutes
 {
-    /// <summary>Allows the report inside a frame of the run page. The report contains the rest of its policy.</summary>
+    /// <summary>
+    /// The content security policy that allows the report inside a frame of the run page. The report's HTML declares
+    /// the other directives itself.
+    /// </summary>
     private const string ReportPolicy = "frame-ancestors 'self'";
 
     /// <summary>Maps all pages.</summary>
@@ -93,7 +96,9 @@ internal static class PageRoutes
     /// <param name="app">The route builder.</param>
     /// <param name="cache">The runs.</param>
     /// <param name="path">The route pattern, relative to the run.</param>
-    /// <param name="respond">Creates the response from the run and the revision of the run list.</param>
+    /// <param name="respond">
+    /// Creates the response from the run and the change counter of the run list (<see cref="RunList.Revision"/>).
+    /// </param>
     public static void MapRun(
         this IEndpointRouteBuilder app, RunCache cache, string path,
         Func<HttpContext, RunSnapshot, long, Task<IResult>> respond) =>

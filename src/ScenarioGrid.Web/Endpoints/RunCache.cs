@@ -104,9 +104,11 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     }
 
     /// <summary>
-    /// Returns the version of the results to display, or null if there are none. For a running campaign this is the
-    /// cached version until it expires.
+    /// Returns the <see cref="RunSnapshot.Version"/> of the results to display, or null if there are none. For a
+    /// running campaign this is the version from which the cached value was computed, until that value expires.
     /// </summary>
+    /// <param name="run">The run.</param>
+    /// <param name="name">The name of the cached value, as passed to <c>GetOrComputeAsync</c>.</param>
     public string? GetDisplayedVersion(RunSnapshot run, string name = "report")
     {
         ArgumentNullException.ThrowIfNull(run);
@@ -141,7 +143,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// on it.
     /// </summary>
     /// <param name="key">Identifies the page and everything else that its content depends on.</param>
-    /// <param name="revision">The revision of the run list.</param>
+    /// <param name="revision">The change counter of the run list (<see cref="RunList.Revision"/>).</param>
     /// <param name="render">Renders the page.</param>
     public string GetOrRenderPage(string key, long revision, Func<string> render)
     {
@@ -254,5 +256,5 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 
 /// <summary>The list of runs at one time.</summary>
 /// <param name="Revision">A number that increases with every change.</param>
-/// <param name="All">The runs, sorted by name.</param>
+/// <param name="All">The runs, in the order in which the source lists them.</param>
 public sealed record RunList(long Revision, IReadOnlyList<RunSnapshot> All);

@@ -15,7 +15,7 @@ public sealed class ClusterView(
     /// <summary>The status that a silo reports for a worker without work.</summary>
     private const string IdleWorker = "idle";
 
-    /// <summary>The frame of the page. Its script polls the server while the page is visible.</summary>
+    /// <summary>The layout settings of the page. Its script polls the server while the page is visible.</summary>
     internal static PageFrame LiveFrame { get; } =
         new("Cluster", PageUrls.Cluster, "cluster") { Scripts = ["page.js"] };
 

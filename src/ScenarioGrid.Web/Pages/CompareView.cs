@@ -9,6 +9,10 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>View model of the page that compares the recommendations, results and campaigns of two runs.</summary>
+/// <remarks>
+/// Differences are measured from the baseline run to the candidate run. "Baseline" here does not mean a campaign's
+/// current configuration.
+/// </remarks>
 public sealed class CompareView : IPageView
 {
     private const string NotSet = "not set";

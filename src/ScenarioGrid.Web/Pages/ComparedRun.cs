@@ -10,7 +10,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Id">The id of the run.</param>
 /// <param name="Campaign">The campaign of the run.</param>
 /// <param name="Headline">The first sentence of the report.</param>
-/// <param name="Cell">The recommended cell, or null if there is none.</param>
+/// <param name="Cell">The recommended cell, or else the only cell of the run, or null if neither has a result.</param>
 /// <param name="Evaluation">The verdicts of that cell.</param>
 internal sealed record ComparedRun(
     string Id, Campaign Campaign, string Headline, ComparedCell? Cell, EvaluatedCell? Evaluation)

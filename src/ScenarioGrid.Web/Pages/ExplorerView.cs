@@ -4,8 +4,8 @@ namespace ScenarioGrid.Web.Pages;
 /// View model of the explorer, which plots all configurations and lets the user weight the objectives.
 /// </summary>
 /// <param name="Run">The run.</param>
-/// <param name="Version">The version of the results, or null if there are none.</param>
-/// <param name="Revision">The revision of the run list.</param>
+/// <param name="Version">A value that changes with the results, or null if there are none.</param>
+/// <param name="Revision">The change counter of the run list, for <see cref="PageFrame.Revision"/>.</param>
 public sealed record ExplorerView(RunStatusView Run, string? Version, long Revision) : IPageView
 {
     public PageFrame Frame => PageFrame.ForRun(Run.Id, PageUrls.Explorer) with

@@ -11,7 +11,10 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
     /// <summary>The names of the page's own scripts.</summary>
     public IReadOnlyList<string> Scripts { get; init; } = [];
 
-    /// <summary>The revision of the run list that the page shows, or null if the page needs no live updates.</summary>
+    /// <summary>
+    /// The value of the run list's change counter when the page was rendered, or null if the page needs no change
+    /// events. The server notifies the page when the counter differs from this value.
+    /// </summary>
     public long? Revision { get; init; }
 
     /// <summary>Links to the pages of the run, if the page belongs to one.</summary>
@@ -20,7 +23,10 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
     /// <summary>Returns the frame of a page of a run.</summary>
     /// <param name="run">The id of the run.</param>
     /// <param name="page">The URL of the page, relative to the run.</param>
-    /// <param name="pathQuery">The selected path, which is kept when the user switches between the path pages.</param>
+    /// <param name="pathQuery">
+    /// The query string that selects a cell and a simulated path. It is kept when the user switches between the
+    /// timeline and the system map.
+    /// </param>
     internal static PageFrame ForRun(string run, string page, string pathQuery = "")
     {
         LinkView Tab(string text, string url, string query = "") =>

@@ -20,7 +20,10 @@ internal sealed class ReferenceIndex
 
     public Glossary Glossary { get; }
 
-    /// <summary>The component families in execution order, followed by the stresses and the campaign syntax.</summary>
+    /// <summary>
+    /// The component families in execution order, followed by attacks, shocks, crises, statistics, units and the
+    /// keywords of campaign files.
+    /// </summary>
     public IReadOnlyList<Group> Groups { get; }
 
     /// <summary>The names of the entries that have a page.</summary>

@@ -2,8 +2,10 @@ namespace ScenarioGrid.Web.Pages;
 
 /// <summary>View model of the page that shows the progress of a run above its report.</summary>
 /// <param name="Run">The run.</param>
-/// <param name="ReportVersion">The version of the report, or null if there is none.</param>
-/// <param name="Revision">The revision of the run list.</param>
+/// <param name="ReportVersion">
+/// A value that changes when the report must be reloaded, or null if there is no report.
+/// </param>
+/// <param name="Revision">The change counter of the run list, for <see cref="PageFrame.Revision"/>.</param>
 /// <param name="CanCancel">Whether the user may cancel runs.</param>
 public sealed record RunView(RunStatusView Run, string? ReportVersion, long Revision, bool CanCancel) : IPageView
 {

@@ -7,10 +7,14 @@ using ScenarioGrid.Reporting.Tracing;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>View model of the system map, which shows the instances, their dependencies and their losses.</summary>
+/// <remarks>
+/// The page replays one path. A sample is one of the times at which the path's values were recorded
+/// (<see cref="PathSeries.Seconds"/>).
+/// </remarks>
 public sealed class SystemMapView : IPageView
 {
     /// <summary>
-    /// Smallest increase of a loss between two samples that is highlighted, as a share of all losses.
+    /// Smallest increase of a loss between two samples that is highlighted, as a share of all losses on this path.
     /// </summary>
     private const double MinHighlightedShare = 0.002;
 

@@ -27,7 +27,9 @@ public sealed class LoginSessions(AcceptedTokens access, ILoginKeyStore store, T
     /// <summary>The time from a login to the end of its session.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(2);
 
-    /// <summary>The key is read again at this interval, so that silos agree on it after a restore.</summary>
+    /// <summary>
+    /// The key is read again at this interval, so that silos agree on it after the job store is restored from a backup.
+    /// </summary>
     private static readonly TimeSpan KeyRefreshInterval = TimeSpan.FromMinutes(1);
 
     private CachedKey? _key;

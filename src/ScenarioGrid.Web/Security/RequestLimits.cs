@@ -9,8 +9,8 @@ namespace ScenarioGrid.Web.Security;
 /// <summary>The per-token rate limits of one silo.</summary>
 /// <remarks>
 /// The limits keep a silo responsive. Each silo counts separately, because a shared count would cost one store
-/// operation per request. Cluster-wide quotas are enforced by admission control. The local user of a silo without
-/// tokens is not limited.
+/// operation per request. Cluster-wide quotas (<c>AdmissionLimits</c>) are checked when work is submitted. The local
+/// user of a silo without tokens is not limited.
 /// </remarks>
 internal static class RequestLimits
 {

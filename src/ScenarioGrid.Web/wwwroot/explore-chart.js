@@ -18,6 +18,7 @@ const scatterPlot = (() => {
     plotHeight = plot.clientHeight;
   };
   const hitRadius = 14; // maximum distance in pixels between the pointer and the point that it selects
+  // An axis is logarithmic if its values are positive and the largest exceeds the smallest by more than this factor.
   const logRatio = 100;
   let plot, echart, canvas, tip, drawn, callbacks, axes;
 
@@ -150,6 +151,8 @@ const scatterPlot = (() => {
     context.closePath();
   };
 
+  // Highlights a point. The kind is 'choice' for the best configuration, 'open' for the one whose details are shown,
+  // and 'named' for the current configuration or a preset.
   const drawMark = (context, view, { i, kind, name }) => {
     const [left, top, radius] = [view.left[i], view.top[i], view.radius[i]];
     if (Number.isNaN(left)) return;

@@ -5,7 +5,7 @@ using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
-/// <summary>Tests admission control and listing on a real Redis server.</summary>
+/// <summary>Tests the quotas on submissions, and the listing of campaigns, on a real Redis server.</summary>
 public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<RedisServer>
 {
     [Fact]
