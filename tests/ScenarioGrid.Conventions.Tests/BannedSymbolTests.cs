@@ -5,7 +5,7 @@ namespace ScenarioGrid.Conventions.Tests;
 /// <summary>Component code cannot call anything whose result depends on the machine, the time or the thread.</summary>
 public partial class BannedSymbolTests
 {
-    /// <summary>Parts of the names of symbols that must be on the list.</summary>
+    /// <summary>Parts of the names of symbols that must be in src/BannedSymbols.txt.</summary>
     private static readonly string[] Required =
     [
         "System.Math.Exp", "System.Math.Log(", "System.Math.Pow", "System.Math.Sin", "System.Math.Cos",

@@ -6,7 +6,10 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>The XML comments that explain, the schema and the reference pages print are complete.</summary>
+/// <summary>
+/// Kinds have complete XML comments. The command <c>explain</c>, the campaign schema and the reference pages show these
+/// comments to users.
+/// </summary>
 public class DocumentationTests
 {
     private static readonly Dictionary<string, XElement> Members =

@@ -5,8 +5,16 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>Every reference case is tested, and is listed only under kinds that reproduce it.</summary>
-/// <remarks>The checks follow names through the source text. They catch a case that is not connected to its kind, but
-/// cannot prove that a comparison is meaningful.</remarks>
+/// <remarks>
+/// <para>
+/// A reference case is a set of published or independently computed values. An oracle here is not a price feed
+/// but a reference implementation in the tests, with which product code is compared.
+/// </para>
+/// <para>
+/// The checks follow names through the source text. They catch a case that is not connected to its kind, but cannot
+/// prove that a comparison is meaningful.
+/// </para>
+/// </remarks>
 public partial class ReferenceCaseTests
 {
     private const string Models = "src/ScenarioGrid.Models";

@@ -4,7 +4,10 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>Every file, kind and measure that the table of the thirty systems names exists.</summary>
+/// <summary>
+/// Every file, kind and measure that docs/systems.md names exists. That page lists the thirty topics of DeFi risk that
+/// the product covers, and calls them systems.
+/// </summary>
 public partial class SystemsTableTests
 {
     private const string Page = "docs/systems.md";

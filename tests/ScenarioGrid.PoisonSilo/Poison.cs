@@ -11,6 +11,8 @@ public sealed class Poison(Poison.Parameters p) : Component
 {
     private const int FailureTick = 7;
     private const int FailurePath = 5;
+
+    /// <summary>A faulty machine returns a wrong value at every level that is a multiple of this number.</summary>
     private const int WrongEvery = 5;
 
     /// <summary>True to simulate a faulty machine that returns wrong results, as a stuck memory bit would.</summary>

@@ -15,6 +15,7 @@ namespace ScenarioGrid.TestPlugin;
 [Component("reserve-fund", Family.Defences)]
 public sealed class ReserveFund(ReserveFund.Parameters p) : Component
 {
+    /// <summary>The value in USD of the position whose losses the reserve covers.</summary>
     private const double Exposure = 100e6;
 
     public sealed record Parameters

@@ -143,7 +143,7 @@ page() {
 
 has_ended() { api "$1" "/campaigns/$2" | jq -e '.state != "running" and .state != "auditing"'; }
 
-# run_campaign OWNER ID STEPS: runs 100 x STEPS configurations of the reference campaign.
+# run_campaign OWNER ID STEPS: runs 100 x STEPS configurations of tests/faults/reference.yaml.
 run_campaign() {
   sed -e 's/^paths: .*/paths: 8/' -e 's/tick: 2m/tick: 10m/' -e 's/from: 6m, to: 60m/from: 10m, to: 100m/' \
     -e "s/steps: 50/steps: $3/" tests/faults/reference.yaml |

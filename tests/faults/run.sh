@@ -9,8 +9,9 @@ set -uo pipefail
 cd "$(dirname "$0")/../.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
-# Columns: case, maximum stall (s), maximum re-executed cells, minimum throughput after the fault (%), timeout (s). A
-# dash means that the shared checks do not apply that bound.
+# Columns: case, maximum stall (time without a completed cell, s), maximum re-executed cells (a count or a share),
+# minimum throughput after the fault (% of that before it), timeout (s). A dash means that the shared checks do not
+# apply that bound.
 bounds='
 F00     5        0                  -             900
 F01     5        -                  60            300

@@ -1,4 +1,4 @@
-# A market, a pool and an oracle: small enough for tests, with two axes and several shards of work.
+# A market, a pool and an oracle: small enough for tests, with two swept parameters and twelve cells.
 version: 1
 campaign: small
 seed: 7

@@ -15,6 +15,10 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Tests.Commands;
 
 /// <summary>Searches on a faulty cluster. The fake cluster computes real results.</summary>
+/// <remarks>
+/// A search (<c>balance</c>, or <c>reverse-stress</c> with its alias <c>break</c>) works in rounds. Each round is
+/// submitted to the cluster as a campaign of its own.
+/// </remarks>
 [Collection(SmallRun.Collection)]
 public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 {

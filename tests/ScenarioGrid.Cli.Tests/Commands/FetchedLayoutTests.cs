@@ -8,6 +8,10 @@ using ScenarioGrid.Web.Endpoints;
 namespace ScenarioGrid.Cli.Tests.Commands;
 
 /// <summary>Reading the results of a cluster whose models may have other measures than this process.</summary>
+/// <remarks>
+/// A result is a list of numbers without names. Its layout says which measure and statistic is at each position, and a
+/// campaign's status holds a hash of that layout.
+/// </remarks>
 [Collection(SmallRun.Collection)]
 public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposable
 {

@@ -22,6 +22,7 @@ public class LargeCampaignTests
     private const int MaxMemoryMegabytes = 300;
     private static readonly TimeSpan s_sampleInterval = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>The number of values of each of the two swept parameters. Its square is the number of cells.</summary>
     private static int Levels => Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_CELLS") is { Length: > 0 } cells
         ? (int)Math.Sqrt(int.Parse(cells, CultureInfo.InvariantCulture))
         : 448;

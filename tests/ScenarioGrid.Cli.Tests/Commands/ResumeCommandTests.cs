@@ -192,8 +192,8 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_full_disk_leaves_no_partial_file_and_the_run_can_be_resumed()
     {
         using var folder = new TempFolder();
-        // A file size limit simulates a full disk. W^X is turned off because the runtime would otherwise map a file for
-        // its code pages that exceeds the limit.
+        // A file size limit simulates a full disk. The runtime's write-xor-execute protection is turned off, because it
+        // maps a file for the code pages that would exceed the limit.
         using var child = CliProcess.StartShell("trap '' XFSZ; ulimit -f 100; export DOTNET_EnableWriteXorExecute=0; "
             + $"exec $SG run {SmallRun.File} --runs {folder.Path} --id full");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);

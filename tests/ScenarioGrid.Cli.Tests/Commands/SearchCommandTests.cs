@@ -24,7 +24,7 @@ public class SearchCommandTests(SmallRun run)
             StringComparison.Ordinal);
         (await ConsoleRun.RunAsync("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
 
-        // A grid this small is searched exhaustively, so the results equal those of a normal run bit for bit.
+        // A sweep this small is searched exhaustively, so the results equal those of a normal run bit for bit.
         var found = await ReadRecommendationAsync(folder.Path, "found");
         var exhaustive = await ReadRecommendationAsync(run.Root, "done");
         Assert.Equal(exhaustive, found);

@@ -182,7 +182,7 @@ internal sealed class FakeCampaignService : ICampaignService
     }
 }
 
-/// <summary>A campaign of the fake grid.</summary>
+/// <summary>A campaign of <see cref="FakeCampaignService"/>.</summary>
 internal sealed class FakeCampaign
 {
     private readonly ConcurrentDictionary<int, List<byte[]>> _entries = new();
@@ -240,7 +240,10 @@ internal sealed class FakeCampaign
         }
     }
 
-    /// <summary>Ends the campaign.</summary>
+    /// <summary>
+    /// Marks the campaign as completed, with the result hash and the verdict of the given results. It does not store
+    /// them, so a test can serve results that do not match the hash.
+    /// </summary>
     public void Complete(IReadOnlyList<CellResult> results)
     {
         var campaign = Read(Submission);

@@ -6,10 +6,11 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The explorer with ten thousand configurations, in a browser.</summary>
+/// <summary>The page that plots the configurations of a run, tested in a browser with ten thousand of them.</summary>
 [Collection(SmallRun.Collection)]
 public class ExploreTests(SmallRun small)
 {
+    /// <summary>The number of values of each of the two swept parameters.</summary>
     private const int Levels = 100;
 
     /// <summary>A fixed amount of work, about a fifth of a second on a laptop. Interactions are timed against it, in

@@ -7,7 +7,7 @@ using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>A web server with the pages, for tests.</summary>
+/// <summary>A web server with the pages of <c>scenariogrid ui</c>, for tests.</summary>
 internal sealed class PageSite : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();

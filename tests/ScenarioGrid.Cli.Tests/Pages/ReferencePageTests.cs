@@ -8,7 +8,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>The reference, and the cluster page of a machine that has none.</summary>
+/// <summary>
+/// The web pages that document kinds, crises and statistics, and the cluster page when there is no cluster.
+/// </summary>
 public sealed class ReferencePageTests : IAsyncLifetime
 {
     private PageSite _site = null!;

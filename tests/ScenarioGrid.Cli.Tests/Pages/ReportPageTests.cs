@@ -10,7 +10,10 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 [Trait("Length", "Long")]
 public sealed class ReportPageTests
 {
-    /// <summary>Draws every choice of every picker and lists texts that overlap or leave their chart.</summary>
+    /// <summary>
+    /// A script that selects up to eight options of each chart's drop-down lists in turn, and lists layout problems
+    /// such as texts that overlap or leave their chart.
+    /// </summary>
     private const string FindLayoutProblems = """
         async () => {
           const problems = [];
@@ -68,6 +71,10 @@ public sealed class ReportPageTests
         }
         """;
 
+    /// <summary>
+    /// The name of an example outcome, the window width in pixels, the colour scheme, and the ids of the charts that
+    /// the report must contain.
+    /// </summary>
     public static TheoryData<string, int, ColorScheme, string> Pages { get; } = new()
     {
         { "two-axes", 1280, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },

@@ -13,11 +13,11 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>A run with synthetic results, in which a higher fee improves one objective and worsens the other.</summary>
 internal static class SyntheticRun
 {
-    /// <summary>Writes a run that sweeps two settings and has a current configuration outside the grid.</summary>
+    /// <summary>Writes a run that sweeps two parameters and has a current configuration outside the sweep.</summary>
     /// <param name="root">Folder of runs.</param>
     /// <param name="id">Name of the run.</param>
-    /// <param name="levels">Number of levels of each setting.</param>
-    /// <param name="limit">Limit of the price in USD.</param>
+    /// <param name="levels">Number of values of each swept parameter.</param>
+    /// <param name="limit">Upper limit on the 95th percentile of the ETH price, in USD.</param>
     public static void Write(string root, string id, int levels, int limit)
     {
         var problems = new DiagnosticBag();

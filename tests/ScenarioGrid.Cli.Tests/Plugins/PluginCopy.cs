@@ -50,7 +50,7 @@ internal sealed class PluginCopy : IDisposable
         return this;
     }
 
-    /// <summary>Changes the version of the kernel that the assembly claims to be built against.</summary>
+    /// <summary>Changes the version of ScenarioGrid.Kernel that the assembly claims to be built against.</summary>
     public PluginCopy RequireKernel(ushort major, ushort minor)
     {
         var bytes = File.ReadAllBytes(Dll);

@@ -2,7 +2,7 @@
 
 yaml_header='Content-Type: application/yaml'
 
-# Writes the reference campaign, with its sweep resized to $cells cells.
+# Writes the reference campaign (tests/faults/reference.yaml), with its sweep resized to $cells cells.
 write_reference_campaign() {
   local steps=$((cells / 100)) windows=10
   [ "$cells" -gt 100 ] || steps=2 windows=5
@@ -24,7 +24,7 @@ reference_hash() {
   cat "$folder/$key"
 }
 
-# submit SILO ID [FILE [QUERY]]: submits a campaign, using ID as its name.
+# submit SILO ID [FILE [QUERY]]: submits a campaign, using ID as its name. QUERY is appended to the URL's query string.
 submit() {
   local response
   sed "s/^campaign: .*/campaign: $2/" "${3:-$work/reference.yaml}" >"$work/$2.text"
@@ -109,7 +109,7 @@ check_reference_campaign() {
   esac
 }
 
-# check_throughput TIME FROM TO: compares the throughput FROM to TO ms after a fault with the throughput before it.
+# check_throughput TIME FROM TO: compares the throughput from FROM to TO ms after a fault at TIME with that before it.
 check_throughput() {
   local before after percent
   before=$(throughput 0 "$1") after=$(throughput $(($1 + $2)) $(($1 + $3)))
@@ -125,7 +125,8 @@ check_throughput() {
 
 percent_of() { awk -v a="$1" -v b="$2" 'BEGIN { print int(b > 0 ? 100 * a / b : 0) }'; }
 
-# check_campaign SILO ID [HASH]: checks the state, counts and result hash that a silo reports for a campaign.
+# check_campaign SILO ID [HASH]: checks the state, counts and result hash that a silo reports for a campaign. HASH is
+# the expected result hash, or "any" to accept every hash.
 check_campaign() {
   local k=$1 id=$2 expected=${3:-$expected_hash} status
   status=$(api "$k" GET "/api/v1/campaigns/$id") ||

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Polls the progress of a campaign four times a second and writes "MILLISECONDS DONE STATE" lines. It keeps polling the
 # same silo, and moves to the next one if a request fails or takes more than a second.
+# MILLISECONDS is the machine's uptime, and DONE is the number of finished cells.
 # usage: meter.sh WORK CAMPAIGN   Run it in the hub's namespace. WORK/order lists the addresses of the silos.
 work=$1
 campaign=$2

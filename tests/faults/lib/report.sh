@@ -1,5 +1,7 @@
 # The output of a case: timestamped events, failed checks and a final summary line.
 
+# Totals for the summary line: injected faults, submitted campaigns (jobs), cells without a result (lost), surplus or
+# conflicting results (duplicates), cells computed more than once (reexec), all cells, and the peak memory of a silo.
 faults=0 jobs=0 lost=0 duplicates=0 reexec=0 all_cells=0 max_peak_mb=0
 failures=()
 started_at=$(now)

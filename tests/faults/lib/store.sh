@@ -1,4 +1,4 @@
-# The store is Debian's Redis. It runs in the hub and syncs every write to its append-only file.
+# The job store is Debian's Redis. It runs in the hub (see net.sh) and syncs every write to its append-only file.
 
 store_folder=$work/redis
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Watches a campaign as the CLI does: reads the event stream of one silo, and switches to the next silo if it dies.
-# Writes "SILO DONE STATE" lines and exits when the campaign completes.
+# Writes "ADDRESS DONE STATE" lines, where DONE counts finished cells, and exits when the campaign completes.
 # usage: watch.sh WORK CAMPAIGN ADDRESS...   Run it in the hub's namespace.
 work=$1
 campaign=$2
