@@ -21,10 +21,10 @@ namespace ScenarioGrid.Models.Balancers;
 /// saving       = 2 * sum of f(v)^2 * (1 / T(v) - 1 / target(v))
 /// </code>
 /// <para>
-/// Rebalancing starts when any gap exceeds the share band of its target, and stops when all are below a tenth of that.
-/// The saving is the slippage avoided per tick. Over the horizon, it must exceed the cost of the transfers. Withdrawn
-/// value, less that cost, arrives after the delay plus the bridge's delay, but no later than maxDelay. Deposits that a
-/// venue rejects are retried.
+/// Rebalancing starts when any gap exceeds band times its target, and stops when all are below a tenth of that. The
+/// saving is the slippage avoided per tick. Over the payback period (the parameter horizon), it must exceed the cost of
+/// the transfers. Withdrawn value, less that cost, arrives after the delay plus the bridge's delay, but no later than
+/// maxDelay. Deposits that a venue rejects are retried.
 /// </para>
 /// <para>
 /// Liquidity in flight is unavailable for trading. It is held as a dollar value, so price moves do not affect it.

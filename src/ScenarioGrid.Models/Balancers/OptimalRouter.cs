@@ -394,6 +394,7 @@ public sealed class OptimalRouter : Component
     }
 
     /// <summary>Adds the users' legs to those of liquidations in <see cref="OptimalSplit.Amounts"/>.</summary>
+    /// <returns>The numerical error of the split, as in <see cref="KktResidual"/>.</returns>
     private Vec SplitUsers(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec sent, Vec userOrder)
     {
         Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];

@@ -160,7 +160,10 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value that the cost of a majority attack protects.</summary>
+    /// <summary>
+    /// Expected cost of the hash power with which a majority attacker reverses a credited deposit, valued at the block
+    /// reward. Smaller deposits are not worth that cost.
+    /// </summary>
     [Bounds(0)] public Lane<Usd> SecuredValue { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Value of deposits that are waiting because of the limit.</summary>

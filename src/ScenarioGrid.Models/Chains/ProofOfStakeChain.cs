@@ -110,7 +110,8 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         [Bounds(1e6, 1e10)] public Quantity<Gas> GasLimit { get; init; } = new(60e6);
 
         /// <summary>
-        /// Share of standard bidders who follow the market. The rest bid by a fixed rule (assumed, not calibrated).
+        /// Share of bidders who raise their bids with the market. The rest bid by a fixed rule (assumed, not
+        /// calibrated).
         /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> AdaptiveBidders { get; init; } = new(0.8);
 
@@ -164,7 +165,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <summary>Share of stake that proposes and votes (unverified).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> Participation { get; init; } = new(0.99);
 
-        /// <summary>Share of stake that withholds its votes and leaves standard bids out of its blocks.</summary>
+        /// <summary>Share of stake that withholds its votes and censors users' transactions in its blocks.</summary>
         [Bounds(0, 1)] public Quantity<Fraction> AttackerShare { get; init; } = new(0);
 
         /// <summary>

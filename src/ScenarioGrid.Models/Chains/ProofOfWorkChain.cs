@@ -47,8 +47,8 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     private const double MaxAdjustment = 4;
 
     /// <summary>
-    /// Cache of the largest attacker share at which 0, 1, 2, ... confirmations meet the finality probability. Entries
-    /// are computed on first use.
+    /// Cache of the largest attacker share at which 0, 1, 2, ... confirmations keep the probability of a reorg below
+    /// maxReorgProbability. Entries are computed on first use.
     /// </summary>
     private readonly double[] _safeShares = new double[MaxConfirmations + 1];
 
@@ -182,7 +182,11 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         AdjustDifficulty(i, tick.Seconds);
     }
 
-    /// <summary>Clears the fee market. <paramref name="blockRate"/> is the block rate relative to its target.</summary>
+    /// <summary>
+    /// Clears the fee market. <paramref name="blockRate"/> is the block rate relative to its target, and
+    /// <paramref name="protocolGas"/> is the gas of the scenario's protocols as a share of the block space at the
+    /// target rate.
+    /// </summary>
     private void ClearFeeMarket(int i, Vec blockRate, Vec protocolGas)
     {
         // Protocol gas was demanded at the previous tick's fee.

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Cryptography;
 /// </para>
 /// <para>
 /// All machines work together on one batch at a time. A shock that removes bits of security affects both systems if
-/// they rely on the same curve.
+/// they rely on the same cryptographic assumption, such as the same elliptic curve.
 /// </para>
 /// <para>
 /// Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of cards

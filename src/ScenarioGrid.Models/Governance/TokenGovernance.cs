@@ -157,8 +157,8 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     public FlagLane IsPending { get; } = FlagLane.Output();
 
     /// <summary>
-    /// Votes needed to pass a proposal at median turnout: the larger of the quorum and the 90th percentile of the
-    /// opposing votes cast in time.
+    /// Votes needed to pass a proposal: the larger of the quorum and the opposing votes. These are the median turnout
+    /// (honestVotes) times the 90th percentile of the share of voting power that votes in time.
     /// </summary>
     public Lane<Token> VotesNeeded { get; } =
         Lane.Output<Token>(Math.Max(p.Quorum, p.HonestVotes * CreateDelegates(p).Quantile(0.9)));

@@ -89,8 +89,8 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactorFull { get; init; } = new(1);
 
         /// <summary>
-        /// Health factor at or below which closeFactorFull applies and the sentinel's grace period is ignored (Aave v3:
-        /// 0.95).
+        /// Health factor at or below which closeFactorFull applies and the grace period after a halt (sentinelGrace) is
+        /// ignored (Aave v3: 0.95).
         /// </summary>
         [Bounds(0.5, 1)] public Quantity<Number> FullCloseHealth { get; init; } = new(0.95);
 

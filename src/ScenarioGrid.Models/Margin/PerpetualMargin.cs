@@ -394,6 +394,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>
     /// Places the liquidation orders for one side, and auto-deleverages the part whose loss the fund cannot pay.
     /// </summary>
+    /// <returns>The number of tokens to trade on the venue.</returns>
     private Vec CloseSide(int firstRow, Mask canAct, Vec maxShare, ref Vec freeFunds, int i)
     {
         Span<Vec> adlSizes = stackalloc Vec[_cohorts];

@@ -261,8 +261,8 @@ public sealed class PortfolioMargin : Component
     }
 
     /// <summary>
-    /// Computes the initial and maintenance margin of every account, in dollars. The book must already be marked at the
-    /// price.
+    /// Computes the initial and maintenance margin of every account, in dollars. The options in <see cref="Book"/> must
+    /// already be valued at <paramref name="price"/>.
     /// </summary>
     private void ComputeMargins(int i, Vec price, Span<Vec> initial, Span<Vec> maintenance)
     {

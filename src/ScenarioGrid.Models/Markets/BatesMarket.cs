@@ -7,9 +7,10 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The Brownian motions W1 and W2
-/// have the correlation leverage. Jumps arrive at the rate jumpIntensity * v^2, and their log sizes are normal. k is
-/// the mean relative change of the price in one jump. Systemic jumps and price impact are added as in every market.
+/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The parameter leverage is the
+/// correlation of the Brownian motions W1 and W2. Jumps arrive at the rate jumpIntensity * v^2, and their log sizes are
+/// normal. k is the mean relative change of the price in one jump. Systemic jumps and price impact are added as in
+/// every market.
 /// </para>
 /// <code>
 /// dx = drift * dt - v^2 * (V / 2 + jumpIntensity * k) * dt + v * sqrt(V) * dW1 + jumps

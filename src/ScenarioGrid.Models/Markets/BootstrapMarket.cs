@@ -126,7 +126,10 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
         return restarts.None ? next : Vec.Select(restarts, FirstBar(tick, i, bar, number), next);
     }
 
-    /// <summary>Draws the first bar of a new block.</summary>
+    /// <summary>
+    /// Draws the first bar of a new block. <paramref name="bar"/> is the previous bar, negative at the start, and
+    /// <paramref name="number"/> counts the bars that begin in this tick.
+    /// </summary>
     private Vec FirstBar(in Tick tick, int i, Vec bar, int number)
     {
         double count = Series.Count;

@@ -9,8 +9,8 @@ namespace ScenarioGrid.Models.Markets;
 /// </summary>
 /// <remarks>
 /// <para>
-/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The Brownian motions W1 and W2
-/// have the correlation leverage. Systemic jumps and price impact are added as in every market.
+/// x is the log price, V is its variance, and v is the volatility multiplier of shocks. The parameter leverage is the
+/// correlation of the Brownian motions W1 and W2. Systemic jumps and price impact are added as in every market.
 /// </para>
 /// <code>
 /// dx = drift * dt - v^2 * V / 2 * dt + v * sqrt(V) * dW1

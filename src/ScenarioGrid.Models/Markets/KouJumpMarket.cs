@@ -21,9 +21,10 @@ namespace ScenarioGrid.Models.Markets;
 /// x += v * volatility * sqrt(D) * Z + sum of the N jumps
 /// </code>
 /// <para>
-/// The step is exact for any tick length. Each jump is drawn separately. The first jump of a tick is correlated with
-/// other markets through a second factor, and further jumps are independent. A jump of -0.69 halves the price. With the
-/// default downRate of 15, one downward jump in 30,000 is that large. With a downRate of 5, one in 32 is.
+/// The step is exact for any tick length. Each jump is drawn separately. The size of a tick's first jump comes from a
+/// second normal draw that is correlated with other markets, and further jumps are independent. A jump of -0.69 halves
+/// the price. With the default downRate of 15, one downward jump in 30,000 is that large. With a downRate of 5, one in
+/// 32 is.
 /// </para>
 /// <para>Source: S. G. Kou, "A jump-diffusion model for option pricing", Management Science 48 (2002), equations 1 and
 /// 2. The defaults are assumed, not calibrated, but are close to a fit of normal jumps to daily ETH returns,
