@@ -241,7 +241,8 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     private Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
     /// <summary>
-    /// Returns the paths on which the equity is below the margin. The book must already be marked at the price.
+    /// Returns the paths on which the equity is below the margin. The options in <see cref="Book"/> must already be
+    /// valued at <paramref name="price"/>.
     /// </summary>
     private Mask IsBelowMargin(int i, Vec price)
     {

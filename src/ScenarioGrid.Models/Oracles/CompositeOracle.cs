@@ -66,7 +66,8 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         Median,
 
         /// <summary>
-        /// The first source if it is live, or else the second if the two agree. Otherwise the price is frozen.
+        /// The first source if it is live, or else the second if it is live and the two agree. Otherwise the oracle
+        /// reverts.
         /// </summary>
         Fallback,
 
@@ -76,7 +77,7 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Rule for combining the sources into one price.</summary>

@@ -48,7 +48,7 @@ public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 
     public sealed record Parameters
     {
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Relationship between the discount and the time to maturity.</summary>

@@ -6,9 +6,9 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// A pool is touched when a transaction updates its oracle. The pool then records z, the log of its spot price relative
-/// to the initial spot price P0. It uses the spot price at the end of the previous tick. With truncation, z moves by at
-/// most that many price ticks of 1.0001 per 12 s block. In a tick of h seconds, the moving average e is updated as
-/// follows, for the arithmetic or the geometric mean:
+/// to the initial spot price P0. It uses the spot price at the end of the previous tick. The parameter truncation
+/// limits the move of z per 12 s block, in Uniswap price ticks (price steps of a factor of 1.0001). In a tick of h
+/// seconds, the moving average e is updated as follows, for the arithmetic or the geometric mean:
 /// </para>
 /// <code>
 /// weight           = 1 - 2^(-h / halfLife)
@@ -53,7 +53,7 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         /// <summary>Rules by which the pool records its price.</summary>
         public PoolObservationParameters Record { get; init; } = new();
 
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Quantity that is averaged: the price (arithmetic) or the log price (geometric).</summary>

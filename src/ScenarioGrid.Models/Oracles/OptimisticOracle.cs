@@ -51,7 +51,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
             GriefBudget = new(500_000),
         };
 
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Ratio of a falsely asserted price to the market price (assumed, not calibrated).</summary>

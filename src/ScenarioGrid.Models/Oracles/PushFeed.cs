@@ -66,7 +66,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     public sealed record Parameters : IConstrainedParameters
     {
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Number of nodes. The default is 31, as for Chainlink ETH/USD.</summary>
@@ -112,7 +112,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(0, 86_400)] public Quantity<Second> Latency { get; init; } = new(40);
 
         /// <summary>
-        /// Extra delay of a push, as a multiple of the chain's delay for a standard gas bid. Use 0 for nodes that
+        /// Extra delay of a push, as a multiple of the chain's delay for an ordinary gas bid. Use 0 for nodes that
         /// outbid all other transactions, or more than 1 for gas bids that lag the market (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 100)] public Quantity<Number> CongestionShare { get; init; } = new(1);
@@ -181,7 +181,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>True while the chain is up. Always true without a chain.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Expected inclusion delay of a standard gas bid, or 0 without a chain.</summary>
+    /// <summary>Expected inclusion delay of an ordinary user's gas bid, or 0 without a chain.</summary>
     public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", fallback: 0);
 
     /// <summary>Log of the price that each node last observed, relative to the initial price.</summary>

@@ -10,9 +10,10 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// A pool is touched when a transaction updates its oracle. The first touch in a block records the closing price of the
-/// previous block as z, the log of the spot price relative to the initial spot price P0. With truncation, z moves by at
-/// most that many price ticks of 1.0001 per 12 s block. In a tick of h seconds, the accumulator A grows as shown below.
-/// It is sampled every cadence seconds and interpolated linearly between samples.
+/// previous block as z, the log of the spot price relative to the initial spot price P0. The parameter truncation
+/// limits the move of z per 12 s block, in Uniswap price ticks (price steps of a factor of 1.0001). In a tick of h
+/// seconds, the accumulator A grows as shown below. It is sampled every cadence seconds and interpolated linearly
+/// between samples.
 /// </para>
 /// <code>
 /// geometric A     += z * h
@@ -74,7 +75,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// <summary>Rules by which the pool records its price.</summary>
         public PoolObservationParameters Record { get; init; } = new();
 
-        /// <summary>Definition of a false price.</summary>
+        /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Type of average.</summary>
@@ -90,8 +91,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         [Bounds(0, 86_400)] public Quantity<Second> BufferAge { get; init; } = new(86_400);
 
         /// <summary>
-        /// Whether prices are recorded as integer price ticks of 1.0001 and the mean tick is rounded down, as in
-        /// Uniswap v3.
+        /// Whether prices are recorded as whole price ticks (price steps of a factor of 1.0001) and their mean is
+        /// rounded down, as in Uniswap v3.
         /// </summary>
         public bool WholeTicks { get; init; }
 
@@ -306,7 +307,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 
         if (p.WholeTicks)
         {
-            // The tolerance keeps rounding errors in the elapsed time from pushing an integer mean down a tick.
+            // The tolerance keeps rounding errors in the elapsed time from lowering an integer mean by a price tick.
             return LaneMath.Exp((InitialPriceTick[i] + Vec.Floor(average + 1e-9)) * PoolObservations.LogTick);
         }
 

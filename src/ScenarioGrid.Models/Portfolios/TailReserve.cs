@@ -46,7 +46,10 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         /// </summary>
         [Bounds(1e-4, 0.2)] public Quantity<Fraction> TailProbability { get; init; } = new(0.01);
 
-        /// <summary>Volatility of the diffusion alone.</summary>
+        /// <summary>
+        /// Volatility excluding jumps. This and the jump parameters affect only tailMultiple. The reserve is sized from
+        /// the market's variance.
+        /// </summary>
         [Bounds(0.01, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
 
         /// <summary>Expected jumps per year.</summary>

@@ -49,7 +49,10 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         /// <summary>Maximum number of option positions in one account.</summary>
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Positions { get; init; } = new(40);
 
-        /// <summary>Number of scenarios in the margin calculation. The default is that of Derive.</summary>
+        /// <summary>
+        /// Number of price and volatility moves under which the margin calculation revalues each option. The default is
+        /// that of Derive.
+        /// </summary>
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
 
         /// <summary>Gas to read and transfer one position. The default assumes four storage slots.</summary>

@@ -246,14 +246,14 @@ public sealed class ServicePool : Component
     public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
-    /// Requests sent to the busiest server during the counting window, as a multiple of the mean over the servers in
-    /// use.
+    /// Requests recently sent to the busiest server, as a multiple of the mean over the servers in use. Older requests
+    /// count with exponentially decaying weights.
     /// </summary>
     [Bounds(0)] public Lane<Number> LoadImbalance { get; } = Lane.Output<Number>(1, Aggregation.Mean);
 
     /// <summary>
     /// Standard deviation of the queue lengths, relative to that of independent queues with the same mean. Values above
-    /// 1 indicate herding.
+    /// 1 indicate herding, in which many requests go to the same server because it appeared idle.
     /// </summary>
     [Bounds(0)] public Lane<Number> HerdIndex { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 

@@ -372,7 +372,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// </summary>
     public static Vec Penalty(Vec share, double slashedShare) => Vec.Min(3 * slashedShare * share, 1);
 
-    /// <summary>Returns the slashing loss of the given share of the stake if it attacks.</summary>
+    /// <summary>
+    /// Returns the slashing loss of the given share of the stake if it attacks. The loss is in the units of
+    /// <paramref name="value"/>, the amount of all stake that can be slashed.
+    /// </summary>
     public static Vec CostOfCorruption(Vec share, Vec value, double slashedShare) =>
         share * value * Penalty(share, slashedShare);
 }

@@ -159,7 +159,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// <summary>Market price in the previous tick, towards which arbitrageurs have moved the pool.</summary>
     public Lane<UsdPerToken> PreviousMarketPrice { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Initial value of the buy-and-hold portfolio that is the benchmark for impermanent loss.</summary>
+    /// <summary>
+    /// Initial value of the buy-and-hold portfolio that is the benchmark for impermanent loss, scaled by later deposits
+    /// and withdrawals.
+    /// </summary>
     public Lane<Usd> HoldScale { get; } = Lane.State<Usd>(1);
 
     /// <summary>Initial market price.</summary>

@@ -184,10 +184,16 @@ public sealed class HybridVenue : Venue
     /// <summary>Quote reserve of the curve at which the pool's orders were placed.</summary>
     public Lane<Usd> PlacedQuote { get; } = Lane.State<Usd>();
 
-    /// <summary>Base reserve implied by the fills of the pool's bids alone.</summary>
+    /// <summary>
+    /// Base reserve of the curve when the orders were placed, plus the base that the pool's bids have bought since. It
+    /// determines the best remaining bid.
+    /// </summary>
     public Lane<Token> BidReserve { get; } = Lane.State<Token>();
 
-    /// <summary>Quote reserve implied by the fills of the pool's asks alone.</summary>
+    /// <summary>
+    /// Quote reserve of the curve when the orders were placed, plus the quote that the pool's asks have received since.
+    /// It determines the best remaining ask.
+    /// </summary>
     public Lane<Usd> AskReserve { get; } = Lane.State<Usd>();
 
     protected override void Start(in Tick tick, int i)
