@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>A drop-down list above a chart. Pickers of the same group on different charts are synchronised.</summary>
+/// <summary>
+/// A drop-down list above a chart. Pickers with the same name and choices on different charts are synchronised.
+/// </summary>
 /// <param name="Name">The label, such as "Objective".</param>
 /// <param name="Choices">The labels of the options.</param>
 /// <param name="Picked">The index of the option that is selected initially.</param>
@@ -10,9 +12,9 @@ public sealed record Picker(string Name, IReadOnlyList<string> Choices, int Pick
 /// <remarks>
 /// <para>
 /// Anything that data cannot express is a marker, which is an object with one key that starts with "$". <c>$color</c>
-/// names a theme colour, <c>$number</c> selects a number format, <c>$cells</c> refers to rows of the
-/// <see cref="ChartData"/>, and <c>$tooltip</c> and <c>$render</c> name functions in report.js. User text is always a
-/// string, so it cannot be mistaken for a marker.
+/// names a theme colour, <c>$number</c> selects a number format, <c>$name</c> labels a point with the name of its cell,
+/// <c>$cells</c> refers to rows of the <see cref="ChartData"/>, and <c>$tooltip</c> and <c>$render</c> name functions
+/// in report.js. User text is always a string, so it cannot be mistaken for a marker.
 /// </para>
 /// <para>Numbers are in display units with six significant digits. Values that are not finite are null.</para>
 /// </remarks>
@@ -38,7 +40,10 @@ public sealed record Chart
     /// </summary>
     public IReadOnlyDictionary<string, object> Patches { get; init; } = new Dictionary<string, object>();
 
-    /// <summary>The layout of the chart's table view: "cells", "columns" or "grid".</summary>
+    /// <summary>
+    /// The layout of the table that shows the chart's numbers: "cells" for the rows of the <see cref="ChartData"/>,
+    /// "columns" for the chart's series side by side, or "grid" for the squares of a heat map.
+    /// </summary>
     public required string Table { get; init; }
 
     /// <summary>The column headings of the table view, if its layout is "columns".</summary>

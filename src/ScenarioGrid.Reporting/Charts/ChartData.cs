@@ -12,6 +12,10 @@ namespace ScenarioGrid.Reporting.Charts;
 public sealed record SettingColumn(string Name, string Unit, IReadOnlyList<string>? Labels);
 
 /// <summary>The three columns of one objective: its estimate and both ends of its confidence interval.</summary>
+/// <param name="Name">The display label of the objective's statistic.</param>
+/// <param name="Axis">The name of the objective in the campaign file, such as "robustness".</param>
+/// <param name="Unit">The symbol of the display unit.</param>
+/// <param name="IsMaximised">True if higher values are better.</param>
 public sealed record ObjectiveColumn(string Name, string Axis, string Unit, bool IsMaximised);
 
 /// <summary>The cell data that all charts of a page share.</summary>

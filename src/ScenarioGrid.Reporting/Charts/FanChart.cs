@@ -196,5 +196,5 @@ internal static class FanChart
     private sealed record QuantileBand(int Low, int High, string Name, double Opacity);
 }
 
-/// <summary>A shock or attack on the time axis.</summary>
+/// <summary>A numbered mark on the time axis: the start of a shock or attack, or an event of a traced path.</summary>
 internal sealed record Onset(int Number, string Name, double Seconds);

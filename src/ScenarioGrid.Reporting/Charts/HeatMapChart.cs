@@ -11,7 +11,10 @@ namespace ScenarioGrid.Reporting.Charts;
 /// </summary>
 internal static class HeatMapChart
 {
-    /// <summary>Maximum total number of values in all views of a heat map. Further measures are omitted.</summary>
+    /// <summary>
+    /// Maximum total number of values in all views of a heat map. A view shows one statistic over one pair of
+    /// parameters. Further statistics are omitted.
+    /// </summary>
     private const int MaxValues = 100_000;
 
     /// <summary>Maximum number of squares for which values are printed.</summary>

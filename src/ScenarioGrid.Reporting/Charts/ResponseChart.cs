@@ -5,7 +5,8 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>
-/// The alternative to the heat map: a line chart for one parameter, or a scatter chart for a sampled design.
+/// The alternative to the heat map: a line chart for one parameter, or a scatter chart for a sampled design. Such a
+/// sweep evaluates scattered points, such as a Latin hypercube, instead of every combination of values.
 /// </summary>
 internal static class ResponseChart
 {

@@ -3,8 +3,9 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>
-/// A slice through a full grid along one or two axes. The other parameters are fixed as in the grid cell that is
-/// nearest to the cell that the report is about. A level is the index of a value on its axis.
+/// A slice along one or two axes through a full grid, which is a sweep of every combination of values. An axis is a
+/// varied parameter, and a level is the index of a value on its axis. The other parameters are fixed as in the grid
+/// cell that is nearest to <see cref="ReportData.Reported"/>.
 /// </summary>
 internal sealed class Slice(ReportData data)
 {

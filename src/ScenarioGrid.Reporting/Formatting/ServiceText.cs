@@ -4,6 +4,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The sentences that describe a <see cref="ServiceCurve"/>.</summary>
+/// <remarks>Service is the level at which the system works for its users, from 0 (not at all) to 1 (fully).</remarks>
 internal static class ServiceText
 {
     /// <summary>Describes how far service falls, for how long, and whether it recovers.</summary>

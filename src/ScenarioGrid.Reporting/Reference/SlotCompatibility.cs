@@ -6,7 +6,7 @@ namespace ScenarioGrid.Reporting.Reference;
 /// <summary>Finds the kinds that can be wired to each other.</summary>
 public static class SlotCompatibility
 {
-    /// <summary>Returns the names of the kinds that fit a slot, in tick order.</summary>
+    /// <summary>Returns the names of the kinds that fit a slot, ordered by stage and then by name.</summary>
     public static IReadOnlyList<string> FindKindsForSlot(ComponentCatalog catalog, SlotInfo slot) =>
         [.. InOrder(catalog).Where(k => Fits(k, slot)).Select(k => k.Name)];
 

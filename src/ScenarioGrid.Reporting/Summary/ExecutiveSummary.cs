@@ -182,8 +182,9 @@ public static class ExecutiveSummary
     }
 
     /// <summary>
-    /// Selects the cells to mention: the current configuration and presets, then runners-up, then neighbours. Cells
-    /// that do not differ significantly from the recommendation come last.
+    /// Selects the cells to mention: the current configuration and presets, then runners-up, then neighbours, which
+    /// differ from the recommendation by one level of one parameter. Unnamed cells that do not differ significantly
+    /// from the recommendation come last.
     /// </summary>
     private static IEnumerable<RunnerUp> SelectAlternatives(ReportData data, Recommendation choice)
     {
@@ -198,7 +199,9 @@ public static class ExecutiveSummary
             .OrderBy(IsEquivalent).Take(MaxAlternatives);
     }
 
-    /// <summary>Describes the largest loss and the largest gain of an alternative.</summary>
+    /// <summary>
+    /// Describes the objectives that an alternative worsens most and improves most, in relative terms.
+    /// </summary>
     private static string DescribeChanges(ReportData data, RunnerUp other)
     {
         var campaign = data.Campaign;
@@ -244,7 +247,10 @@ public static class ExecutiveSummary
             : "";
     }
 
-    /// <summary>Notes the accepted stress cases whose paths are too few to confirm every limit.</summary>
+    /// <summary>
+    /// Notes the default stress cases that count as passed because no estimate violates a limit, although their paths
+    /// are too few to confirm every limit.
+    /// </summary>
     private static string DescribeUnprovenCases(ReportData data, EvaluatedCell cell)
     {
         var count = cell.StressCases.Count(

@@ -5,6 +5,10 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Describes the liquidation feedback loops that have a material effect.</summary>
+/// <remarks>
+/// A loop is material if, at 95 % confidence, it adds liquidations or bad debt of more than 5 % of the amount that is
+/// liquidated without price impact.
+/// </remarks>
 public static class FeedbackText
 {
     /// <summary>The column headings of <see cref="GetRows"/>.</summary>

@@ -41,6 +41,7 @@ public sealed class ReportData
 
     public Recommendation? Recommendation => Frontier.Recommendation;
 
+    /// <summary>The parameters that can differ between cells, in the order of a cell's settings.</summary>
     public IReadOnlyList<Axis> Axes => Outcome.Grid.Axes;
 
     public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;

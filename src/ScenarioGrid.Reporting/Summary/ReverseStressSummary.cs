@@ -14,7 +14,9 @@ public static class ReverseStressSummary
     public static ReverseStressText CreateText(this ReverseStressResult result) =>
         new(result.Campaign, result.RoundCampaign, result.Directions, result.BaseCase);
 
-    /// <summary>Returns the sentences that describe a result, with a warning if stress cases failed.</summary>
+    /// <summary>
+    /// Returns the sentences that describe a result, with a warning if stress cases could not be computed.
+    /// </summary>
     /// <param name="result">The result.</param>
     /// <param name="subject">The name of the configuration, as the subject of a sentence.</param>
     public static IReadOnlyList<string> Describe(this ReverseStressResult result, string subject)

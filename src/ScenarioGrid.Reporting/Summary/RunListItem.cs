@@ -10,7 +10,10 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>One row in a list of runs.</summary>
 /// <param name="Id">The name of the run's folder.</param>
 /// <param name="Campaign">The name of the campaign. It is empty if the folder cannot be read.</param>
-/// <param name="State">One of running, killed, interrupted, cancelled, completed and broken.</param>
+/// <param name="State">
+/// One of running, killed, interrupted, cancelled, completed and broken. A run is killed if its process ended without
+/// recording an end, and broken if its folder cannot be read.
+/// </param>
 /// <param name="Cells">The number of cells in the campaign.</param>
 /// <param name="Done">The number of cells with a result.</param>
 /// <param name="Paths">The number of paths per cell.</param>

@@ -8,7 +8,8 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Reporting.Tracing;
 
 /// <summary>
-/// One path of a cell, prepared for a page: its event timeline and time series of its prices, losses and states.
+/// One path of a cell, prepared for a web page: its event timeline and time series of its prices, losses and states,
+/// such as down or paused.
 /// </summary>
 /// <remarks>The series are sampled at a few hundred evenly spaced times and at the time of every event.</remarks>
 public sealed class PathSeries

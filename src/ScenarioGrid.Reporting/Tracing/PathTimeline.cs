@@ -11,7 +11,8 @@ namespace ScenarioGrid.Reporting.Tracing;
 /// <summary>The event timeline of one path: its shocks, attacks, losses, outages and large price moves.</summary>
 /// <remarks>
 /// Events are derived from the ports that are losses (<see cref="LossAttribute"/>), event indicators or binary states,
-/// and from the measures of the objectives and limits. Their order does not imply causation.
+/// and from the measures of the objectives and limits. A state here is a status of an instance, such as down or paused.
+/// The order of events does not imply causation.
 /// </remarks>
 public sealed class PathTimeline
 {
@@ -199,8 +200,8 @@ public sealed class PathTimeline
         new PathEvent(Seconds(s.From), [Name(source)], source.Port.DisplayName, Rank.Loss, double.MaxValue));
 
     /// <summary>
-    /// Finds a loss, or a flow that is concentrated in a quarter of the horizon. Continuous flows appear only in the
-    /// final results.
+    /// Finds a loss, or a flow (an amount per tick, such as a traded volume) that is concentrated in a quarter of the
+    /// horizon. Continuous flows appear only in the final results.
     /// </summary>
     private IEnumerable<PathEvent> FindGrowth(RecordedPort source)
     {

@@ -13,7 +13,10 @@ internal readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec S
 /// <param name="Years">Time to expiry; positive.</param>
 /// <param name="Forward">Forward price.</param>
 /// <param name="Rate">Interest rate per year; not negative.</param>
-/// <param name="Confidence">Lowest confidence of the spot, forward, rate and volatility feeds, from 0 to 1.</param>
+/// <param name="Confidence">
+/// Lowest confidence of the spot, forward, rate and volatility feeds. Each feed reports this score of its reliability,
+/// from 0 to 1.
+/// </param>
 internal readonly record struct DeriveExpiry(
     int FirstOption, int OptionCount, double Years, Vec Forward, double Rate = 0, double Confidence = 1);
 
@@ -51,9 +54,10 @@ internal readonly record struct DeriveAccount(
 /// </summary>
 /// <remarks>
 /// <para>
-/// The account is revalued in scenarios, each of which moves the underlying and shocks the implied volatility. The
-/// options of one expiry, with T years left and the interest rate r, have a discounted Black-76 value. Its shocked
-/// value is multiplied by a long factor if it is at least 0, and by a short factor otherwise.
+/// The account is revalued in scenarios, which here are hypothetical market moves and not those of a campaign. Each
+/// moves the underlying and changes the implied volatility. The options of one expiry, with T years left and the
+/// interest rate r, have a discounted Black-76 value. Its value in the scenario (the shocked value) is multiplied by a
+/// long factor if it is at least 0, and by a short factor otherwise.
 /// </para>
 /// <code>
 /// long factor     = 0.95 * exp(-T * (r + 0.08))

@@ -19,7 +19,10 @@ internal enum DeriveVolatilityShock
     Absolute,
 }
 
-/// <summary>One scenario of <see cref="DeriveMargin"/>.</summary>
+/// <summary>
+/// One scenario of <see cref="DeriveMargin"/>: a hypothetical market move under which an account is revalued. It is
+/// unrelated to the scenario of a campaign.
+/// </summary>
 /// <param name="Move">Relative move of the underlying, above -1.</param>
 /// <param name="Volatility">Change of the implied volatility.</param>
 /// <param name="Weight">Share of the profit or loss that counts (Derive's dampening factor).</param>
@@ -116,7 +119,10 @@ internal sealed record DeriveMarginRules
     /// <summary>Rise of the initial factor per dollar below the peg threshold.</summary>
     public double PegFactor { get; init; } = 2;
 
-    /// <summary>Confidence of a feed below which the initial margin rises.</summary>
+    /// <summary>
+    /// Confidence of a feed below which the initial margin rises. The confidence is a score of reliability, from 0 to
+    /// 1, that the feed reports with its value.
+    /// </summary>
     public double ConfidenceThreshold { get; init; } = 0.55;
 
     /// <summary>Share of the notional value that is added at a confidence of 0.</summary>

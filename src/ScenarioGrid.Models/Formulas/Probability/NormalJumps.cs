@@ -30,11 +30,13 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
     /// Returns true if no path in the vector can have a jump. It compares the uniform variate with 1 - mean - 1e-15,
     /// which is below the probability exp(-mean) of no jumps even after rounding.
     /// </summary>
+    /// <param name="mean">Expected number of jumps in the tick.</param>
+    /// <param name="uniform">The uniform variate from which the number of jumps is drawn.</param>
     public static bool HasNoJumps(Vec mean, Vec uniform) => (uniform <= 1 - mean - 1e-15).All;
 
     /// <summary>
-    /// Draws the number of jumps in a tick from a random stream that all markets share. A market with a higher mean has
-    /// at least as many jumps.
+    /// Draws the number of jumps in a tick from a random stream that all markets share. <paramref name="mean"/> is the
+    /// expected number, and a market with a higher one has at least as many jumps.
     /// </summary>
     public static Vec DrawSharedCount(in Tick tick, int i, Vec mean)
     {

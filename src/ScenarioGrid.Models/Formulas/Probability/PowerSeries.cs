@@ -4,7 +4,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>
 /// The binomial series for (1 + z)^a with small z and a fixed exponent. It is cheaper than a general power function,
-/// which matters when it is evaluated for every block.
+/// which matters because <c>FeeMarket</c> evaluates it for every block of a chain.
 /// </summary>
 /// <remarks>
 /// <para>

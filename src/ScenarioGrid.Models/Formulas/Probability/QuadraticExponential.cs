@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Formulas.Probability;
 /// </code>
 /// <para>
 /// If A is so large that the expected price is infinite (rho above 0, k * D above 10 and a large multiplier), the
-/// result is NaN and the simulation of the configuration fails.
+/// result is NaN and the simulation of the configuration ends with an error.
 /// </para>
 /// <para>Source: L. Andersen, "Simple and efficient simulation of the Heston stochastic volatility model", Journal of
 /// Computational Finance 11 (2008), sections 3.2 and 4.3. The multiplier applies the same scheme to c^2 V, whose

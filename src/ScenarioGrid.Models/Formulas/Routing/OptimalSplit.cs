@@ -184,7 +184,10 @@ public readonly ref struct OptimalSplit
     /// </summary>
     /// <param name="order">Input to split, at least 0.</param>
     /// <param name="gas">Cost of the leg to each venue, in units of the output.</param>
-    /// <param name="retainedShare">Share of each venue's output left after the cost of its delay, in (0, 1].</param>
+    /// <param name="retainedShare">
+    /// Factor in (0, 1] by which each venue's output is discounted when the split is chosen. It allows for the expected
+    /// price move until the trade is included.
+    /// </param>
     public Vec SolveNetOfCosts(Vec order, ReadOnlySpan<Vec> gas, ReadOnlySpan<Vec> retainedShare)
     {
         for (var v = 0; v < Venues; v++)

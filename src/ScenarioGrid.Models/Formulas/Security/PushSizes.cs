@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Formulas.Security;
 
-/// <summary>The rule by which an attacker chooses how far to push an oracle.</summary>
+/// <summary>
+/// The rule by which an attacker chooses how far to push an oracle. To push is to move the oracle away from the fair
+/// price by trading; the resulting ratio of the two prices is the multiple.
+/// </summary>
 public enum PushSizing
 {
     /// <summary>The attacker pushes to exactly the target multiple, or not at all.</summary>

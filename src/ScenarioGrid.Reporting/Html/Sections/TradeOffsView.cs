@@ -8,7 +8,8 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Html.Sections;
 
 /// <summary>
-/// The effect of one step in each setting, and the conditions under which the recommendation changes.
+/// The effect of one step in each setting, and the conditions under which the recommendation changes. A step moves one
+/// parameter of the recommendation to an adjacent value of the sweep.
 /// </summary>
 public sealed class TradeOffsView(ReportData data)
     : SectionView<TradeOffsSection, TradeOffsView>("trade-offs", "Trade-offs")
