@@ -14,6 +14,9 @@ public interface IResultSink
     /// <summary>Adds results. A later result of a cell replaces an earlier one.</summary>
     void Add(IReadOnlyList<CellResult> results);
 
-    /// <summary>Computes the SHA-256 of the canonical results in cell order, in lower-case hexadecimal.</summary>
+    /// <summary>
+    /// Computes the result hash, in lower-case hexadecimal: the SHA-256 of the results in cell order, each serialised
+    /// without its error text (<see cref="CellResult.ToCanonicalBytes"/>).
+    /// </summary>
     string ComputeHash();
 }

@@ -43,7 +43,9 @@ public static class FeedbackTable
         }).GetAwaiter().GetResult());
     }
 
-    /// <summary>Reads the attributions of some cells. Returns null if one is missing or the file is damaged.</summary>
+    /// <summary>
+    /// Reads the loop's effects in some cells. Returns null if one is missing or the file is damaged.
+    /// </summary>
     public static IReadOnlyList<FeedbackAttribution>? Read(RunFolder folder, IReadOnlyList<long> cells)
     {
         ArgumentNullException.ThrowIfNull(folder);

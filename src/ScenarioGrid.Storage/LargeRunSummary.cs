@@ -8,8 +8,10 @@ namespace ScenarioGrid.Storage;
 
 /// <summary>The summary of a run that is too large for a frontier, which needs all cells in memory.</summary>
 /// <param name="Assessment">The verdict and the cell counts.</param>
-/// <param name="Best">For each objective, the passing cell with the best estimate; null if no cell passes. Cells in
-/// which every attack was feasible take precedence.</param>
+/// <param name="Best">
+/// For each objective, the passing cell with the best estimate; null if no cell passes. Cells in which the scenario
+/// lets every attack take effect (<see cref="EvaluatedCell.IsTested"/>) take precedence.
+/// </param>
 /// <param name="FirstFailed">The first few cells that could not be computed.</param>
 /// <param name="ResultHash">SHA-256 of the binary form of the results, in cell order.</param>
 public sealed record LargeRunSummary(

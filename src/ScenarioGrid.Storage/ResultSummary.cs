@@ -6,7 +6,7 @@ namespace ScenarioGrid.Storage;
 
 /// <summary>The values that the manifest records about the results of a completed run.</summary>
 /// <param name="Hash">SHA-256 of the binary form of the results, in cell order.</param>
-/// <param name="Status">The status that follows from the results alone.</param>
+/// <param name="Status">The verdict that follows from the results, without regard to disputed cells.</param>
 internal sealed record ResultSummary(string Hash, RunStatus Status)
 {
     /// <summary>Computes both values in one pass over results that are given in cell order.</summary>

@@ -19,7 +19,10 @@ public sealed class ResultTable
 
     private const string ErrorColumn = "error";
 
-    /// <summary>The column that holds the stress cases and residuals of a result, in Base64.</summary>
+    /// <summary>
+    /// The column that holds, in Base64, a result's stress cases and its residuals, which are the data for paired
+    /// comparisons with other cells (<see cref="CellResult.Residuals"/>).
+    /// </summary>
     private const string PackedColumn = "packed";
 
     /// <summary>

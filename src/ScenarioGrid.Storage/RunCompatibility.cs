@@ -34,7 +34,7 @@ internal static class RunCompatibility
     /// <exception cref="RunFolderException">The cluster's results have another layout.</exception>
     public static string GetLayout(string id, Campaign campaign, RunOrigin? origin)
     {
-        // The result of a search is assembled from its rounds, and each of those was checked when it was fetched.
+        // An adaptive search runs one campaign per round, and the layout of each was checked when it was fetched.
         if (origin is { CanBeFetched: true })
         {
             origin.CheckLayout(id, campaign);

@@ -10,7 +10,10 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Tests;
 
-/// <summary>An in-process cluster that can run the component kinds of the reference campaign.</summary>
+/// <summary>
+/// An in-process cluster that can run the component kinds of <see cref="ReferenceCampaign"/>, the small fixed campaign
+/// of the benchmarks. Tests sweep its parameter <c>vaults.copy</c> only to create many cells.
+/// </summary>
 public sealed class TestCluster : IAsyncDisposable
 {
     /// <summary>The built-in component kinds and those defined for tests.</summary>

@@ -29,7 +29,9 @@ public enum CampaignState
 /// <param name="Reason">
 /// The reason for a cancellation, or an explanation and remedy if no silo can compute the campaign.
 /// </param>
-/// <param name="ResultHash">SHA-256 of the canonical results in cell order. Null until the campaign completes.</param>
+/// <param name="ResultHash">
+/// SHA-256 of the results in cell order, without their error texts. Null until the campaign completes.
+/// </param>
 /// <param name="SubmittedMs">Time of acceptance, in milliseconds since 1970 by the store's clock.</param>
 /// <param name="EndedMs">Time at which the campaign ended, or 0 if it has not ended.</param>
 /// <param name="Engine">Version of the engine that computes the campaign.</param>

@@ -4,7 +4,8 @@ namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>
 /// The serialisation surrogate for <see cref="FoundState"/>. <c>Low</c> and <c>High</c> are the two 64-bit halves of
-/// the packed state, and <c>Level</c> is its depth in the breadth-first search.
+/// the packed state, and <c>Level</c> is its depth in the breadth-first search. <c>Action</c> is the index of the
+/// model's action that leads to the next state of a trace, or -1.
 /// </summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.FirstViolationMessage")]

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// <param name="Frontier">Number of states in the latest level.</param>
 /// <param name="IsExhaustive">True if every reachable state was visited. Null while the check is running.</param>
 /// <param name="Bytes">Memory used to store the states, in bytes.</param>
-/// <param name="Rules">The result for each rule.</param>
+/// <param name="Rules">The result for each property of the model, and the other findings of the check.</param>
 /// <param name="Seconds">Duration of the check, in seconds.</param>
 /// <param name="Verdict">pass, fail, not-tested or undecided. Null while the check is running.</param>
 [GenerateSerializer]

@@ -6,9 +6,14 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>The result for one property, or another finding of a check.</summary>
 /// <param name="Name">The name of the property or action, or the kind of error.</param>
 /// <param name="Text">The formula, or a description of the finding.</param>
-/// <param name="Holds">True if the property is proved or the goal is reached, false for a failure, and null if it is
-/// not proven or not tested.</param>
-/// <param name="Actions">The actions of the trace to the deciding state. The first one is empty.</param>
+/// <param name="Holds">
+/// True if the property is proved, false for a failure, and null if it is not proven or not tested. A goal is a
+/// property that is proved by reaching one state in which its condition is true.
+/// </param>
+/// <param name="Actions">
+/// The actions of the trace, which is the sequence of steps from the initial state to the state that violates the
+/// property or reaches the goal. The first action is empty.
+/// </param>
 /// <param name="States">The states of the trace, each packed into one decimal number.</param>
 /// <param name="Kind">invariant, goal, deadlock, leadsTo, action, error or model.</param>
 /// <param name="NotTested">The reason why the rule was not tested, or null.</param>

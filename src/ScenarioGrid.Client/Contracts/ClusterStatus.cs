@@ -2,7 +2,7 @@ namespace ScenarioGrid.Client.Contracts;
 
 /// <summary>A summary of the cluster's state.</summary>
 /// <param name="Silos">The silos, ordered by name.</param>
-/// <param name="Running">Number of active campaigns.</param>
+/// <param name="Running">Number of active campaigns: those that are running or being audited.</param>
 /// <param name="CellsWaiting">Number of cells without a result in all active campaigns.</param>
 /// <param name="StoreMs">The store's clock, in milliseconds since 1970.</param>
 [GenerateSerializer]

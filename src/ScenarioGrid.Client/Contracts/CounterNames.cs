@@ -25,7 +25,7 @@ public static class CounterNames
     /// <summary>Hedged leases, which give the cells of a slow worker to a second worker as well.</summary>
     public const string Hedges = "hedges";
 
-    /// <summary>Leases revoked because their holder was lost.</summary>
+    /// <summary>Leases revoked because their silo died or was no longer working on them.</summary>
     public const string Lost = "lost";
 
     /// <summary>Results rejected because the worker's fencing token was stale.</summary>

@@ -6,14 +6,14 @@ namespace ScenarioGrid.Client.Contracts;
 /// </summary>
 /// <remarks>
 /// Every request identifies its caller. Unless the caller is an operator, another owner's campaign is reported as not
-/// existing. Every call is idempotent, so a client can safely retry after a lost response.
+/// existing. Every call is safe to repeat after a lost response, although a repeated removal or retry may be rejected.
 /// </remarks>
 public interface ICampaignService
 {
     /// <summary>Accepts a campaign and returns once it is stored.</summary>
     /// <remarks>
-    /// Submissions with the same owner, text, block size and engine version are the same campaign. Submitting it again
-    /// returns the existing id.
+    /// Submissions with the same owner, text, block size, partitioning, requested id and engine version are the same
+    /// campaign. Submitting it again returns the existing id.
     /// </remarks>
     /// <exception cref="GridException">
     /// INVALID: the text is not a valid campaign. CONFLICT: the requested id belongs to a campaign with a different
@@ -54,8 +54,8 @@ public interface ICampaignService
     Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller);
 
     /// <summary>
-    /// Returns a page of a shard's results in order of arrival, starting at a position. A later result for a cell
-    /// replaces an earlier one.
+    /// Returns a page of a shard's results in order of arrival. A later result for a cell replaces an earlier one. Pass
+    /// 0 as <paramref name="from"/> for the first page, and <see cref="ShardPage.Next"/> for each later one.
     /// </summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Results")]

@@ -5,7 +5,10 @@ using ScenarioGrid.ModelChecking;
 namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>One partition of a model check's state space (<see cref="StatePartition"/>).</summary>
-/// <remarks>The grain's key consists of the id of the check and the number of the partition.</remarks>
+/// <remarks>
+/// The grain's key consists of the id of the exploration and the number of the partition. That id, which is the
+/// <c>check</c> argument of <see cref="Start"/>, is random and changes whenever the check restarts.
+/// </remarks>
 [Alias("ScenarioGrid.ICheckPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.ICheckPartitionGrain")]
 internal interface ICheckPartitionGrain : IGrainWithStringKey

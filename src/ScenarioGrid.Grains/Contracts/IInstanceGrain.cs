@@ -15,7 +15,14 @@ namespace ScenarioGrid.Grains.Contracts;
 [GrainInterfaceType("ScenarioGrid.IInstanceGrain")]
 internal interface IInstanceGrain : IGrainWithStringKey
 {
-    /// <summary>Checks the instance out. The fencing token must be higher than all previous tokens.</summary>
+    /// <summary>Checks the instance out, which gives the caller exclusive use of it until it is checked in.</summary>
+    /// <param name="fencingToken">
+    /// The number of this checkout, which must be higher than all previous ones. It is unrelated to the fencing token
+    /// of the lease.
+    /// </param>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="contentHash">Hash of the campaign's submission.</param>
+    /// <param name="instance">The index of the instance in the campaign's list of instances.</param>
     /// <exception cref="GridException">
     /// FENCED: the instance was already checked out with an equal or higher token.
     /// </exception>

@@ -5,10 +5,11 @@ namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
 /// <remarks>
-/// The grain's key consists of the campaign, the worker, the attempt, the lease's fencing token, the number of earlier
-/// placements and the number of the partition. The state exists only in the memory of one silo, so a reactivated grain
-/// throws <see cref="GridErrorCode.PartitionLost"/>. Only <see cref="GridErrorCode.ScenarioFault"/> indicates an error
-/// in the cell. All other errors are infrastructure failures.
+/// The grain's key consists of the scenario grain's key, the lease's fencing token, the number of times that the
+/// lease's partitions were assigned to silos before, and the number of the partition. The state exists only in the
+/// memory of one silo, so a reactivated grain throws <see cref="GridErrorCode.PartitionLost"/>. Only
+/// <see cref="GridErrorCode.ScenarioFault"/> indicates an error in the cell. All other errors are infrastructure
+/// failures.
 /// </remarks>
 [Alias("ScenarioGrid.IPartitionGrain")]
 [GrainInterfaceType("ScenarioGrid.IPartitionGrain")]
@@ -17,6 +18,13 @@ internal interface IPartitionGrain : IGrainWithStringKey
     /// <summary>
     /// Initialises the partition for one block of paths, using the settings of a cell in one stress case.
     /// </summary>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="contentHash">Hash of the campaign's submission.</param>
+    /// <param name="settings">The values of the decision variables, followed by those of the uncertainties.</param>
+    /// <param name="paths">Number of paths of the stress case, in all its blocks together.</param>
+    /// <param name="block">The index of the block.</param>
+    /// <param name="partition">The index of this partition.</param>
+    /// <param name="partitionCount">Number of partitions of the scenario.</param>
     [Alias("Start")]
     Task Start(
         string campaign, string contentHash, double[] settings, int paths, int block, int partition,

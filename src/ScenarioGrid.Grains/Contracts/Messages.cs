@@ -44,7 +44,10 @@ public sealed record ResultBatch([property: Id(0)] byte[][] Results, [property: 
 public sealed record WorkReport(
     [property: Id(0)] ResultBatch Finished, [property: Id(1)] long Cell, [property: Id(2)] bool IsDone);
 
-/// <summary>A snapshot of the state of an instance grain.</summary>
+/// <summary>
+/// A snapshot of the state of an instance grain. <c>Cell</c>, <c>Block</c> and <c>Tick</c> are the point that the run
+/// had reached at the last check-in, and <c>Bytes</c> is the memory that the instance uses.
+/// </summary>
 [GenerateSerializer]
 [Alias("ScenarioGrid.InstanceView")]
 [Immutable]

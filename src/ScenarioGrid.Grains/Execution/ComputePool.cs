@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
-/// The pool of compute threads, one per core. They run below normal priority so that the silo's scheduler stays
+/// The pool of compute threads, one per worker slot. They run below normal priority so that the silo's scheduler stays
 /// responsive.
 /// </summary>
 /// <remarks>

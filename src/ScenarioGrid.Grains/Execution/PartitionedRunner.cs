@@ -34,6 +34,7 @@ internal sealed class PartitionedRunner(
     private readonly HashSet<SiloAddress> _failedSilos = [];
     private Partition[] _partitions = [];
     private IReadOnlyList<LaneAddress> _boundary = [];
+    /// <summary>Number of times that partitions have been assigned to silos, which is part of their keys.</summary>
     private int _placements;
     private int _restarts;
     /// <summary>The cell in progress, or -1 if there is none.</summary>

@@ -34,7 +34,7 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
     public async Task<bool> IsPartitionedAsync(string campaign, string contentHash) =>
         (await FindAsync(campaign, contentHash)).IsPartitioned;
 
-    /// <summary>Creates the assessor for the results of a campaign.</summary>
+    /// <summary>Creates the assessor, which derives the verdict of a campaign from its results.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<RunAssessor> CreateAssessorAsync(CampaignRecord campaign)
     {

@@ -6,7 +6,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Hosting;
 
-/// <summary>A cell source that computes cells on a silo embedded in this process.</summary>
+/// <summary>The source of a local run's results, which computes cells on a silo embedded in this process.</summary>
 /// <param name="catalog">The available component kinds.</param>
 /// <param name="campaign">The id to give the campaign on the grid.</param>
 /// <param name="workers">Number of worker slots.</param>

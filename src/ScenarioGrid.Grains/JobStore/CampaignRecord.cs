@@ -36,7 +36,7 @@ public sealed record CampaignRecord(
     /// <summary>The reason for the cancellation, if the campaign was cancelled.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>SHA-256 of the canonical results in cell order, once completed.</summary>
+    /// <summary>SHA-256 of the results in cell order, without their error texts. Null until completed.</summary>
     public string? ResultHash { get; init; }
 
     /// <summary>The status that the last audit derived from the results.</summary>

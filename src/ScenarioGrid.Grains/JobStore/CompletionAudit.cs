@@ -13,7 +13,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// </remarks>
 /// <param name="campaigns">The stored campaigns.</param>
 /// <param name="store">The job store.</param>
-/// <param name="createAssessor">Creates the assessor for the results of a campaign.</param>
+/// <param name="createAssessor">Creates the object that derives a campaign's verdict from its results.</param>
 internal sealed class CompletionAudit(
     CampaignRepository campaigns, IJobStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor)
 {

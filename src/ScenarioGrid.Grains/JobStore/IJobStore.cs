@@ -3,8 +3,9 @@ using ScenarioGrid.Client.Contracts;
 namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>
-/// The job store: versioned records with compare-and-set, and small effects that are applied atomically with a write.
-/// It holds all state that must survive a crash, and no other state.
+/// The job store: versioned records with compare-and-set. A write can carry preconditions and further small writes,
+/// called effects (<see cref="StoreEffect"/>), which are applied atomically with it. The store holds all state that
+/// must survive a crash, and no other state.
 /// </summary>
 /// <remarks>
 /// An operation that returns has been applied durably. An operation that throws <see cref="StoreException"/> may or may

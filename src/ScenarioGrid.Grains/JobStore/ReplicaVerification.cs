@@ -95,7 +95,11 @@ internal sealed class ReplicaVerification
         _authors[index] = (byte)number;
     }
 
-    /// <summary>Compares another result of a cell with the stored one.</summary>
+    /// <summary>Compares another result of a cell with the stored one, and counts it as that silo's vote.</summary>
+    /// <param name="index">The cell's index in the shard.</param>
+    /// <param name="silo">The silo that computed the new result.</param>
+    /// <param name="stored">Hash of the stored result.</param>
+    /// <param name="hash">Hash of the new result.</param>
     /// <returns>True if the new result is confirmed and must replace the stored one.</returns>
     public bool Compare(int index, string silo, ulong stored, ulong hash)
     {

@@ -67,7 +67,11 @@ internal sealed class ShardEffects(string campaign, int shard, long nowMs)
         Log($"cell {result.Cell}: the stored result was wrong and is replaced");
     }
 
-    /// <summary>Records a result that differs from the stored one.</summary>
+    /// <summary>
+    /// Records a result that differs from the stored one. <paramref name="silo"/> computed the new result, whose hash
+    /// is <paramref name="other"/>. <paramref name="author"/>, if known, computed the stored result, whose hash is
+    /// <paramref name="stored"/>.
+    /// </summary>
     public void RecordConflict(CellResult result, string silo, string? author, ulong stored, ulong other)
     {
         _effects.Add(new StoreEffect.Append(StoreKeys.Conflicts(campaign), result.ToBytes(), MaxStoredConflicts));
@@ -92,7 +96,7 @@ internal sealed class ShardEffects(string campaign, int shard, long nowMs)
         }
     }
 
-    /// <summary>Removes the shard from the set of open shards if it is complete.</summary>
+    /// <summary>Removes a complete shard from the set of open shards, which are started but not complete.</summary>
     public void CloseIfComplete(ShardRecord record)
     {
         if (record.IsComplete)

@@ -90,7 +90,7 @@ internal sealed class ShardRepository(
 
     /// <summary>Stores the results of a lease. Each cell is stored at most once.</summary>
     /// <param name="token">The lease's fencing token, or 0 for results restored from an earlier run.</param>
-    /// <param name="batch">The canonical results.</param>
+    /// <param name="batch">The serialised results.</param>
     /// <param name="nowMs">The store's clock, or 0 to write nothing to the campaign's log.</param>
     /// <param name="silo">The silo that computed the results, or "" for results restored from an earlier run.</param>
     public Task<CommitSummary> CommitAsync(long token, ResultBatch batch, long nowMs = 0, string silo = "")

@@ -8,10 +8,13 @@ public static class StoreKeys
     /// <summary>Set of all campaigns.</summary>
     public const string Campaigns = "campaigns";
 
-    /// <summary>Set of active campaigns.</summary>
+    /// <summary>Set of active campaigns: those that are running or being audited.</summary>
     public const string Active = "active";
 
-    /// <summary>Identity of the last admission of a campaign, a retry or a model check.</summary>
+    /// <summary>
+    /// A value that changes whenever a campaign, a retry or a model check is admitted. It lets a submission detect that
+    /// other work was admitted after the limits were checked.
+    /// </summary>
     public const string Admission = "admission";
 
     /// <summary>Time at which the store last lost data. The key is absent if it never has.</summary>

@@ -76,7 +76,10 @@ public sealed class HeartbeatService(
         public static WorkerActivity Idle { get; } = new("", 0, 0, -1);
     }
 
-    /// <summary>The content of a heartbeat, which is stored as JSON.</summary>
+    /// <summary>
+    /// The content of a heartbeat, which is stored as JSON. The fields are those of <see cref="SiloSummary"/>, and
+    /// <c>WorkerBytes</c> is the memory that each worker may use.
+    /// </summary>
     public sealed record HeartbeatPayload(
         string Engine, long StartedMs, string State, long Cells, double PathTicksPerSecond, WorkerActivity[] Slots,
         string Host, long WorkerBytes = 0);

@@ -43,7 +43,7 @@ internal sealed class CheckPartition(ComputePool compute, CheckMemoryBudget budg
 
     /// <summary>
     /// Processes a batch of states. The batch size adapts to about one time slice, because campaigns share the same
-    /// threads.
+    /// threads. The action receives the partition and the number of states to process.
     /// </summary>
     public Task<T> RunSliceAsync<T>(Func<StatePartition, int, T> action) => RunAsync(partition =>
     {

@@ -80,7 +80,8 @@ internal sealed class CampaignWork(CampaignRecord record, IJobStore store)
     }
 
     /// <summary>
-    /// Records a lease request. Each consecutive request that found no work doubles the delay before the next one.
+    /// Records a lease request, and whether it obtained a lease (<paramref name="isTaken"/>). Each consecutive request
+    /// that found no work doubles the delay before the next one.
     /// </summary>
     public void RecordRequest(bool isTaken, TimeProvider time)
     {

@@ -19,6 +19,10 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
 
     private readonly Dictionary<string, long> _lastTokens = [];
     private readonly Dictionary<string, int> _deathsByCell = [];
+    /// <summary>
+    /// For each silo, the time of its latest heartbeat, and of the latest one that ended a silence long enough for the
+    /// silo to count as dead.
+    /// </summary>
     private readonly Dictionary<string, (long LastMs, long GapEndMs)> _heartbeats = [];
     private readonly Dictionary<string, SortedDictionary<int, (int Done, int Failed)>> _totalsByCampaign = [];
 
