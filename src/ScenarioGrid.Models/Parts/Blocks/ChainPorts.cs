@@ -8,6 +8,7 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// </code>
 /// <para>
 /// A standard bid is that of a typical user, averaged over bidders who follow the market and bidders with a fixed rule.
+/// On a sharded chain, the home app is the application whose fees and delays the chain reports.
 /// </para>
 /// </remarks>
 /// <param name="finality">Aggregation over time of the finality delay measure.</param>

@@ -93,6 +93,7 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
 /// lowest tip      = max(tipFloor, tipMedian * (b / b0) * exp(bidDeviation * N^-1(1 - gas used / gas demanded)))
 /// </code>
 /// <para>Protocol demand is scaled so that exactly the protocols' gas is demanded at the fee b.</para>
+/// <para>On a sharded chain, the home app is the application whose fees and delays the chain reports.</para>
 /// <para>Source: derived for this model.</para>
 /// </remarks>
 public sealed class GasMarket(GasMarketParameters p) : Part
@@ -163,7 +164,10 @@ public sealed class GasMarket(GasMarketParameters p) : Part
             : gas * (1 / (target * Slots)) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
     }
 
-    /// <summary>Returns the elasticity of the gas price with respect to protocol gas.</summary>
+    /// <summary>
+    /// Returns the elasticity of the gas price with respect to protocol gas, given the demand of protocols and that of
+    /// all other users, in the same unit.
+    /// </summary>
     public Vec FeeResponse(Vec protocols, Vec others) =>
         Vec.Where(protocols > 0, protocols / (protocols + others) * (1 / p.DemandElasticity));
 

@@ -112,7 +112,8 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
 /// <summary>
 /// Optimistic dispute game. A fraudulent claim is accepted unless watchers refute it within the challenge window.
-/// Griefers can also challenge honest claims.
+/// Griefers can also challenge honest claims. A claim is an assertion about the state of another chain, such as a
+/// rollup's state root, against which funds are paid out.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -259,7 +260,10 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         _griefProbability = -LaneMath.Expm1(-p.GriefRate * tick.Years);
     }
 
-    /// <summary>Returns the share of potential attackers who would make a fraudulent claim.</summary>
+    /// <summary>
+    /// Returns the share of potential attackers who would make a fraudulent claim, given the total value that can be
+    /// claimed and the cost of forging a proof.
+    /// </summary>
     public Vec AttackerShare(Vec total, Vec forgeryCost)
     {
         var expectedGain = EstimatedFraudProbability * p.ClaimShare * total;
@@ -403,6 +407,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
 
     /// <summary>
     /// Advances griefing challenges. Each one delays all withdrawals and loses its bond when it ends.
+    /// <paramref name="running"/> is the number of seconds of the tick during which dispute clocks run.
     /// </summary>
     public void StepGriefing(int i, Vec uniform, Vec running)
     {

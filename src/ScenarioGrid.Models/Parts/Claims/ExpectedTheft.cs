@@ -28,7 +28,7 @@ public sealed class ExpectedTheft : Part
 
     /// <summary>Computes the expected loss of one tick.</summary>
     /// <param name="i">The vector of paths.</param>
-    /// <param name="value">Value that is still at risk, in USD.</param>
+    /// <param name="value">Value that can still be stolen, in USD.</param>
     /// <param name="rate">Random attacks per year, each of which takes the whole value.</param>
     /// <param name="years">Length of the tick, in years.</param>
     /// <param name="stolen">Value that the path lost in this tick, in USD.</param>

@@ -190,7 +190,11 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, int i) => Valuation.SaleValue(venue, OraclePrice[i], i);
 
-    /// <summary>Transfers part of a cohort's positions to the takers on the venue.</summary>
+    /// <summary>
+    /// Transfers part of a cohort's positions to the takers on the venue. <paramref name="closed"/> is the signed size
+    /// transferred, <paramref name="quote"/> the amount that the takers pay for it (negative for shorts), and
+    /// <paramref name="fee"/> the amount deducted from the cohort's proceeds.
+    /// </summary>
     public void TransferToTakers(int row, Vec closed, Vec quote, Vec fee, int i)
     {
         var marketPrice = OrderMarketPrice[row, i];
@@ -263,6 +267,8 @@ public sealed class Accounts(int cohorts) : Part
 
     /// <summary>
     /// Closes bankrupt positions against profitable positions on the other side, at the mean bankruptcy price.
+    /// <paramref name="firstRow"/> is the first row of the bankrupt side, and <paramref name="bankruptSizes"/> holds
+    /// the unsigned number of tokens to close in each of its cohorts.
     /// </summary>
     public void Deleverage(int firstRow, ReadOnlySpan<Vec> bankruptSizes, int i)
     {

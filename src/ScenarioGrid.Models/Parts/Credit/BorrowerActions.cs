@@ -20,7 +20,9 @@ public enum BorrowerPolicy
 }
 
 /// <summary>The prices and limits that borrowers face in a tick, and their transactions in it.</summary>
-/// <remarks>Money is in units of debt.</remarks>
+/// <remarks>
+/// Money is in units of debt. One unit is the amount of the borrowed token that was worth one dollar at the start.
+/// </remarks>
 public struct BorrowerActions
 {
     /// <summary>Oracle price of the collateral, which decides the health of a position.</summary>

@@ -37,7 +37,10 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
         IdleCollateral[i] = Vec.Where(maxDebt > debt, 1 - debt / maxDebt);
     }
 
-    /// <summary>Publishes the gain from borrowing against a token that can be bought below the oracle price.</summary>
+    /// <summary>
+    /// Publishes <see cref="OraclePremiumRatio"/>. <paramref name="purchasePrice"/> is the lowest price at which the
+    /// token can be bought.
+    /// </summary>
     public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
     {
         var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);

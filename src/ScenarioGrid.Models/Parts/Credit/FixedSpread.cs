@@ -29,7 +29,9 @@ internal static class FixedSpread
     }
 
     /// <summary>
-    /// Returns a bonus factor that the equity of a position with the given collateral ratio can pay.
+    /// Returns a bonus factor that the equity of a position with the given collateral ratio can pay. The bonus is
+    /// <paramref name="slope"/> times the equity per unit of debt, and the factor is at most
+    /// <paramref name="bonusFactor"/>.
     /// </summary>
     public static Vec DynamicBonus(Vec ratio, double bonusFactor, double slope) =>
         Vec.Clamp(1 + slope * (ratio - 1), 1, bonusFactor);

@@ -11,7 +11,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </remarks>
 /// <param name="p">Parameters.</param>
 /// <param name="gatewayDelay">
-/// Slot and output, such as "gateway.delay", that give the delay of keepers' requests on their way to the chain.
+/// Slot and output, such as "gateway.delay", that give the delay of keepers' requests on their way to the chain. The
+/// gateway is the service, such as an RPC provider, through which they send these requests.
 /// </param>
 public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
 {

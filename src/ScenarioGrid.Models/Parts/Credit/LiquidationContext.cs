@@ -1,7 +1,8 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>
-/// Keepers' remaining capacity and running totals for the liquidations of one tick. Money is in units of debt.
+/// Keepers' remaining capacity and running totals for the liquidations of one tick. Money is in units of debt. One unit
+/// is the amount of the borrowed token that was worth one dollar at the start.
 /// </summary>
 public struct LiquidationContext
 {
@@ -43,7 +44,10 @@ public struct LiquidationContext
     /// <summary>Debt repaid by keepers.</summary>
     public Vec Repaid;
 
-    /// <summary>Debt taken over by other parties.</summary>
+    /// <summary>
+    /// Debt that was neither repaid by keepers nor written off, but taken over, for example by an auction, a stability
+    /// pool or other borrowers.
+    /// </summary>
     public Vec Absorbed;
 
     /// <summary>Debt written off.</summary>

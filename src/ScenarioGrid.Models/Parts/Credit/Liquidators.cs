@@ -35,6 +35,8 @@ public enum KeeperGasPolicy
 /// <para>
 /// A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself. Money is
 /// measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
+/// The gateway is the service, such as an RPC provider, through which keepers send their transactions. Under the
+/// chain's fixed bidding rule, a bid is a multiple of the usual gas price and does not follow the market.
 /// </para>
 /// </remarks>
 public sealed class Liquidators(Liquidators.Parameters p) : Part

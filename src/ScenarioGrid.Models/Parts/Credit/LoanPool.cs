@@ -177,6 +177,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
 
     /// <summary>
     /// Allocates a loss to the reserve, the insurance fund, the stake, minted tokens and depositors, in that order.
+    /// <paramref name="priceRatio"/> is the collateral price divided by its initial value.
     /// </summary>
     public void AllocateLoss(Vec loss, Vec debtUnitPrice, Vec priceRatio, int i)
     {

@@ -83,7 +83,8 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     public Vec DailyAllowance(int i) => HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) : Unlimited;
 
     /// <summary>
-    /// Returns the value that the bucket allows in the first <paramref name="time"/> seconds of the tick.
+    /// Returns the value that the bucket allows in the first <paramref name="time"/> seconds of a tick that lasts
+    /// <paramref name="seconds"/>.
     /// </summary>
     public Vec BucketAllowance(int i, Vec time, double seconds) =>
         HasBucket ? Tokens[i] - p.BucketRate * (seconds - time) : Unlimited;

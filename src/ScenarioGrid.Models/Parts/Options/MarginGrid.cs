@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>A scenario of a margin grid.</summary>
+/// <summary>
+/// A scenario of a margin grid: one hypothetical move of price and volatility, not the scenario of a campaign.
+/// </summary>
 /// <param name="Move">Relative price move.</param>
 /// <param name="Volatility">Direction of the volatility move: 1 up, 0 unchanged, -1 down.</param>
 /// <param name="Weight">Share of the loss that counts.</param>

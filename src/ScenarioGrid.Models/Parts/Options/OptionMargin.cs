@@ -2,7 +2,10 @@ using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Models.Parts.Options;
 
-/// <summary>Margin methodology of an options exchange.</summary>
+/// <summary>
+/// Margin methodology of an options exchange. A scenario here is one hypothetical move of price and volatility, and a
+/// grid is a set of such scenarios.
+/// </summary>
 public enum MarginModel
 {
     /// <summary>Each leg is margined separately, and options and perpetuals are held in separate accounts.</summary>
@@ -155,8 +158,8 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     public void Begin(OptionBook book) => _grid?.Begin(book);
 
     /// <summary>
-    /// Computes the initial and maintenance margin of each account at the book's marks, in position units times the
-    /// price.
+    /// Computes the initial and maintenance margin of each account at the book's marks. The results scale with the
+    /// position sizes, and are in dollars if the sizes are in tokens.
     /// </summary>
     /// <param name="book">The listed options.</param>
     /// <param name="i">Index of the vector of paths.</param>

@@ -19,7 +19,10 @@ public readonly record struct OracleStatus
     /// <summary>Paths on which the price is up to date. Only measures use this.</summary>
     public Mask IsFresh { get; init; }
 
-    /// <summary>Paths on which a guard of the oracle rejects the new price.</summary>
+    /// <summary>
+    /// Paths on which a guard rejects the new price. A guard is a safety check of the oracle itself, such as a limit on
+    /// the deviation from the spot price.
+    /// </summary>
     public Mask IsFrozen { get; init; }
 
     /// <summary>Paths on which a call to the oracle reverts, so that no contract can use it.</summary>

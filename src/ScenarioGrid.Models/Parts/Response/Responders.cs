@@ -31,7 +31,8 @@ public sealed record ResponderParameters : PartParameters
 /// </code>
 /// <para>
 /// Decisions are repeated while alarms continue. The working day starts at 8:00, and scenarios start at 0:00. A
-/// governance vote continues outside working hours.
+/// governance vote continues outside working hours. The guard is the component that owns this part, and its targets are
+/// the protocols that it protects.
 /// </para>
 /// </remarks>
 public sealed class Responders(ResponderParameters p) : Part

@@ -51,6 +51,10 @@ public sealed record AdmissionParameters : PartParameters
 /// The breaker opens (trips) if the share of failures exceeds breakerThreshold. After the pause it is half-open, and
 /// admits 10 % of the requests as probes.
 /// </para>
+/// <para>
+/// An attempt is a new request or a retry. A step is the tick, or the part of it that the queue simulation advances at
+/// a time.
+/// </para>
 /// <para>Source: Beyer et al., "Site Reliability Engineering" (2016), chapter 21.</para>
 /// </remarks>
 /// <param name="p">Parameters of admission control.</param>

@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Models.Parts.Services;
 
-/// <summary>The inputs that a system reads from the shared host in one of its slots.</summary>
+/// <summary>
+/// The inputs that a system reads from the shared host in one of its slots. A host is the infrastructure on which the
+/// system runs and from which it reads external data (see <see cref="Hosting"/>).
+/// </summary>
 /// <param name="slot">Name of the slot.</param>
 /// <param name="isUp">Value of <see cref="IsUp"/> if the slot is not set.</param>
 /// <param name="falseShare">Value of <see cref="FalseDataShare"/> if the slot is not set.</param>

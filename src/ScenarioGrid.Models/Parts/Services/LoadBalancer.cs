@@ -83,7 +83,10 @@ public sealed record LoadBalancerParameters : PartParameters
     [Bounds(0, 10)] public Quantity<Second> InterRegionRoundTrip { get; init; } = new(0.08);
 }
 
-/// <summary>A load balancer that selects the server for each request from the servers in rotation.</summary>
+/// <summary>
+/// A load balancer that selects the server for each request. It chooses among the servers that are "in rotation", which
+/// are those in use that health checks have not marked as down.
+/// </summary>
 /// <remarks>
 /// Source of the load bounds: Mirrokni, Thorup and Zadimoghaddam, "Consistent hashing with bounded loads" (2016), and
 /// the hash-balance-factor setting of HAProxy.

@@ -68,7 +68,10 @@ public sealed class MeanFieldQueues(
     /// </summary>
     public Lane<Number> Shares { get; } = Lane.State<Number>(0, Levels + 1);
 
-    /// <summary>Advances the queues by one tick.</summary>
+    /// <summary>
+    /// Advances the queues by one tick. <paramref name="up"/> is 1 where the servers can work and 0 elsewhere.
+    /// <paramref name="waiting"/> is the number of requests that are queued or in service, and is updated.
+    /// </summary>
     public void Simulate(in Tick tick, int i, Vec up, ref Vec waiting, ref ServiceFlow flow)
     {
         var seconds = tick.Seconds;
@@ -229,7 +232,10 @@ public sealed class MeanFieldQueues(
     }
 
     /// <summary>Integrates the shares over a tick with the midpoint method (second-order Runge-Kutta).</summary>
-    /// <returns>Share of the servers that are busy.</returns>
+    /// <returns>
+    /// Share of the servers that are busy. <paramref name="rejected"/> receives the share of arrivals that find their
+    /// queue full, or 0 if the queue limit exceeds 64.
+    /// </returns>
     private Vec Integrate(int i, double seconds, Vec load, Vec up, in MeanFieldPolicy policy, out Vec rejected)
     {
         var maxStep = 2.0 / (2 * policy.Power + 2);

@@ -5,6 +5,7 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// <summary>A request-by-request simulation of server queues.</summary>
 /// <remarks>
 /// <para>
+/// A tick is divided into equal steps, and an attempt is a new request or a retry.
 /// In each step, a Poisson number of attempts and a Poisson number of service phases occur in random order, which
 /// simulates the underlying Markov chain exactly. A phase is an exponentially distributed part of a service. A service
 /// consists of one of two possible numbers of phases, which can match any coefficient of variation. The latency of an

@@ -96,7 +96,8 @@ public sealed class RetryQueue(RetryParameters p) : Part
     }
 
     /// <summary>
-    /// Removes the retries that are due in a step, and writes their numbers to <paramref name="due"/>.
+    /// Removes the retries that are due in a step, and writes their count for each retry number to
+    /// <paramref name="due"/>. <paramref name="isExact"/> is true for the request-by-request simulation.
     /// </summary>
     /// <remarks>
     /// The request-by-request simulation draws the number whose backoff ends, up to <paramref name="room"/>. The

@@ -27,7 +27,7 @@ public struct ServiceFlow
     /// <summary>Number of attempts that were rejected.</summary>
     public Vec Rejected;
 
-    /// <summary>Number of attempts that were lost.</summary>
+    /// <summary>Number of attempts that were lost at a failed server.</summary>
     public Vec Lost;
 
     /// <summary>Number of attempts that timed out. An attempt can count as both late and served.</summary>
@@ -36,7 +36,7 @@ public struct ServiceFlow
     /// <summary>Number of attempts that failed for any reason.</summary>
     public Vec Failed;
 
-    /// <summary>Number of all critical attempts.</summary>
+    /// <summary>Number of all critical attempts, such as liquidations and oracle updates.</summary>
     public Vec CriticalAttempts;
 
     /// <summary>Number of critical attempts that were rejected or lost.</summary>
@@ -51,7 +51,7 @@ public struct ServiceFlow
     /// <summary>Number of attempts that used a rate-limit token.</summary>
     public Vec Tokens;
 
-    /// <summary>Number of working servers.</summary>
+    /// <summary>Number of working servers. The request-by-request simulation weights each by its speed.</summary>
     public Vec Capacity;
 
     /// <summary>Share of the working servers that are busy.</summary>
@@ -60,7 +60,7 @@ public struct ServiceFlow
     /// <summary>Imbalance of the servers' queue lengths. See <see cref="ComputeHerdIndex"/>.</summary>
     public Vec HerdIndex;
 
-    /// <summary>Imbalance of the servers' loads.</summary>
+    /// <summary>Load of the busiest server divided by the mean load. 1 means an even load.</summary>
     public Vec LoadImbalance;
 
     /// <summary>Latency moments of all answered attempts.</summary>

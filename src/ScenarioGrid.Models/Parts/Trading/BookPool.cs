@@ -5,7 +5,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>
 /// The working state of a hybrid venue's pool during a tick: its real reserves, and the virtual reserves that
 /// concentrated liquidity adds. The pool either trades along its curve or posts discrete orders, which rest until it
-/// refreshes them.
+/// refreshes them. A hybrid venue is an order book combined with a pool, and a parameter named <c>fair</c> is the
+/// market price.
 /// </summary>
 public struct BookPool
 {

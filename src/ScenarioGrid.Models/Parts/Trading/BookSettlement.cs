@@ -27,7 +27,7 @@ public sealed class BookSettlement(BookParameters p) : Part
     public void Begin(in Tick tick) =>
         _decay = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
 
-    /// <summary>Returns the probability that this tick's matches fail to settle.</summary>
+    /// <summary>Returns the probability that this tick's matches fail to settle, given the annual volatility.</summary>
     public Vec FailureProbability(Vec sigma)
     {
         if (_sqrtLatency == 0)

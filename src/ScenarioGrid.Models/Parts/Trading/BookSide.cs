@@ -38,7 +38,8 @@ public readonly struct Bid : IBookSide
 /// base of a shape within the distance d = N * min(d / R, 1)^depthPower - E
 /// </code>
 /// <para>
-/// A change in D applies to N immediately. While the sequencer is down, all of N counts as consumed.
+/// A change in D applies to N immediately. While the sequencer is down, all of N counts as consumed. A parameter named
+/// <c>fair</c> is the market price.
 /// </para>
 /// <para>Source: Obizhaeva and Wang (2013) for resilience.</para>
 /// </remarks>

@@ -63,7 +63,10 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
         _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 
-    /// <summary>Checks the price at the end of a tick, and starts or counts down a halt.</summary>
+    /// <summary>
+    /// Checks the spot price <paramref name="price"/> at the end of a tick, and starts or counts down a halt. During a
+    /// halt, the reference prices are reset to the market price <paramref name="market"/>.
+    /// </summary>
     public void Observe(in Tick tick, int i, Vec price, Vec market, Mask isUp)
     {
         if (p.BreakerThreshold.IsNone)

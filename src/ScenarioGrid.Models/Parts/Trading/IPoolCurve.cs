@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>The bonding curve of a pool, with its working state for one vector of paths during a tick.</summary>
 /// <remarks>
 /// A trade of size 0 must leave a path bit-for-bit unchanged, so that the work can be skipped when no path trades.
-/// Callers keep trades on a bounded curve within its limits.
+/// Callers keep trades on a bounded curve within its limits. The fair price is the price on the external market.
 /// </remarks>
 public interface IPoolCurve
 {

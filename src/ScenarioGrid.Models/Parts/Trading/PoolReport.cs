@@ -21,7 +21,8 @@ public sealed class PoolReport : Part
 
     /// <summary>
     /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
-    /// any trades.
+    /// any trades. <paramref name="feesPaid"/> is the value of the fees that were paid out to the providers instead of
+    /// being added to the reserves.
     /// </summary>
     public void Publish(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
     {

@@ -48,7 +48,10 @@ internal sealed class QuoteGrid
     /// <summary>Best price, divided by the price of each level.</summary>
     internal double[] Inverse { get; }
 
-    /// <summary>Returns the distance of a level from the best level, as a share of the best price.</summary>
+    /// <summary>
+    /// Returns the distance of a level from the best level, as a share of the best price. <paramref name="tick"/> is
+    /// the first price step (tickSize), not a time step.
+    /// </summary>
     public static double Distance(double tick, double growth, int level) => growth > 1e-6
         ? tick * LaneMath.Expm1(level * LaneMath.Log1p(growth)) / growth
         : tick * level;

@@ -54,7 +54,7 @@ public sealed record SpotManipulationParameters : PartParameters
 
 /// <summary>
 /// Spot price manipulation: an attacker holds a venue's price away from the fair price for several blocks and then
-/// unwinds the position.
+/// unwinds the position. The fair price, which the methods receive as <c>price</c>, is the price without manipulation.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -152,7 +152,10 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>Returns the value of the funds available for the push.</summary>
     public Vec AvailableFunds(int i, Vec price) => isUpward ? Trader.Cash[i] : Trader.Inventory[i] * price;
 
-    /// <summary>Pays the financing cost of the capital in use and returns that cost for this tick.</summary>
+    /// <summary>
+    /// Pays the financing cost of the capital in use and returns that cost for this tick. Capital counts as in use only
+    /// on the paths <paramref name="attempted"/>.
+    /// </summary>
     public Vec Close(in Tick tick, int i, Vec price, Mask attempted)
     {
         var capital = isUpward ? Vec.Max(p.Budget - Trader.Cash[i], 0) : TokenShortfall(i) * price;
@@ -172,7 +175,11 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         return Vec.Max(Vec.Select(produced > 0, produced, tick.Seconds / BlockSeconds), 1);
     }
 
-    /// <summary>Returns the expected cost of the whole attack and the capital that it ties up.</summary>
+    /// <summary>
+    /// Returns the expected cost of the whole attack and the capital that it ties up. The attack holds the spot price
+    /// at <paramref name="spotMultiple"/> times the fair price for <paramref name="blocks"/> blocks, and finances its
+    /// capital for <paramref name="years"/>.
+    /// </summary>
     public (Vec Cost, Vec Capital) EstimateCost(
         int i, Vec price, Vec spotMultiple, Vec blocks, in VenueDepth venue, double years)
     {

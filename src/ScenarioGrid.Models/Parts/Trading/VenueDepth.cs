@@ -7,7 +7,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>
 /// The amounts needed to move a venue's spot price against arbitrageurs, for one vector of paths. For a
 /// constant-product pool, they are computed from the reserves. Any other venue publishes depth ladders, which list the
-/// input that moves its price by each of a fixed set of distances.
+/// input that moves its price by each of a fixed set of distances. The fair price, which the public methods receive as
+/// <c>price</c>, is the price without manipulation.
 /// </summary>
 public readonly ref struct VenueDepth
 {
