@@ -112,8 +112,8 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 
 /// <summary>
 /// Optimistic dispute game. A fraudulent claim is accepted unless watchers refute it within the challenge window.
-/// Griefers can also challenge honest claims. A claim is an assertion about the state of another chain, such as a
-/// rollup's state root, against which funds are paid out.
+/// Griefers can also challenge honest claims. A claim is an assertion that a contract cannot check by itself, such as a
+/// rollup's state root, a bridge message or an oracle's answer.
 /// </summary>
 /// <remarks>
 /// <para>
