@@ -4,8 +4,8 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>
-/// Warns if moving one numeric parameter of the recommendation by one level makes a limit fail. It reports the move
-/// with the largest violation.
+/// Warns if moving one numeric parameter of the recommendation to the next value in the sweep makes a limit fail. It
+/// reports the move with the largest violation.
 /// </summary>
 internal sealed class AdjacentFailureRule : IFindingRule
 {

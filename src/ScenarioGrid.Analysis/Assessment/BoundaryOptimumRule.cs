@@ -42,7 +42,10 @@ internal sealed class BoundaryOptimumRule : IFindingRule
         return value == highest && value < parameter.High ? FindingCode.OptimumAtHighestValue : null;
     }
 
-    /// <summary>Returns true if the last step towards the boundary gained something that can improve further.</summary>
+    /// <summary>
+    /// Returns true if the last step towards the boundary passed more stress cases or improved an objective, and a
+    /// further step could do so again: some stress case is not passed yet, or the objective is not at its bound.
+    /// </summary>
     private static bool IsStillImproving(Campaign campaign, Recommendation recommendation, Axis axis)
     {
         var cell = recommendation.Cell;

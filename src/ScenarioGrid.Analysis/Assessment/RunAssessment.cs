@@ -16,6 +16,6 @@ public sealed record RunAssessment(
 /// <param name="Done">Cells with a result, including those whose result is an error.</param>
 /// <param name="Errors">Cells that could not be computed.</param>
 /// <param name="Passing">Cells that meet every limit; all computed cells if there are no limits.</param>
-/// <param name="Undecided">Cells that neither meet every limit nor clearly exceed one.</param>
+/// <param name="Undecided">Cells that neither pass every limit nor fail one at 95 % confidence.</param>
 /// <param name="Disputed">Cells on which silos disagree.</param>
 public sealed record CellCounts(long Total, long Done, long Errors, long Passing, long Undecided, long Disputed);

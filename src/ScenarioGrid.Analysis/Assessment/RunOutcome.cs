@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The results of a run and their analysis, from which every report is written.</summary>
-/// <param name="Campaign">The resolved campaign.</param>
+/// <param name="Campaign">The validated campaign, with any overrides applied.</param>
 /// <param name="Grid">Its cells.</param>
 /// <param name="Results">The results, in cell order.</param>
 /// <param name="Frontier">The frontier, recommendation and sensitivities.</param>
@@ -44,6 +44,6 @@ public sealed record RunOutcome(
 /// <param name="Run">The ID of the run.</param>
 /// <param name="Engine">The engine version.</param>
 /// <param name="InputHash">SHA-256 of the campaign text.</param>
-/// <param name="ResultHash">SHA-256 of the canonical results in cell order.</param>
+/// <param name="ResultHash">The result hash (see <see cref="CellResult.Hash"/>).</param>
 /// <param name="Machine">A description of the machine, for information only.</param>
 public sealed record Provenance(string Run, string Engine, string InputHash, string ResultHash, string Machine);

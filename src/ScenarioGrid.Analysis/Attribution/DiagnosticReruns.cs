@@ -7,8 +7,8 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Analysis.Attribution;
 
 /// <summary>
-/// Simulates the reported cells again to obtain their time series, feedback attribution, cost breakdown and service
-/// level.
+/// Simulates the reported cells again to obtain their time series, the effect of their liquidation feedback loops
+/// (<see cref="FeedbackAttribution"/>), their cost breakdown and their service level (<see cref="ServiceCurve"/>).
 /// </summary>
 public static class DiagnosticReruns
 {
@@ -17,7 +17,7 @@ public static class DiagnosticReruns
 
     /// <summary>
     /// Selects the cells for feedback attribution. In order of priority, they are the recommended cell, the current
-    /// configuration, the first runner-up and the neighbours.
+    /// configuration, the first runner-up and the cells next to the recommended one in the sweep.
     /// </summary>
     public static IReadOnlyList<long> SelectFeedbackCells(Campaign campaign, Frontier frontier)
     {

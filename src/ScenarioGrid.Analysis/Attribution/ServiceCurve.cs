@@ -14,10 +14,17 @@ namespace ScenarioGrid.Analysis.Attribution;
 public sealed record ServiceLoss(double LowestLevel, double DegradedSeconds, double RecoverySeconds);
 
 /// <summary>The service level of the whole system over time, in one configuration.</summary>
+/// <remarks>
+/// A service level says how well a system works, from 0 (not at all) to 1 (fully). A monitor, which is an instance of
+/// the kind <c>service-level</c>, derives it from values such as the availability, solvency and liquidity of the
+/// instances that it watches.
+/// </remarks>
 /// <param name="Series">The quantiles of the service level over time.</param>
 /// <param name="FullService">The level from which service counts as full, from 0 to 1.</param>
 /// <param name="Median">The loss of service at the median.</param>
-/// <param name="Tail">The loss of service at the 95th percentile.</param>
+/// <param name="Tail">
+/// The loss of service in a bad case: the 5th percentile of the lowest level, and the 95th percentiles of the times.
+/// </param>
 /// <param name="WeakestInstance">The instance with the lowest mean level, or null if service is always full.</param>
 public sealed record ServiceCurve(
     CellSeries Series, double FullService, ServiceLoss Median, ServiceLoss Tail, string? WeakestInstance)

@@ -29,8 +29,8 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
         Between(cell.Objectives[index], cell.Residuals, other.Objectives[index], other.Residuals, objectives, index);
 
     /// <summary>
-    /// Computes the paired difference of an objective's mean over all cases. If the cells were evaluated in different
-    /// numbers of stress cases, it uses the base case instead.
+    /// Computes the paired difference of an objective's mean over the base case and the user-defined stress cases. If
+    /// the cells were evaluated in different numbers of stress cases, it uses the base case instead.
     /// </summary>
     public static Difference ComputeForMeans(
         EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index) =>
@@ -55,6 +55,8 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
     }
 
     /// <summary>Returns half of the indifference margin, so that it can be added to a standard error.</summary>
+    /// <param name="value">The value of the estimate.</param>
+    /// <param name="highest">The upper bound of the measure.</param>
     public static double GetHalfMargin(double value, double highest) => double.IsFinite(value)
         ? IndifferenceShare / BatchResiduals.CriticalValue * Math.Min(Math.Abs(value), Math.Abs(highest - value))
         : 0;

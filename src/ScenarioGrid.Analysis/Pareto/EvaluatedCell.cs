@@ -68,7 +68,9 @@ public sealed record EvaluatedCell(
         }
     }
 
-    /// <summary>Smallest headroom of any limit in any case, relative to the limit's magnitude.</summary>
+    /// <summary>
+    /// The smallest <see cref="LimitVerdict.Margin"/> of any limit in the base case or a stress case.
+    /// </summary>
     public double Margin => Limits.Concat(StressCases.SelectMany(result => result.Limits))
         .Select(limit => limit.Margin)
         .DefaultIfEmpty()

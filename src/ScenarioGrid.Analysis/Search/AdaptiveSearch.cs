@@ -20,6 +20,10 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// </summary>
 /// <remarks>
 /// <para>
+/// The grid is a sweep of all combinations of levels, which are the values to try for each parameter. To screen a cell
+/// is to run it with a fraction of the paths.
+/// </para>
+/// <para>
 /// The search first screens a few levels of every parameter with few paths. It then screens the neighbours of promising
 /// cells, with a shrinking step size, until there are no new neighbours. Finally it runs the promising cells and all
 /// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
@@ -58,7 +62,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <summary>Maximum number of such nearly equal cells. The closest are taken first.</summary>
     private const int MaxNearCells = 100;
 
-    /// <summary>Side of a box that is represented by one frontier cell, as a share of an objective's range.</summary>
+    /// <summary>The side of a box in <see cref="ThinFrontier"/>, as a share of an objective's range.</summary>
     private const double BoxSize = 0.07;
 
     private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);

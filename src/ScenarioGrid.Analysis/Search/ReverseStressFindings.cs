@@ -2,7 +2,10 @@ using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Analysis.Search;
 
-/// <summary>A reserve that a stress has largely used up.</summary>
+/// <summary>
+/// A reserve that a stress has largely used up. A reserve is a measure whose port is marked with <c>[Reserve]</c>,
+/// because it is a stock that is drawn down under stress.
+/// </summary>
 /// <param name="Measure">The index of the measure of the reserve.</param>
 /// <param name="RemainingShare">The mean of the reserve under stress, divided by its mean in the base case.</param>
 public sealed record DepletedReserve(int Measure, double RemainingShare);

@@ -11,8 +11,9 @@ public sealed record ReverseStressResult
     public required Campaign Campaign { get; init; }
 
     /// <summary>
-    /// The campaign of a round of the test. It has the same limits and no objectives. The estimates of every
-    /// <see cref="StressEvaluation"/> are ordered by its measures and statistics.
+    /// The campaign that was generated for the last round, which is one batch of stress cases. It has the same limits
+    /// and no objectives. The estimates of every <see cref="StressEvaluation"/> are ordered by its measures and
+    /// statistics.
     /// </summary>
     public required Campaign RoundCampaign { get; init; }
 

@@ -9,7 +9,8 @@ public delegate Task<IReadOnlyList<StressEvaluation>> StressCaseRun(IReadOnlyLis
 
 /// <summary>The result of a configuration in one stress case of a reverse stress test.</summary>
 /// <param name="Severities">
-/// The severity in each stress direction. A value of 1 is the severity declared in the campaign.
+/// The severity in each <see cref="StressDirection"/>, as a multiple of its steps: 0 is the base case, and 1 is the
+/// stress case that defines the direction. This is not the <c>severity</c> of an entry of the stress schedule.
 /// </param>
 /// <param name="Result">The estimates of all measures, or an error if the case could not be run.</param>
 /// <param name="Limits">The verdict of each limit.</param>
@@ -24,8 +25,10 @@ public sealed record StressEvaluation(double[] Severities, CellResult Result, IR
 
 /// <summary>The mildest stress case along a direction in which a configuration violates a limit.</summary>
 /// <param name="Evaluation">The stress case and its result.</param>
-/// <param name="LastPassDistance">The largest smaller distance up to which every limit passes at 95 %
-/// confidence.</param>
+/// <param name="LastPassDistance">
+/// The largest distance tried before this point up to which every limit passes at 95 % confidence, or 0 if there is
+/// none.
+/// </param>
 /// <param name="FirstFailureDistance">
 /// The first distance, at or beyond this point, at which a limit fails at 95 % confidence. It is infinite if none was
 /// found.
@@ -67,7 +70,9 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
 
     private static readonly double[] ScanDistances = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];
 
-    /// <summary>Largest severity that is tried, as a multiple of the declared severity.</summary>
+    /// <summary>
+    /// Largest distance from the base case that is tried (see <see cref="StressEvaluation.Distance"/>).
+    /// </summary>
     public static double MaxDistance => ScanDistances[^1];
 
     /// <summary>Evaluates the configuration in the base case.</summary>

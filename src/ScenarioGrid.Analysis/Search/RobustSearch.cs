@@ -17,7 +17,8 @@ public sealed record RobustSearchResult(
 /// <summary>An <see cref="AdaptiveSearch"/> whose recommendation must survive a reverse stress test.</summary>
 /// <remarks>
 /// If the recommended configuration fails under a combination of stresses that all lie within the declared ranges, that
-/// combination is added as a stress case and the search restarts.
+/// combination is added as a stress case and the search restarts, at most three times. This applies only to campaigns
+/// that have a combined worst case (see <see cref="StressCase.Settings"/>).
 /// </remarks>
 public static class RobustSearch
 {

@@ -3,13 +3,13 @@ namespace ScenarioGrid.Analysis.Search;
 /// <summary>The phase of a search to which a round of evaluations belongs.</summary>
 public enum SearchPhase
 {
-    /// <summary>Every cell of a grid that is small enough to evaluate completely.</summary>
+    /// <summary>Every cell of a sweep that is small enough to evaluate completely.</summary>
     WholeGrid,
 
-    /// <summary>A coarse sample of the grid.</summary>
+    /// <summary>The cells that combine a few evenly spaced values of each swept parameter.</summary>
     CoarseDesign,
 
-    /// <summary>The neighbours of the best cells found by screening.</summary>
+    /// <summary>The neighbours of the best cells found by screening, which runs cells with few paths.</summary>
     PromisingNeighbours,
 
     /// <summary>The frontier and the best cells, with the full number of paths.</summary>

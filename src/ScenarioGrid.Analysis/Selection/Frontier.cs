@@ -22,7 +22,9 @@ namespace ScenarioGrid.Analysis.Selection;
 /// The sensitivity of each objective to the swept parameters. An entry is null if it cannot be computed, for example
 /// because a value is not finite.
 /// </param>
-/// <param name="Failed">Cells that failed, with the reason.</param>
+/// <param name="Failed">
+/// The cells that could not be computed, each with its error. Cells that fail a limit are in <see cref="Cells"/>.
+/// </param>
 public sealed record Frontier(
     IReadOnlyList<Objective> Objectives, IReadOnlyList<EvaluatedCell> Cells, IReadOnlyList<bool> IsOnFrontier,
     IReadOnlyList<double> MembershipProbability, Recommendation? Recommendation,

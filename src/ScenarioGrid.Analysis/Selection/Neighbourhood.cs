@@ -3,7 +3,8 @@ using ScenarioGrid.Analysis.Pareto;
 namespace ScenarioGrid.Analysis.Selection;
 
 /// <summary>
-/// An index of adjacent cells in a sweep. Two cells are adjacent if they differ by one level of one parameter.
+/// An index of adjacent cells in a sweep. Two cells are adjacent if they differ in only one parameter, and no cell lies
+/// between them along it.
 /// </summary>
 public sealed class Neighbourhood
 {

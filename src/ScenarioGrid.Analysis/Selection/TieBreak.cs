@@ -16,7 +16,10 @@ public enum TieBreakCriterion
     PassingNeighbours,
 }
 
-/// <summary>The reason why a nearly equal cell was preferred to the best balanced one.</summary>
+/// <summary>
+/// The reason why a nearly equal cell was preferred to the best balanced one, which is the cell that the
+/// <see cref="ChoiceRule"/> ranked first.
+/// </summary>
 /// <param name="BestBalancedCell">The number of the best balanced cell.</param>
 /// <param name="Criterion">The criterion that decided.</param>
 public sealed record TieBreak(long BestBalancedCell, TieBreakCriterion Criterion);

@@ -29,7 +29,7 @@ internal static class TieBreaker
     /// Returns the preferred cell and the reason for preferring it. The reason is null if the best balanced cell is
     /// kept.
     /// </summary>
-    /// <param name="best">The best balanced cell.</param>
+    /// <param name="best">The best balanced cell, which the <see cref="ChoiceRule"/> ranked first.</param>
     /// <param name="cells">All eligible cells, including the best balanced one.</param>
     /// <param name="objectives">The objectives.</param>
     /// <param name="current">The settings of the current configuration, or null if there is none.</param>

@@ -10,7 +10,10 @@ namespace ScenarioGrid.Analysis.Sensitivity;
 /// <param name="TotalShare">
 /// The total-effect index, which includes all interactions. It is NaN for a binned estimate.
 /// </param>
-/// <param name="Levels">Mean objective per level (or per bin, at the mean setting of the bin), ascending.</param>
+/// <param name="Levels">
+/// The mean objective at each swept value of the parameter, in ascending order of that value. For a binned estimate,
+/// there is one entry per bin, at the mean setting of the bin.
+/// </param>
 public sealed record AxisEffect(
     string Parameter, double Share, double TotalShare, IReadOnlyList<(double Setting, double Mean)> Levels)
 {
@@ -38,7 +41,7 @@ public sealed record Interaction(string First, string Second, double Share);
 /// <para>
 /// For a sampled design (Sobol, Latin hypercube), the values of each parameter are divided into bins of equal count.
 /// The first-order index is estimated from the bin means and corrected for within-bin variance (omega squared). Pair
-/// and total indices are not estimated. A grid with failed cells is treated in the same way, with one bin per level.
+/// and total indices are not estimated. A grid with missing cells is treated in the same way, with one bin per value.
 /// <see cref="IsExact"/> indicates which method was used. Sources: Sobol (1993); Saltelli et al., "Global Sensitivity
 /// Analysis: The Primer" (2008), 1.2 and 4.
 /// </para>

@@ -55,7 +55,9 @@ public sealed record Campaign
     /// <summary>The library crises in the stress schedule. Each expands into shocks and attacks.</summary>
     public IReadOnlyList<CrisisSpec> Crises { get; init; } = [];
 
-    /// <summary>Correlations between the risk factors of markets. Unlisted pairs are uncorrelated.</summary>
+    /// <summary>
+    /// Correlations between the random draws that drive markets' prices. Unlisted pairs are uncorrelated.
+    /// </summary>
     public IReadOnlyList<CorrelationSpec> Correlations { get; init; } = [];
 
     public required Sweep Sweep { get; init; }
@@ -190,7 +192,9 @@ public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values,
 /// <param name="Time">The onset, severity and time scale.</param>
 public sealed record CrisisSpec(string Name, string Crisis, StressTime Time);
 
-/// <summary>Correlation of the factors of two markets.</summary>
+/// <summary>
+/// The correlation between the random draws that drive two markets, which are given by instance name.
+/// </summary>
 public sealed record CorrelationSpec(string First, string Second, double Value);
 
 /// <summary>A parameter that contributes to a sum, multiplied by a price.</summary>
@@ -200,6 +204,10 @@ public sealed record CorrelationSpec(string First, string Second, double Value);
 public readonly record struct PricedParameter(int Instance, int Parameter, double Price);
 
 /// <summary>An objective: one statistic of one measure, to be minimised or maximised.</summary>
+/// <param name="Axis">The objective's key in the campaign file, such as "robustness". It is not a sweep axis.</param>
+/// <param name="Measure">The index of the measure in <see cref="Campaign.Measures"/>.</param>
+/// <param name="Statistic">The name of the statistic, such as "es99".</param>
+/// <param name="Maximise">True if higher values are better.</param>
 public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, bool Maximise)
 {
     /// <summary>Formats the objective as in a campaign file, such as "minimise vaults.badDebt.es99".</summary>

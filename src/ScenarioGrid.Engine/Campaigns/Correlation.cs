@@ -5,7 +5,7 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <summary>Helpers for the correlation matrix of named markets.</summary>
 public static class Correlation
 {
-    /// <summary>Builds the correlation matrix of the named factors. Unlisted pairs are uncorrelated.</summary>
+    /// <summary>Builds the correlation matrix of the named markets. Unlisted pairs are uncorrelated.</summary>
     public static double[][] BuildMatrix(IReadOnlyList<string> names, IEnumerable<CorrelationSpec> pairs)
     {
         var indexByName = names.Index().ToDictionary(p => p.Item, p => p.Index, StringComparer.Ordinal);
@@ -22,7 +22,7 @@ public static class Correlation
     }
 
     /// <summary>Describes why a matrix is invalid, listing the conflicting pairs with the worst first.</summary>
-    /// <param name="names">Names of the factors.</param>
+    /// <param name="names">Names of the markets.</param>
     /// <param name="matrix">Their correlation matrix, which is not positive semidefinite.</param>
     public static string DescribeInvalidMatrix(IReadOnlyList<string> names, double[][] matrix)
     {

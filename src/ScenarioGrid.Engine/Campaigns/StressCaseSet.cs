@@ -25,7 +25,10 @@ public sealed record StressCaseSet(
 {
     private const int MinPaths = 64;
 
-    /// <summary>Number of paths that must be simulated together.</summary>
+    /// <summary>
+    /// The number of paths that importance splitting resamples together, or 1 without it. The number of paths in a
+    /// stress case is a multiple of it.
+    /// </summary>
     public int GroupSize { get; init; } = 1;
 
     /// <summary>The empty set, for a campaign that has only a base case.</summary>

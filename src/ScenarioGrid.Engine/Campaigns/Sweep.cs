@@ -20,6 +20,9 @@ public enum Design
 }
 
 /// <summary>The configurations of a campaign: the axes, their sampling design and extra cells for presets.</summary>
+/// <param name="Axes">The settings that vary between configurations.</param>
+/// <param name="Design">The way in which the values of the axes are combined.</param>
+/// <param name="Points">The number of configurations in a sampled design. A full grid ignores it.</param>
 public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 {
     /// <summary>A sweep without axes, which has one cell.</summary>

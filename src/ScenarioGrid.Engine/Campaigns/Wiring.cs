@@ -80,7 +80,8 @@ public sealed class Wiring
     public IReadOnlyList<InboxWires> Inboxes { get; }
 
     /// <summary>
-    /// The lanes without a fixed number of rows, each paired with the lane that determines that number.
+    /// The lanes without a fixed number of rows (values per path), each paired with the lane that determines that
+    /// number. They are unrelated to tables of input data.
     /// </summary>
     public IReadOnlyList<(LaneAddress Lane, LaneAddress Like)> Tables { get; }
 

@@ -10,6 +10,10 @@ namespace ScenarioGrid.Engine.Loading;
 /// Each instance must be compatible with its slot and with the instances in other slots. It must also have the ports
 /// and parameters that references to the slot use.
 /// </remarks>
+/// <param name="system">The scenario as it was read.</param>
+/// <param name="measures">All measures of the campaign.</param>
+/// <param name="criteria">The measures that objectives and limits use.</param>
+/// <param name="catalog">The component kinds.</param>
 internal sealed class SlotChecks(
     BoundScenario system, IReadOnlyList<MeasureSpec> measures, IReadOnlyList<MeasureSpec> criteria,
     ComponentCatalog catalog)

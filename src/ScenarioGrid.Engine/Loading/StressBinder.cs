@@ -7,6 +7,15 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The binder of the stress schedule: shocks, attacks, crises and their timing dependencies.</summary>
+/// <param name="catalog">The kinds of shocks and attacks.</param>
+/// <param name="keys">The reader of keys.</param>
+/// <param name="values">The reader of timing fields.</param>
+/// <param name="kinds">The reader of kinds, parameters and slots.</param>
+/// <param name="instances">The instances of the scenario. Attacks are appended to this list.</param>
+/// <param name="locations">The node that declares each instance, by name. Attacks are added.</param>
+/// <param name="unbound">
+/// Has a key for each instance that could not be read. References to those are not reported.
+/// </param>
 internal sealed class StressBinder(
     ComponentCatalog catalog, KeyReader keys, ValueReader values, KindReader kinds, List<InstanceSpec> instances,
     Dictionary<string, SpecMap> locations, IReadOnlyDictionary<string, string> unbound)

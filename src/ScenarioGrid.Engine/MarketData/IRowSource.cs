@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Engine.MarketData;
 
-/// <summary>One row of a file.</summary>
+/// <summary>
+/// One row of a price file. Its cells are its fields, as in a spreadsheet, not the cells of a campaign.
+/// </summary>
 /// <param name="Number">The line or row number for messages.</param>
 /// <param name="Count">The number of cells.</param>
 /// <param name="Cell">A function from a column's index to the cell's text.</param>

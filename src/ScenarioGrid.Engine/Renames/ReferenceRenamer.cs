@@ -11,7 +11,10 @@ public sealed record RenamedReference(string Text, Rename Rename);
 
 /// <summary>The translator of dotted names, such as <c>vaults.badDebtMarked.p99</c>, to current names.</summary>
 /// <param name="findKind">Returns the kind of an instance, a slot reference or a shock, or null.</param>
-/// <param name="hasTotalCost">True if the old name of the total cost refers to the total cost.</param>
+/// <param name="hasTotalCost">
+/// True if the campaign has a cost breakdown, and none of its own sums has the old name of <c>totalCost</c>. Only then
+/// is that name translated.
+/// </param>
 public sealed class ReferenceRenamer(Func<string, ComponentKind?> findKind, bool hasTotalCost)
 {
     /// <summary>Creates the translator for the names of a bound campaign.</summary>

@@ -3,12 +3,15 @@ using System.Collections.Frozen;
 namespace ScenarioGrid.Engine.Renames;
 
 /// <summary>The table of all old names that are still accepted. It is read from an embedded data file.</summary>
+/// <remarks>
+/// The owner of a name is what it belongs to, such as the kind of a parameter (see <see cref="RenameScope"/>).
+/// </remarks>
 public static class RenameTable
 {
     /// <summary>The owner of top-level keys, of kinds and of the total cost.</summary>
     public const string CampaignOwner = "campaign";
 
-    /// <summary>The owner of the top-level keys of a model file.</summary>
+    /// <summary>The owner of the top-level keys of the input file of <c>model-check</c>.</summary>
     public const string ModelOwner = "model";
 
     private const string Resource = "ScenarioGrid.Renames";

@@ -4,10 +4,9 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The simulation loop, which runs a queue of cells in short time slices.</summary>
 /// <remarks>
-/// A path-tick is the work of simulating one tick of one path.
-/// Direct, embedded and cluster runs all use this loop. A time slice is a bounded amount of work, so between slices the
-/// caller can answer queries, react to cancellation and return the instances to their owners. The slice boundaries have
-/// no effect on the results.
+/// Library calls, local runs and cluster runs all use this loop. A time slice is a bounded number of path-ticks, so
+/// between slices the caller can answer queries and react to cancellation. The slice boundaries have no effect on the
+/// results.
 /// </remarks>
 public sealed class CellRunner
 {
@@ -194,7 +193,9 @@ public sealed class CellRunner
         }
     }
 
-    /// <summary>Skips the current stress case if it is optional. Otherwise fails the cell with the error.</summary>
+    /// <summary>
+    /// Skips the current case if it is a default stress case. Otherwise the error becomes the cell's result.
+    /// </summary>
     private void HandleFault(string error)
     {
         if (_stressCases is not null && _stressCases.TrySkip(out var hasMore))

@@ -4,8 +4,8 @@ using ScenarioGrid.Kernel.Numerics;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// The generator of correlated random factors. It draws an independent normal variate for each instance and multiplies
-/// the draws by the Cholesky factor of the correlation matrix.
+/// The generator of factors, which are the correlated standard normal draws that drive markets. It draws an independent
+/// normal variate for each market and multiplies the draws by the Cholesky factor of the correlation matrix.
 /// </summary>
 internal sealed class CorrelatedFactors
 {

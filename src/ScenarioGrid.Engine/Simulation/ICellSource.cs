@@ -19,6 +19,6 @@ public interface ICellSource
 /// <summary>The progress of a campaign.</summary>
 /// <param name="Cells">Total number of cells.</param>
 /// <param name="Done">Cells with a result.</param>
-/// <param name="Failed">Cells that failed.</param>
+/// <param name="Failed">Cells whose result is an error. Cells that only fail a limit are not counted.</param>
 /// <param name="PathTicks">Path-ticks computed in this attempt.</param>
 public readonly record struct RunProgress(long Cells, long Done, long Failed, long PathTicks);

@@ -4,8 +4,8 @@ using ScenarioGrid.Kernel.Numerics;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// A check that reruns cells directly, with a different block size, and compares the results bit for bit with the
-/// stored ones.
+/// A check that reruns cells in this process, with a different block size, and compares the results bit for bit with
+/// the stored ones.
 /// </summary>
 public static class ReproducibilityCheck
 {

@@ -257,8 +257,8 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>
-    /// Begins a tick. Applies shocks, draws random factors and saves the previous tick's values for readers in the same
-    /// stage.
+    /// Begins a tick. Applies shocks, draws the markets' correlated random numbers and saves the previous tick's values
+    /// for readers in the same stage.
     /// </summary>
     internal void BeginTick(int index)
     {

@@ -1,9 +1,13 @@
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// A violated invariant, which fails the cell. The message gives the location and the offending values.
+/// A violated invariant, which makes the cell's result an error. The message gives the location and the offending
+/// values.
 /// </summary>
-/// <param name="code">The error code: "numeric-fault", "conservation" or "rule".</param>
+/// <param name="code">
+/// The error code: "numeric-fault" for a value that is not finite, "conservation" for a balance that does not match its
+/// flows, or "rule" for a violated constraint between parameters.
+/// </param>
 /// <param name="instance">The name of the instance.</param>
 /// <param name="subject">The port, asset or parameter.</param>
 /// <param name="path">The path index within the cell.</param>

@@ -21,6 +21,12 @@ public sealed class ScenarioPartition
     private int _currentTick = -1;
 
     /// <summary>Creates a partition at the start of a block.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="settings">The cell's settings.</param>
+    /// <param name="paths">The number of paths in the whole cell.</param>
+    /// <param name="block">The index of the block.</param>
+    /// <param name="part">The index of this partition.</param>
+    /// <param name="parts">The number of partitions.</param>
     public ScenarioPartition(ScenarioPlan plan, double[] settings, int paths, int block, int part, int parts)
     {
         _plan = plan;

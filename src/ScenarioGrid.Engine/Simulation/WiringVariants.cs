@@ -77,8 +77,8 @@ public sealed class WiringVariants
     }
 
     /// <summary>
-    /// Returns the name of the instance whose random factor this instance uses. A substitute and the original swap
-    /// their factors, including the correlations.
+    /// Returns the name of the instance whose factor (see <see cref="CorrelatedFactors"/>) this instance uses. A
+    /// substitute and the original swap their factors, including the correlations.
     /// </summary>
     public string GetFactorName(int instance, double[] settings)
     {

@@ -1,6 +1,9 @@
 namespace ScenarioGrid.Engine.Statistics;
 
-/// <summary>Integer counts over a contiguous range of bucket numbers that grows as needed.</summary>
+/// <summary>
+/// The counts of a histogram, over a contiguous range of bucket numbers that grows as needed. The caller maps values to
+/// bucket numbers.
+/// </summary>
 internal sealed class Buckets
 {
     // Each bucket is 1 % wide on a log scale, so all normal doubles fall between bucket -35,770 and bucket 35,840.

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// <summary>The result of one cell: its estimates or its error. Equal results serialise to equal bytes.</summary>
 /// <param name="Cell">The cell number.</param>
 /// <param name="Estimates">
-/// The base case estimates, ordered by measure and then by statistic. Empty if the cell failed.
+/// The base case estimates, ordered by measure and then by statistic. Empty if the cell could not be computed.
 /// </param>
 /// <param name="Error">The error with its code, instance, path, tick and values, or null on success.</param>
 public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
@@ -34,7 +34,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// </summary>
     public IReadOnlyList<Estimate[]> StressCases { get; init; } = [];
 
-    /// <summary>Number of paths that were run, or 0 if the cell failed.</summary>
+    /// <summary>Number of paths that were run, or 0 if the cell could not be computed.</summary>
     public int Paths => Estimates.Length == 0 ? 0 : Estimates.Max(e => e.Paths);
 
     /// <summary>Returns the estimate of one statistic of one measure.</summary>

@@ -30,8 +30,8 @@ public enum Comparison
 /// infinite.
 /// </param>
 /// <param name="Margin">
-/// The headroom of the point estimate, relative to the limit's magnitude. It is negative for a violation and +infinity
-/// if there is no data.
+/// The headroom of the point estimate: its distance from the limit, divided by the limit's magnitude. It is negative
+/// for a violation and +infinity if there is no data.
 /// </param>
 public sealed record LimitVerdict(string Text, Verdict Verdict, double BoundViolation, double Margin)
 {

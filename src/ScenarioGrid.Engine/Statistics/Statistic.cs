@@ -4,8 +4,8 @@ namespace ScenarioGrid.Engine.Statistics;
 /// An estimator that reduces the per-path values of a measure to one number with a confidence interval.
 /// </summary>
 /// <remarks>
-/// Each subclass is one statistic, or one family with a percentage in its name. <see cref="StatisticCatalog"/>
-/// discovers the subclasses.
+/// Each subclass is one statistic, or one family of statistics that differ by a percentage in their name, such as p95
+/// and p99. <see cref="StatisticCatalog"/> discovers the subclasses.
 /// </remarks>
 public abstract class Statistic(string name)
 {

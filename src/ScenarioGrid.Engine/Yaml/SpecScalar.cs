@@ -5,6 +5,19 @@ public sealed class SpecScalar : SpecNode
 {
     private readonly int _textColumn;
 
+    /// <summary>Creates a scalar.</summary>
+    /// <param name="parent">The enclosing list or map, or null.</param>
+    /// <param name="segment">
+    /// The last part of <see cref="SpecNode.Path"/>: a key, or an index such as <c>[2]</c>.
+    /// </param>
+    /// <param name="file">The name of the file.</param>
+    /// <param name="line">The line of the value, counted from 1.</param>
+    /// <param name="column">The column of the value, including any opening quote, counted from 1.</param>
+    /// <param name="text">The text without quotes and escapes.</param>
+    /// <param name="isPlain">True if the text was written without quotes and not as a block.</param>
+    /// <param name="textColumn">
+    /// The column at which the text starts, or 0 if the file does not contain it verbatim.
+    /// </param>
     public SpecScalar(
         SpecNode? parent, string segment, string file, int line, int column, string text, bool isPlain, int textColumn)
         : base(parent, segment, file, line, column)
