@@ -36,8 +36,9 @@ internal static class FindingText
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.AttackBadDebt =>
                 $"Attackers leave {finding.Subject} with bad debt of {FormatMean(finding, Usd.Info)} on average.",
-            FindingCode.FixedPushSize => $"{finding.Subject} tries only the target multiple that the campaign gives "
-                + $"it. Set {finding.Subject}.sizing: most-profitable to test every push within its budget.",
+            FindingCode.FixedPushSize => $"{finding.Subject} only tries to move the oracle price to one fixed multiple "
+                + $"of the market price (targetMultiple). Set {finding.Subject}.sizing: most-profitable to let it "
+                + "choose the most profitable price move within its budget.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
@@ -60,7 +61,7 @@ internal static class FindingText
         var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
         var probability = QuantityFormatter.Format(finding.Figures["probability"], Fraction.Info);
         var measure = MeasureLabels.Get(campaign, campaign.RareEvent.Measure);
-        return $"The probabilities cover a gradual {direction} of {measure}. "
+        return $"Importance splitting finds events that follow a gradual {direction} of {measure}. "
             + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
     }
 

@@ -20,7 +20,8 @@ public class LiquidatorsTests
         rig.Step(_ => 190);
 
         // Bids are three times 20 gwei with a log spread of 1, against a price of 120. The share that is high enough is
-        // the normal distribution function at ln(60 / 120). One tick of 12 s barely moves the monthly mean.
+        // the normal distribution function at ln(60 / 120).
+        // The 20 gwei are the one-month moving average of the gas price, which one tick of 12 s barely moves.
         var probability = 0.2441083;
         Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths,
             probability - 4 * Math.Sqrt(probability / Paths), probability + 4 * Math.Sqrt(probability / Paths));
