@@ -4,7 +4,8 @@ campaign: liquidation-threshold
 description: >-
   Which liquidation threshold and bonus keep the bad debt of a lending market below 2 % of its debt on a day like Black
   Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
-  Their sales lower the pool's price, which makes the next liquidations less profitable.
+  Their sales lower the pool's price, which makes the next liquidations less profitable. The borrowers are
+  synthetic, and the result depends on the tick: ticks of 1 minute give much smaller losses and recommend 80 % and 5 %.
 seed: 20200312
 paths: 384
 scenario:
