@@ -13,6 +13,11 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
     /// <summary>The maximum number of rows. A small compressed file can claim any number.</summary>
     private const long MaxRows = 20_000_000;
 
+    private static readonly Dictionary<Type, Decoder> Decoders = CreateDecoders();
+
+    /// <summary>Decodes a column and returns a function from a row's index to its text.</summary>
+    private delegate Task<Func<int, string>> Decoder(ParquetRowGroupReader group, DataField field);
+
     public string RowName => "row";
 
     public bool PrefersDecimalPoint => true;
@@ -32,7 +37,7 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
                 using var group = Decode(() => Task.FromResult(reader.OpenRowGroupReader(index)));
                 if (group.RowCount > MaxRows - number)
                 {
-                    throw new PriceFileException($"{file}: it has more than {MaxRows} rows; export a shorter period");
+                    throw new PriceFileException($"{file}: it has more than {MaxRows} rows; export a smaller part");
                 }
 
                 var columns = Array.ConvertAll(fields,
@@ -65,19 +70,37 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
     }
 
     private Task<Func<int, string>> ReadColumnAsync(ParquetRowGroupReader group, DataField field) =>
-        field.ClrType switch
+        Decoders.TryGetValue(field.ClrType, out var decode)
+            ? decode(group, field)
+            : throw new PriceFileException(
+                $"{file}: a column has the type {field.ClrType.Name}; use numbers, dates or text");
+
+    private static Dictionary<Type, Decoder> CreateDecoders()
+    {
+        var decoders = new Dictionary<Type, Decoder>
         {
-            var type when type == typeof(double) => ReadValuesAsync<double>(group, field, "R"),
-            var type when type == typeof(float) => ReadValuesAsync<float>(group, field, "R"),
-            var type when type == typeof(decimal) => ReadValuesAsync<decimal>(group, field, "G"),
-            var type when type == typeof(long) => ReadValuesAsync<long>(group, field, "D"),
-            var type when type == typeof(int) => ReadValuesAsync<int>(group, field, "D"),
-            var type when type == typeof(DateTime) => ReadValuesAsync<DateTime>(group, field, "O"),
-            var type when type == typeof(DateOnly) => ReadValuesAsync<DateOnly>(group, field, "O"),
-            var type when type == typeof(string) || type == typeof(ReadOnlyMemory<char>) => ReadTextAsync(group, field),
-            var type => throw new PriceFileException(
-                $"{file}: a column has the type {type.Name}; use numbers, dates or text for times and prices"),
+            [typeof(string)] = ReadTextAsync,
+            [typeof(ReadOnlyMemory<char>)] = ReadTextAsync,
         };
+        Add<double>("R");
+        Add<float>("R");
+        Add<decimal>("G");
+        Add<long>("D");
+        Add<int>("D");
+        Add<short>("D");
+        Add<sbyte>("D");
+        Add<ulong>("D");
+        Add<uint>("D");
+        Add<ushort>("D");
+        Add<byte>("D");
+        Add<bool>("");
+        Add<DateTime>("O");
+        Add<DateOnly>("O");
+        return decoders;
+
+        void Add<T>(string format)
+            where T : struct => decoders[typeof(T)] = (group, field) => ReadValuesAsync<T>(group, field, format);
+    }
 
     private static async Task<Func<int, string>> ReadTextAsync(ParquetRowGroupReader group, DataField field)
     {
@@ -88,17 +111,21 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
 
     private static async Task<Func<int, string>> ReadValuesAsync<T>(
         ParquetRowGroupReader group, DataField field, string format)
-        where T : struct, IFormattable
+        where T : struct
     {
         if (field.IsNullable)
         {
             var optional = new T?[group.RowCount];
             await group.ReadAsync<T>(field, optional.AsMemory());
-            return row => optional[row]?.ToString(format, CultureInfo.InvariantCulture) ?? "";
+            return row => optional[row] is { } value ? Format(value, format) : "";
         }
 
         var values = new T[group.RowCount];
         await group.ReadAsync<T>(field, values.AsMemory());
-        return row => values[row].ToString(format, CultureInfo.InvariantCulture);
+        return row => Format(values[row], format);
     }
+
+    private static string Format<T>(T value, string format)
+        where T : struct =>
+        value is IFormattable number ? number.ToString(format, CultureInfo.InvariantCulture) : $"{value}";
 }

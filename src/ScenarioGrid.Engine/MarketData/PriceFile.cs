@@ -19,10 +19,7 @@ public static class PriceFile
         try
         {
             using var stream = Open(RealPath.Resolve(path), name);
-            IRowSource rows = name.EndsWith(".parquet", StringComparison.OrdinalIgnoreCase)
-                ? new ParquetRows(name, stream)
-                : new CsvRows(name, stream);
-            return new PriceReader(name, rows, options).Read();
+            return new PriceReader(name, CreateRowSource(name, stream), options).Read();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -30,7 +27,14 @@ public static class PriceFile
         }
     }
 
-    private static FileStream Open(string resolvedPath, string name)
+    /// <summary>Returns the reader for the format that a file's name indicates.</summary>
+    internal static IRowSource CreateRowSource(string name, Stream stream) =>
+        name.EndsWith(".parquet", StringComparison.OrdinalIgnoreCase)
+            ? new ParquetRows(name, stream)
+            : new CsvRows(name, stream);
+
+    /// <summary>Opens a regular file of at most <see cref="MaxBytes"/> bytes.</summary>
+    internal static FileStream Open(string resolvedPath, string name)
     {
         var file = new FileInfo(resolvedPath);
         if (!file.Exists)
@@ -47,6 +51,6 @@ public static class PriceFile
         return file.Length <= MaxBytes
             ? file.OpenRead()
             : throw new PriceFileException($"{name}: it has {file.Length} bytes and the limit is {MaxBytes}; export a "
-                + "shorter period");
+                + "smaller part");
     }
 }
