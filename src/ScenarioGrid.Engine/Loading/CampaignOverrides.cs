@@ -114,6 +114,8 @@ public static class CampaignOverrides
                 ((SpecMap)copy).Append(new SpecEntry(
                     key, value.Line, value.Column, CopyWithChanges(value, copy, key, name, changes)));
             }
+
+            AddMissingMaps((SpecMap)copy, path, changes);
         }
         else if (node is SpecList list)
         {
@@ -125,6 +127,27 @@ public static class CampaignOverrides
         }
 
         return copy;
+    }
+
+    /// <summary>Adds the maps that an instance needs for a nested setting such as "aave.assets.WETH.ltv".</summary>
+    private static void AddMissingMaps(SpecMap map, string path, Dictionary<string, SpecNode> changes)
+    {
+        if (!path.StartsWith("scenario.instances.", StringComparison.Ordinal))
+        {
+            return;
+        }
+
+        var nested = changes.Where(change => change.Key.StartsWith(path + ".", StringComparison.Ordinal)).ToList();
+        foreach (var (name, value) in nested)
+        {
+            var key = GetKey(name, path).Split('.')[0];
+            if (key.Length > 0 && changes.ContainsKey(name) && !map.TryGet(key, out _))
+            {
+                var empty = new SpecMap(null, key, value.File, value.Line, value.Column);
+                var child = CopyWithChanges(empty, map, key, $"{path}.{key}", changes);
+                map.Append(new SpecEntry(key, value.Line, value.Column, child));
+            }
+        }
     }
 
     /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
@@ -170,6 +193,14 @@ public static class CampaignOverrides
     {
         var text = new StringBuilder();
         Write(text, root, 0);
+        return text.ToString();
+    }
+
+    /// <summary>Writes one value as YAML text. Equal values give equal texts.</summary>
+    internal static string FormatValue(SpecNode value)
+    {
+        var text = new StringBuilder();
+        WriteValue(text, value, 0);
         return text.ToString();
     }
 

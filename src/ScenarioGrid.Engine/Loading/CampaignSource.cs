@@ -21,6 +21,7 @@ public sealed class CampaignSource
     private readonly ComponentCatalog _catalog;
     private readonly InputFolders _folders;
     private readonly SeriesFiles _seriesFiles;
+    private readonly DataFiles _dataFiles;
 
     private CampaignSource(string file, SpecMap root, string text, ComponentCatalog catalog, string? prices)
     {
@@ -30,6 +31,7 @@ public sealed class CampaignSource
         _catalog = catalog;
         _folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(file))!, prices);
         _seriesFiles = new SeriesFiles(_folders, catalog);
+        _dataFiles = new DataFiles(_folders, catalog);
     }
 
     /// <summary>Parses a campaign file. Returns null after reporting at least one problem.</summary>
@@ -68,7 +70,7 @@ public sealed class CampaignSource
             return null;
         }
 
-        var imported = _seriesFiles.Import(root, problems);
+        List<ImportedTable> imported = [.. _seriesFiles.Import(root, problems), .. _dataFiles.Import(root, problems)];
         if (problems.HasErrors || CollectTables(root, imported, problems) is not { } tables)
         {
             return null;

@@ -34,12 +34,22 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     public double[] ReadValues(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
     {
         var numbers = kind.Parameters.Select(p => p.Default).ToArray();
-        List<string> known = [.. otherKeys, .. kind.Parameters.Select(p => p.Name), .. kind.Slots.Select(s => s.Name)];
-        keys.CheckKnown(map, known);
+        var names = kind.Parameters.Select(p => p.Name).ToList();
+        keys.CheckKnown(map,
+        [
+            .. otherKeys, .. names.Select(name => name.Split('.')[0]).Distinct(), .. kind.Slots.Select(s => s.Name),
+            .. kind.DataInputs.Select(input => input.Name),
+        ]);
         var errorsBefore = keys.Problems.Count;
+        var written = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
+        foreach (var entry in map.Entries.Where(entry => names.Exists(name => name.Split('.')[0] == entry.Key)))
+        {
+            CollectValues(entry.Key, entry.Value, names, written);
+        }
+
         for (var i = 0; i < numbers.Length; i++)
         {
-            if (map.TryGet(kind.Parameters[i].Name, out var node))
+            if (written.TryGetValue(names[i], out var node))
             {
                 numbers[i] = values.Read(node, kind.Parameters[i]) ?? numbers[i];
             }
@@ -49,11 +59,43 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         {
             foreach (var (parameter, message) in kind.Check(numbers))
             {
-                keys.Problems.Add(map.TryGet(parameter, out var at) ? at : map, "RANGE", message);
+                var isWritten = written.TryGetValue(parameter, out var at) || map.TryGet(parameter, out at);
+                keys.Problems.Add(isWritten ? at! : map, "RANGE", message);
             }
         }
 
         return numbers;
+    }
+
+    /// <summary>
+    /// Finds the values of parameters. A name with dots, such as "assets.WETH.ltv", is written as nested maps.
+    /// </summary>
+    private void CollectValues(string path, SpecNode node, List<string> names, Dictionary<string, SpecNode> written)
+    {
+        if (names.Contains(path))
+        {
+            if (!written.TryAdd(path, node))
+            {
+                keys.Problems.Add(node, "DUPLICATE", $"{path} is set twice");
+            }
+
+            return;
+        }
+
+        var members = names.Where(name => name.StartsWith(path + ".", StringComparison.Ordinal))
+            .Select(name => name[(path.Length + 1)..]).ToList();
+        var map = keys.As<SpecMap>(node, path, "a map");
+        foreach (var entry in map?.Entries ?? [])
+        {
+            if (members.Exists(name => name == entry.Key || name.StartsWith(entry.Key + ".", StringComparison.Ordinal)))
+            {
+                CollectValues($"{path}.{entry.Key}", entry.Value, names, written);
+            }
+            else
+            {
+                keys.ReportUnknown(map!, entry, members.Select(name => name.Split('.')[0]).Distinct());
+            }
+        }
     }
 
     /// <summary>Reads the instance names in each slot.</summary>

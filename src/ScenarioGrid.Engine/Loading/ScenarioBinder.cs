@@ -15,6 +15,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
 
     private readonly KindReader _kinds = new(keys, values);
     private readonly SeriesBinder _series = new(keys, tables);
+    private readonly DataBinder _data = new(keys.Problems, tables);
     private readonly List<InstanceSpec> _instances = [];
     private readonly Dictionary<string, SpecMap> _locations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
@@ -100,7 +101,8 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         _locations[name] = map;
         _unbound[name] = "";
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
-        if (_kinds.ReadKind(map, "kind", catalog.Components, components) is not { } kind || kind.IsAttack)
+        if (_kinds.ReadKind(map, "kind", catalog.Components, components) is not { IsAttack: false } declared
+            || _data.Bind(map, declared) is not { } kind)
         {
             return;
         }

@@ -24,6 +24,12 @@ public sealed class ValueReader(DiagnosticBag problems)
     public double? Read(SpecNode node, ParameterInfo parameter, out UnitSuffix suffix)
     {
         suffix = new UnitSuffix("", 1);
+        if (parameter.ExclusionReason is { } reason)
+        {
+            problems.Add(node, "NO_EFFECT", $"{parameter.Name} has no effect here, because {reason}; remove it");
+            return null;
+        }
+
         if (node is not SpecScalar scalar)
         {
             problems.Add(node, "SHAPE", $"{parameter.Name} takes one value, not {node.Shape}");

@@ -136,6 +136,13 @@ public sealed partial class CampaignSchema
             properties[ScenarioBinder.SeriesKey] = SeriesSchema.Create();
         }
 
+        foreach (var input in kind.DataInputs)
+        {
+            var schema = DataFormats.Find(input)?.CreateSchema() ?? [];
+            schema["description"] = _describe(input.Property);
+            properties[input.Name] = schema;
+        }
+
         if (kind.Shock is { } shock)
         {
             properties[shock.Slot] = Identifier(NameOrSlot);

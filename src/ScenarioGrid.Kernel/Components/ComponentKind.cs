@@ -1,7 +1,5 @@
-using System.Linq.Expressions;
 using System.Reflection;
 using ScenarioGrid.Kernel.MarketData;
-using ScenarioGrid.Kernel.Text;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Components;
@@ -9,17 +7,18 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>Metadata of a component, shock or attack class, with factory methods for its instances.</summary>
 public sealed class ComponentKind
 {
-    private readonly Lazy<Func<double[], object>> _create;
-    private readonly Lazy<Func<double[], IConstrainedParameters[]>> _createConstrained;
+    private readonly ParameterRecords _records;
+    private IInputData?[] _data;
+    private Dictionary<string, int> _addedIndices = [];
 
     private ComponentKind(string name, Family family, Type type)
     {
         Name = name;
         Family = family;
         Type = type;
-        Parameters = ReadParameters(type);
-        _create = new Lazy<Func<double[], object>>(CompileConstructor);
-        _createConstrained = new Lazy<Func<double[], IConstrainedParameters[]>>(CompileConstrainedRecords);
+        _records = new ParameterRecords(type);
+        _data = new IInputData?[DataInputs.Count];
+        Parameters = _records.Parameters;
         var defaults = Parameters.Select(p => p.Default).ToArray();
         if (typeof(Component).IsAssignableFrom(type))
         {
@@ -49,8 +48,19 @@ public sealed class ComponentKind
     /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
     public Stage Stage => Family.GetStage();
 
-    /// <summary>Parameters of the kind and of its parts, sorted by name.</summary>
-    public IReadOnlyList<ParameterInfo> Parameters { get; }
+    /// <summary>
+    /// Parameters of the kind and of its parts, sorted by name, followed by those that were added for the data.
+    /// </summary>
+    public IReadOnlyList<ParameterInfo> Parameters { get; private set; }
+
+    /// <summary>The keys through which an instance can be given data from files.</summary>
+    public IReadOnlyList<DataInputInfo> DataInputs => _records.DataInputs;
+
+    /// <summary>
+    /// The data given to <see cref="WithData"/>, in the order of <see cref="DataInputs"/>. An item is null if there is
+    /// no data for that input.
+    /// </summary>
+    public IReadOnlyList<IInputData?> Data => _data;
 
     /// <summary>Ports, sorted by name.</summary>
     public IReadOnlyList<PortInfo> Ports { get; } = [];
@@ -97,7 +107,33 @@ public sealed class ComponentKind
 
     /// <summary>Checks the constraints between parameters and returns those that the values violate.</summary>
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>
-        _createConstrained.Value(values).SelectMany(r => r.Check());
+        _records.CreateConstrained(ToArguments(values)).SelectMany(r => r.Check());
+
+    /// <summary>
+    /// Returns a copy of the kind for one instance. Its components receive the data, and its parameters are adapted to
+    /// the data as described by <see cref="IDataDependentParameters"/>.
+    /// </summary>
+    /// <param name="data">The data in the order of <see cref="DataInputs"/>, with null where there is none.</param>
+    /// <exception cref="ArgumentException">The number of items differs from the number of inputs.</exception>
+    public ComponentKind WithData(IReadOnlyList<IInputData?> data)
+    {
+        ArgumentNullException.ThrowIfNull(data);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(data.Count, DataInputs.Count, nameof(data));
+        var copy = (ComponentKind)MemberwiseClone();
+        copy._data = [.. data];
+        var changes = new ParameterChanges(_records.Parameters);
+        double[] defaults = [.. _records.Parameters.Select(parameter => parameter.Default)];
+        if (data.Any(item => item is not null))
+        {
+            var records = _records.CreateDataDependent(new(defaults, copy._data, AddedParameters.None));
+            Array.ForEach(records, record => record.Adapt(changes));
+        }
+
+        copy.Parameters = [.. changes.Parameters];
+        copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
+            .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
+        return copy;
+    }
 
     internal static ComponentKind FromType(Type type, ComponentAttribute attribute) =>
         new(attribute.Name, attribute.Family, type);
@@ -118,148 +154,13 @@ public sealed class ComponentKind
         return -1;
     }
 
-    private object CreateObject(double[] values)
+    private object CreateObject(double[] values) => _records.Create(ToArguments(values));
+
+    private ParameterRecords.Arguments ToArguments(double[] values)
     {
         ArgumentNullException.ThrowIfNull(values);
-        return _create.Value(values);
+        return new(values, _data, new AddedParameters(_addedIndices, values));
     }
-
-    /// <summary>Compiles a factory that creates only the parameter records that have constraints.</summary>
-    private Func<double[], IConstrainedParameters[]> CompileConstrainedRecords()
-    {
-        var values = Expression.Parameter(typeof(double[]));
-        var records = ConstrainedRecords(ParameterType(Type))
-            .Select(r => Expression.Convert(NewRecord(r, values), typeof(IConstrainedParameters)));
-        var array = Expression.NewArrayInit(typeof(IConstrainedParameters), records);
-        return Expression.Lambda<Func<double[], IConstrainedParameters[]>>(array, values).Compile();
-    }
-
-    private Func<double[], object> CompileConstructor()
-    {
-        var values = Expression.Parameter(typeof(double[]));
-        var record = ParameterType(Type);
-        var constructor = Type.GetConstructors().Single();
-        Expression body = record is null
-            ? Expression.New(constructor)
-            : Expression.New(constructor, NewRecord(record, values));
-        return Expression.Lambda<Func<double[], object>>(Expression.Convert(body, typeof(object)), values).Compile();
-    }
-
-    private MemberInitExpression NewRecord(Type record, Expression values)
-    {
-        var bindings = SettableProperties(record).Select(p => Expression.Bind(p, PropertyValue(p, values)));
-        return Expression.MemberInit(Expression.New(record), bindings);
-    }
-
-    private Expression PropertyValue(PropertyInfo property, Expression values)
-    {
-        if (IsGroup(property))
-        {
-            return NewRecord(property.PropertyType, values);
-        }
-
-        var index = Expression.Constant(IndexOf(ToCamelCase(property.Name)));
-        return FromDouble(property.PropertyType, Expression.ArrayIndex(values, index));
-    }
-
-    private static bool IsGroup(PropertyInfo property) =>
-        typeof(PartParameters).IsAssignableFrom(property.PropertyType);
-
-    private static IEnumerable<PropertyInfo> SettableProperties(Type record) =>
-        record.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite);
-
-    /// <summary>
-    /// Returns the types, among a parameter record and its nested groups, that have constraints between parameters.
-    /// </summary>
-    private static IEnumerable<Type> ConstrainedRecords(Type? record)
-    {
-        if (record is null)
-        {
-            return [];
-        }
-
-        var nested = SettableProperties(record).Where(IsGroup).SelectMany(p => ConstrainedRecords(p.PropertyType));
-        return typeof(IConstrainedParameters).IsAssignableFrom(record) ? nested.Append(record) : nested;
-    }
-
-    private static Expression FromDouble(Type type, Expression value)
-    {
-        if (type == typeof(bool))
-        {
-            return Expression.NotEqual(value, Expression.Constant(0.0));
-        }
-
-        return type.IsEnum
-            ? Expression.Convert(Expression.Convert(value, typeof(int)), type)
-            : Expression.New(type.GetConstructor([typeof(double)])!, value);
-    }
-
-    private static Type? ParameterType(Type type) =>
-        type.GetConstructors().Single().GetParameters().SingleOrDefault()?.ParameterType;
-
-    private static List<ParameterInfo> ReadParameters(Type type)
-    {
-        var record = ParameterType(type);
-        if (record is null)
-        {
-            return [];
-        }
-
-        var parameters = ReadParameters(type, Activator.CreateInstance(record)!);
-        List<ParameterInfo> all = [.. parameters.OrderBy(p => p.Property.Name, StringComparer.Ordinal)];
-        if (all.GroupBy(p => p.Name).FirstOrDefault(p => p.Count() > 1) is { } duplicate)
-        {
-            var places = string.Join(" and ", duplicate.Select(p => $"in {p.Property.DeclaringType!.Name}"));
-            throw new InvalidOperationException(
-                $"{type.Name} has the parameter '{duplicate.Key}' {places}; rename one");
-        }
-
-        return all;
-    }
-
-    private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>
-        SettableProperties(defaults.GetType()).SelectMany(p => IsGroup(p)
-            ? ReadParameters(owner, p.GetValue(defaults)!)
-            : [ReadParameter(owner, p, p.GetValue(defaults)!)]);
-
-    private static ParameterInfo ReadParameter(Type owner, PropertyInfo property, object value)
-    {
-        var name = ToCamelCase(property.Name);
-        var type = property.PropertyType;
-        if (type == typeof(bool))
-        {
-            return new ParameterInfo(
-                name, Unit: null, Low: 0, High: 1, IsInteger: true, Choices: null, (bool)value ? 1 : 0, property);
-        }
-
-        if (type.IsEnum)
-        {
-            var choices = Enum.GetNames(type).Select(KebabCase.From).ToArray();
-            var defaultIndex = Convert.ToInt32(value, null);
-            return new ParameterInfo(
-                name, Unit: null, Low: 0, High: choices.Length - 1, IsInteger: true, choices, defaultIndex, property);
-        }
-
-        if (!type.IsGenericType || type.GetGenericTypeDefinition() != typeof(Quantity<>))
-        {
-            throw new InvalidOperationException(
-                $"{owner.Name}.{property.Name} has an unsupported type; use Quantity<TUnit>, bool or an enum");
-        }
-
-        var bounds = property.GetCustomAttribute<BoundsAttribute>()
-            ?? throw new InvalidOperationException(
-                $"{owner.Name}.{property.Name} needs its range: write [Bounds(low, high)] before it");
-        var number = (double)type.GetProperty("Value")!.GetValue(value)!;
-        return new ParameterInfo(name, UnitOf(type), bounds.Low, bounds.High, bounds.IsInteger, null, number, property)
-        {
-            AllowsNone = bounds.AllowsNone,
-            IsAttackResource = property.IsDefined(typeof(AttackResourceAttribute)),
-            Uncertainty = property.GetCustomAttribute<UncertainAttribute>(),
-        };
-    }
-
-    private static UnitInfo UnitOf(Type typeWithUnit) =>
-        (UnitInfo)typeWithUnit.GetGenericArguments()[0].GetProperty(nameof(IUnit.Info))!.GetValue(null)!;
 
     private static List<PortInfo> ReadPorts(Component sample) =>
         [.. ReadPorts(sample, []).OrderBy(p => p.Name, StringComparer.Ordinal)];

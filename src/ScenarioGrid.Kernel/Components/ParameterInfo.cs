@@ -25,6 +25,12 @@ public sealed record ParameterInfo(
     /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
     public bool AllowsNone { get; init; }
 
+    /// <summary>True if <see cref="Default"/> was read from the instance's data.</summary>
+    public bool IsDefaultFromData { get; init; }
+
+    /// <summary>The reason why the parameter has no effect with the instance's data, or null if it has one.</summary>
+    public string? ExclusionReason { get; init; }
+
     /// <summary>
     /// True if the severity of the attack multiplies the parameter. See <see cref="AttackResourceAttribute"/>.
     /// </summary>

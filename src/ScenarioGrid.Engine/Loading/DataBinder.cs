@@ -1,0 +1,68 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of the keys of an instance that refer to tables of input data.</summary>
+/// <param name="problems">The collector of errors.</param>
+/// <param name="tables">The tables that accompany the campaign.</param>
+internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
+{
+    /// <summary>Returns the kind with the instance's data, or null after reporting a problem.</summary>
+    public ComponentKind? Bind(SpecMap instance, ComponentKind kind)
+    {
+        var data = new IInputData?[kind.DataInputs.Count];
+        var isValid = true;
+        foreach (var (index, input) in kind.DataInputs.Index())
+        {
+            if (instance.TryGet(input.Name, out var node))
+            {
+                data[index] = Decode(input, node);
+                isValid &= data[index] is not null;
+            }
+        }
+
+        if (!isValid)
+        {
+            return null;
+        }
+
+        return data.Any(item => item is not null) ? kind.WithData(data) : kind;
+    }
+
+    private IInputData? Decode(DataInputInfo input, SpecNode node)
+    {
+        if (DataFormats.Find(input) is not { } format)
+        {
+            problems.Add(node, "TABLE", $"{input.Name} has the type {input.Property.PropertyType.Name}, which cannot "
+                + "be read from files; the component must use one of the built-in types of input data");
+            return null;
+        }
+
+        if (node is not SpecScalar scalar || Table.ParseReference(scalar.Text) is not { } hash)
+        {
+            problems.Add(node, "TABLE", $"{input.Name} names files, which are read only where the campaign file is "
+                + "stored; start the campaign with a command such as scenariogrid run or submit");
+            return null;
+        }
+
+        if (tables.Find(hash) is not { } table)
+        {
+            problems.Add(node, "TABLE_MISSING", $"table {hash} is not available; keep the folder "
+                + $"'{TableSet.FolderName}' beside the campaign file, or name the original files instead");
+            return null;
+        }
+
+        try
+        {
+            return format.Decode(table);
+        }
+        catch (TableException e)
+        {
+            problems.Add(node, "TABLE", e.Message);
+            return null;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The import of the files that instances name in their <see cref="ComponentKind.DataInputs"/>.</summary>
+/// <param name="folders">The folders that the campaign may read.</param>
+/// <param name="catalog">The component kinds.</param>
+internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
+{
+    private readonly Dictionary<(Type Type, string Value), ImportedData> _imported = [];
+
+    /// <summary>Reads and encodes the files. A value that was imported before is not read again.</summary>
+    /// <param name="root">The campaign's tree.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    public IReadOnlyList<ImportedTable> Import(SpecMap root, DiagnosticBag problems)
+    {
+        if (!root.TryGet("scenario", out var scenario) || scenario is not SpecMap map
+            || !map.TryGet("instances", out var node) || node is not SpecMap instances)
+        {
+            return [];
+        }
+
+        return [.. instances.Entries.SelectMany(entry => ImportInstance(entry, problems))];
+    }
+
+    private IEnumerable<ImportedTable> ImportInstance(SpecEntry entry, DiagnosticBag problems)
+    {
+        if (entry.Value is not SpecMap instance || !instance.TryGet("kind", out var name) || name is not SpecScalar text
+            || catalog.Components.GetValueOrDefault(text.Text) is not { } kind)
+        {
+            yield break;
+        }
+
+        foreach (var input in kind.DataInputs)
+        {
+            if (instance.TryGet(input.Name, out var value) && ImportValue(input, value, problems) is { } data)
+            {
+                var origin = data.Origin.Select(line => $"{entry.Key}.{input.Name}: {line}");
+                yield return new ImportedTable($"scenario.instances.{entry.Key}.{input.Name}", data.Table, [.. origin]);
+            }
+        }
+    }
+
+    private ImportedData? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
+    {
+        var isReference = value is SpecScalar scalar && Table.ParseReference(scalar.Text) is not null;
+        if (isReference || DataFormats.Find(input) is not { } format)
+        {
+            return null;
+        }
+
+        var key = (format.DataType, CampaignOverrides.FormatValue(value));
+        if (!_imported.TryGetValue(key, out var data) && format.Import(value, folders, problems) is { } read)
+        {
+            data = read;
+            _imported[key] = read;
+        }
+
+        return data;
+    }
+}

@@ -1,0 +1,15 @@
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The supported types of input data.</summary>
+internal static class DataFormats
+{
+    private static readonly IDataFormat[] All =
+    [
+    ];
+
+    /// <summary>Returns the format of an input, or null if its type is not supported.</summary>
+    public static IDataFormat? Find(DataInputInfo input) =>
+        Array.Find(All, format => format.DataType == input.Property.PropertyType);
+}

@@ -1,0 +1,9 @@
+namespace ScenarioGrid.Kernel.Positions;
+
+/// <summary>One row of a <see cref="PositionBook"/>: an account, or the sum of several similar accounts.</summary>
+/// <param name="Id">The account's identifier in the file, or an empty text for a sum of accounts.</param>
+/// <param name="Holdings">
+/// The balances, ordered by asset. A sum of accounts may have several holdings of one asset with different terms.
+/// </param>
+/// <param name="Count">The number of accounts in the row.</param>
+public sealed record BookAccount(string Id, IReadOnlyList<Holding> Holdings, int Count = 1);

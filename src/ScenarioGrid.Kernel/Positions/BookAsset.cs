@@ -1,0 +1,24 @@
+namespace ScenarioGrid.Kernel.Positions;
+
+/// <summary>An asset of a <see cref="PositionBook"/>, with the lender's terms for it.</summary>
+/// <param name="Name">The symbol, such as "wstETH".</param>
+/// <param name="Price">The price at the time of the book, in dollars per token.</param>
+/// <param name="Threshold">The liquidation threshold, from 0 to 1. It is 0 if the asset is not collateral.</param>
+/// <param name="Bonus">The liquidation bonus as a share of the debt repaid.</param>
+/// <param name="Factor">
+/// The price factor whose return the price follows, such as "ETH". The factor <see cref="DollarFactor"/> is constant.
+/// </param>
+public sealed record BookAsset(string Name, double Price, double Threshold, double Bonus, string Factor)
+{
+    /// <summary>The price factor of assets that keep their dollar price.</summary>
+    public const string DollarFactor = "USD";
+
+    /// <summary>The maximum loan-to-value ratio of a new loan, or null if it is not known.</summary>
+    public double? LoanToValue { get; init; }
+
+    /// <summary>The maximum number of tokens that may be supplied, or null if there is no cap.</summary>
+    public double? SupplyCap { get; init; }
+
+    /// <summary>The maximum number of tokens that may be borrowed, or null if there is no cap.</summary>
+    public double? BorrowCap { get; init; }
+}

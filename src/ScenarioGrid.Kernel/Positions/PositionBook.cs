@@ -1,0 +1,39 @@
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Kernel.Positions;
+
+/// <summary>The accounts of a lending protocol at one time.</summary>
+/// <param name="Assets">The assets that the holdings refer to.</param>
+/// <param name="Accounts">The rows. In a reduced book, a row may be the sum of several accounts.</param>
+public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList<BookAccount> Accounts) : IInputData
+{
+    /// <summary>Returns the assets' prices at the time of the book, in dollars per token.</summary>
+    public double[] GetPrices() => [.. Assets.Select(asset => asset.Price)];
+
+    /// <summary>Returns the liquidation threshold that applies to a holding.</summary>
+    public double GetThreshold(in Holding holding) => holding.Threshold ?? Assets[holding.Asset].Threshold;
+
+    /// <summary>Returns the liquidation bonus that applies to a holding.</summary>
+    public double GetBonus(in Holding holding) => holding.Bonus ?? Assets[holding.Asset].Bonus;
+
+    /// <summary>Values an account.</summary>
+    /// <param name="account">A row of this book.</param>
+    /// <param name="prices">Dollars per token, in the order of <see cref="Assets"/>.</param>
+    public AccountValue Evaluate(BookAccount account, ReadOnlySpan<double> prices)
+    {
+        ArgumentNullException.ThrowIfNull(account);
+        var collateral = 0.0;
+        var limit = 0.0;
+        var debt = 0.0;
+        for (var index = 0; index < account.Holdings.Count; index++)
+        {
+            var holding = account.Holdings[index];
+            var supplied = holding.Supplied * prices[holding.Asset];
+            collateral += supplied;
+            limit += supplied * GetThreshold(holding);
+            debt += holding.Borrowed * prices[holding.Asset];
+        }
+
+        return new AccountValue(collateral, limit, debt);
+    }
+}
