@@ -9,7 +9,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Storage;
 
-/// <summary>The inputs in a run folder: the campaign file and its tables of historical prices.</summary>
+/// <summary>The inputs in a run folder: the campaign file and its tables of input data.</summary>
 internal static class RunInputs
 {
     private const string CampaignFileName = "campaign.yaml";

@@ -45,6 +45,10 @@ public sealed record RunManifest
     /// <summary>SHA-256 of campaign.yaml.</summary>
     public required string InputHash { get; init; }
 
+    /// <summary>The tables of input data that the campaign refers to, or null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RunTable>? Tables { get; init; }
+
     public required string Machine { get; init; }
 
     /// <summary>Address of the cluster that has this run as a campaign; null for a local run or a search.</summary>
@@ -119,6 +123,7 @@ public sealed record RunManifest
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
         BlockPaths = blockPaths,
         InputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text)),
+        Tables = RunTable.List(campaign),
         Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
         Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
         State = "running",

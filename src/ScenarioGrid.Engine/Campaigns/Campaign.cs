@@ -106,6 +106,10 @@ public sealed record Campaign
     /// </summary>
     public TableSet Tables { get; init; } = TableSet.Empty;
 
+    /// <summary>Every use of one of the <see cref="Tables"/>, ordered by name.</summary>
+    public IReadOnlyList<InputTable> Inputs =>
+        [.. Instances.SelectMany(instance => instance.Inputs).OrderBy(input => input.Name, StringComparer.Ordinal)];
+
     /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
     public IReadOnlyList<Diagnostic> Warnings { get; init; } = [];
 
@@ -176,6 +180,9 @@ public sealed record InstanceSpec(
 
     /// <summary>The Unix time of the series' first bar, or null if the series is not joined on its dates.</summary>
     public double? SeriesStart { get; init; }
+
+    /// <summary>The tables that the instance reads.</summary>
+    public IReadOnlyList<InputTable> Inputs { get; init; } = [];
 }
 
 /// <summary>An entry of the stress schedule that changes a stress input.</summary>

@@ -19,19 +19,15 @@ public sealed class CampaignSource
     private readonly SpecMap _root;
     private readonly string _text;
     private readonly ComponentCatalog _catalog;
-    private readonly InputFolders _folders;
-    private readonly SeriesFiles _seriesFiles;
-    private readonly DataFiles _dataFiles;
+    private readonly InputFiles _inputs;
 
-    private CampaignSource(string file, SpecMap root, string text, ComponentCatalog catalog, string? prices)
+    private CampaignSource(string file, SpecMap root, string text, InputFiles inputs)
     {
         _file = file;
         _root = root;
         _text = text;
-        _catalog = catalog;
-        _folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(file))!, prices);
-        _seriesFiles = new SeriesFiles(_folders, catalog);
-        _dataFiles = new DataFiles(_folders, catalog);
+        _catalog = inputs.Catalog;
+        _inputs = inputs;
     }
 
     /// <summary>Parses a campaign file. Returns null after reporting at least one problem.</summary>
@@ -39,10 +35,22 @@ public sealed class CampaignSource
     /// <param name="bytes">The file's content.</param>
     /// <param name="catalog">The component kinds.</param>
     /// <param name="problems">The collector of errors.</param>
-    /// <param name="prices">Another folder whose files the campaign may read, or null.</param>
+    /// <param name="dataFolder">Another folder whose files the campaign may read, or null.</param>
     public static CampaignSource? Open(
-        string file, byte[] bytes, ComponentCatalog catalog, DiagnosticBag problems, string? prices = null)
+        string file, byte[] bytes, ComponentCatalog catalog, DiagnosticBag problems, string? dataFolder = null)
     {
+        var folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(file))!, dataFolder);
+        return Open(file, bytes, new InputFiles(folders, catalog), problems);
+    }
+
+    /// <summary>Parses the text of a campaign. Returns null after reporting at least one problem.</summary>
+    /// <param name="file">The name of the campaign in messages.</param>
+    /// <param name="bytes">The text.</param>
+    /// <param name="inputs">The files that the campaign may read.</param>
+    /// <param name="problems">The collector of errors.</param>
+    public static CampaignSource? Open(string file, byte[] bytes, InputFiles inputs, DiagnosticBag problems)
+    {
+        ArgumentNullException.ThrowIfNull(inputs);
         var text = Encoding.UTF8.GetString(bytes);
         if (SpecReader.Read(file, bytes, problems) is not { } root)
         {
@@ -52,26 +60,27 @@ public sealed class CampaignSource
         if (problems.HasErrors || root is not SpecMap map)
         {
             // Binding reports semantic errors too, so that they appear together with the syntax errors.
-            CampaignFile.Bind(root, text, catalog, problems);
+            CampaignFile.Bind(root, text, inputs.Catalog, problems);
             return null;
         }
 
-        return new CampaignSource(file, map, text, catalog, prices);
+        return new CampaignSource(file, map, text, inputs);
     }
 
     /// <summary>Applies overrides, reads the named files and binds the campaign. Returns null after reporting at
     /// least one problem.</summary>
     /// <param name="overrides">Settings such as "paths=100" or "eth.series.from=2022-01-01".</param>
     /// <param name="problems">The collector of errors and warnings.</param>
-    public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems)
+    /// <param name="stored">The tables that the text refers to, or null to read those beside the file.</param>
+    public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems, TableSet? stored = null)
     {
         if (CampaignOverrides.Apply(_file, _root, overrides, _catalog, problems) is not { } root)
         {
             return null;
         }
 
-        List<ImportedTable> imported = [.. _seriesFiles.Import(root, problems), .. _dataFiles.Import(root, problems)];
-        if (problems.HasErrors || CollectTables(root, imported, problems) is not { } tables)
+        var imported = _inputs.Import(root, problems);
+        if (problems.HasErrors || CollectTables(root, stored, imported, problems) is not { } tables)
         {
             return null;
         }
@@ -84,7 +93,15 @@ public sealed class CampaignSource
         string[] references = [.. imported.Select(table => $"{table.Path}={table.Table.Reference}")];
         var campaign = CampaignOverrides.Read(_file, root, references, _catalog, problems, tables);
         var comments = string.Concat(imported.SelectMany(table => table.Origin).Select(ToComment));
-        return campaign is null ? null : campaign with { Text = comments + campaign.Text };
+        var sources = string.Concat(tables.All.Select(table => FormatSources(table, imported)));
+        return campaign is null ? null : campaign with { Text = comments + sources + campaign.Text };
+    }
+
+    /// <summary>Names the files of a table that was imported now, or that the text already referred to.</summary>
+    private string FormatSources(Table table, IEnumerable<ImportedTable> imported)
+    {
+        var files = imported.Where(import => import.Table.Hash == table.Hash).SelectMany(import => import.Files);
+        return TableSources.Format(table.Hash, files.Union(TableSources.Find(_text, table.Hash)));
     }
 
     /// <summary>
@@ -93,11 +110,12 @@ public sealed class CampaignSource
     private static string ToComment(string line) =>
         $"# {string.Concat(line.Select(c => char.IsBetween(c, ' ', '~') || char.IsLetter(c) ? c : '?'))}\n";
 
-    private TableSet? CollectTables(SpecMap root, IReadOnlyList<ImportedTable> imported, DiagnosticBag problems)
+    private TableSet? CollectTables(
+        SpecMap root, TableSet? stored, IReadOnlyList<ImportedTable> imported, DiagnosticBag problems)
     {
         try
         {
-            var stored = TableSet.Read(_folders.CampaignFolder, TableReferences.Find(root));
+            stored ??= TableSet.Read(_inputs.Folders.CampaignFolder, TableReferences.Find(root));
             return new TableSet([.. stored.All, .. imported.Select(table => table.Table)]);
         }
         catch (Exception e) when (e is TableException or IOException or UnauthorizedAccessException)

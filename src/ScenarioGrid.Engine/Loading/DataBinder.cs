@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
@@ -32,6 +33,28 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
         return data.Any(item => item is not null) ? kind.WithData(data) : kind;
     }
 
+    /// <summary>Describes the tables of an instance that was bound, and reports their warnings.</summary>
+    public List<InputTable> Describe(string name, SpecMap instance, ComponentKind kind)
+    {
+        var inputs = new List<InputTable>();
+        foreach (var input in kind.DataInputs)
+        {
+            if (instance.TryGet(input.Name, out var node))
+            {
+                var table = tables.Find(Table.ParseReference(((SpecScalar)node).Text)!)!;
+                var summary = DataFormats.Find(input)!.Describe(table);
+                foreach (var warning in summary.Warnings)
+                {
+                    problems.Warn(instance, "INPUT_DATA", $"{name}.{input.Name}: {warning}");
+                }
+
+                inputs.Add(new InputTable($"{name}.{input.Name}", table.Hash, summary));
+            }
+        }
+
+        return inputs;
+    }
+
     private IInputData? Decode(DataInputInfo input, SpecNode node)
     {
         if (DataFormats.Find(input) is not { } format)
@@ -43,8 +66,8 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
 
         if (node is not SpecScalar scalar || Table.ParseReference(scalar.Text) is not { } hash)
         {
-            problems.Add(node, "TABLE", $"{input.Name} names files, which are read only where the campaign file is "
-                + "stored; start the campaign with a command such as scenariogrid run or submit");
+            problems.Add(node, "TABLE", $"{input.Name} names files, which a cluster does not read; start the "
+                + "campaign with scenariogrid run or submit, or in the editor of scenariogrid ui");
             return null;
         }
 

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="catalog">The component kinds.</param>
 internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
 {
-    private readonly Dictionary<(Type Type, string Value), ImportedData> _imported = [];
+    private readonly Dictionary<(Type Type, string Value), CachedImport> _imported = [];
 
     /// <summary>Reads and encodes the files. A value that was imported before is not read again.</summary>
     /// <param name="root">The campaign's tree.</param>
@@ -36,15 +36,16 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
 
         foreach (var input in kind.DataInputs)
         {
-            if (instance.TryGet(input.Name, out var value) && ImportValue(input, value, problems) is { } data)
+            if (instance.TryGet(input.Name, out var value) && ImportValue(input, value, problems) is { } import)
             {
-                var origin = data.Origin.Select(line => $"{entry.Key}.{input.Name}: {line}");
-                yield return new ImportedTable($"scenario.instances.{entry.Key}.{input.Name}", data.Table, [.. origin]);
+                var origin = import.Data.Origin.Select(line => $"{entry.Key}.{input.Name}: {line}");
+                yield return new ImportedTable(
+                    $"scenario.instances.{entry.Key}.{input.Name}", import.Data.Table, [.. origin], import.Files);
             }
         }
     }
 
-    private ImportedData? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
+    private CachedImport? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
     {
         var isReference = value is SpecScalar scalar && Table.ParseReference(scalar.Text) is not null;
         if (isReference || DataFormats.Find(input) is not { } format)
@@ -53,12 +54,42 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
         }
 
         var key = (format.DataType, CampaignOverrides.FormatValue(value));
-        if (!_imported.TryGetValue(key, out var data) && format.Import(value, folders, problems) is { } read)
+        if (_imported.TryGetValue(key, out var cached))
         {
-            data = read;
-            _imported[key] = read;
+            cached.RepeatWarnings(value, problems);
+            return cached;
         }
 
-        return data;
+        var files = new List<string>();
+        var recording = folders with { Resolved = folders.Resolved + ((name, _) => files.Add(name)) };
+        var earlierWarnings = problems.Warnings;
+        var earlierErrors = problems.Count;
+        if (format.Import(value, recording, problems) is not { } data || problems.Count > earlierErrors)
+        {
+            return null;
+        }
+
+        _imported[key] = new CachedImport(data, files, value.File, [.. problems.Warnings.Except(earlierWarnings)]);
+        return _imported[key];
+    }
+
+    private sealed record CachedImport(
+        ImportedData Data, IReadOnlyList<string> Files, string CampaignFile, IReadOnlyList<Diagnostic> Warnings)
+    {
+        /// <summary>Reports the warnings of the import again. The value may have moved to another line.</summary>
+        public void RepeatWarnings(SpecNode value, DiagnosticBag problems)
+        {
+            foreach (var warning in Warnings.Except(problems.Warnings))
+            {
+                if (warning.File == CampaignFile)
+                {
+                    problems.Warn(value, warning.Code, warning.Message);
+                }
+                else
+                {
+                    problems.Warn(warning.File, warning.Line, warning.Column, warning.Code, warning.Message);
+                }
+            }
+        }
     }
 }

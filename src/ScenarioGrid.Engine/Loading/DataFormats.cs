@@ -7,6 +7,7 @@ internal static class DataFormats
 {
     private static readonly IDataFormat[] All =
     [
+        new PositionBookFormat(),
     ];
 
     /// <summary>Returns the format of an input, or null if its type is not supported.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
@@ -22,6 +23,9 @@ internal interface IDataFormat
     /// <summary>Decodes a table. Its bytes are untrusted, because any client of a cluster can upload one.</summary>
     /// <exception cref="TableException">The table does not contain valid data of this type.</exception>
     IInputData Decode(Table table);
+
+    /// <summary>Describes a table that <see cref="Decode"/> accepts, for <c>validate</c> and for reports.</summary>
+    DataSummary Describe(Table table) => new(DataType.Name, []);
 
     /// <summary>Creates the JSON schema of the key's value.</summary>
     JsonObject CreateSchema();

@@ -11,25 +11,54 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="ExtraFolder">Another allowed folder, or null.</param>
 internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
 {
+    /// <summary>
+    /// For a campaign in the editor, the further allowed folders in which a name is looked up, in this order, if the
+    /// campaign's folder has no such file. Null for a campaign file.
+    /// </summary>
+    public IReadOnlyList<string>? SearchFolders { get; init; }
+
+    /// <summary>Receives each name that is resolved, and its path.</summary>
+    public Action<string, string>? Resolved { get; init; }
+
     /// <summary>Returns the path to open for a file name, without links, or null after reporting a problem.</summary>
     /// <remarks>The result does not reveal whether a file outside the allowed folders exists.</remarks>
-    public string? Resolve(SpecScalar name, DiagnosticBag problems)
+    /// <param name="name">The file name in the campaign.</param>
+    /// <param name="problems">The collector of errors.</param>
+    /// <param name="mayBeMissing">True if the name may also be something other than a file.</param>
+    public string? Resolve(SpecScalar name, DiagnosticBag problems, bool mayBeMissing = false)
     {
+        var path = Find(name.Text);
+        if (path is not null && (SearchFolders is null || mayBeMissing || File.Exists(path)))
+        {
+            Resolved?.Invoke(name.Text, path);
+            return path;
+        }
+
+        var message = SearchFolders is null
+            ? "does not resolve to a file below the campaign's folder; put it there, or allow its folder with "
+                + "--data FOLDER"
+            : "is not among the input files; add it on this page and write its name without a folder, or start "
+                + "scenariogrid ui with --data FOLDER";
+        problems.Add(name, "INPUT_FOLDER", $"{Diagnostic.Quote(name.Text)} {message}");
+        return null;
+    }
+
+    /// <summary>Returns the path of a name, which need not exist, or null if it is outside the allowed folders.
+    /// </summary>
+    public string? Find(string name)
+    {
+        string[] searched = [CampaignFolder, .. SearchFolders ?? []];
+        string[] allowed = ExtraFolder is null ? searched : [.. searched, ExtraFolder];
         try
         {
-            var path = RealPath.Resolve(Path.Combine(CampaignFolder, name.Text));
-            if (RealPath.IsBelow(path, CampaignFolder) || (ExtraFolder is { } extra && RealPath.IsBelow(path, extra)))
-            {
-                return path;
-            }
+            var paths = searched.Select(folder => RealPath.Resolve(Path.Combine(folder, name)))
+                .Where(path => allowed.Any(folder => RealPath.IsBelow(path, folder))).ToList();
+            return paths.Find(File.Exists) ?? paths.FirstOrDefault();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             // A path that cannot be resolved is not known to be allowed.
+            return null;
         }
-
-        problems.Add(name, "SERIES_FOLDER", $"{Diagnostic.Quote(name.Text)} does not resolve to a file below the "
-            + "campaign's folder; put it there, or allow its folder with --prices FOLDER");
-        return null;
     }
 }

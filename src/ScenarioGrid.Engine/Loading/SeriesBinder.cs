@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -39,8 +40,26 @@ internal sealed class SeriesBinder(KeyReader keys, TableSet tables)
         var suggestion = Suggestion.Text(scalar.Text, RecordedSeries.Names);
         var hint = suggestion.Length > 0 ? suggestion : $" (known: {string.Join(", ", RecordedSeries.Names)})";
         keys.Problems.Add(scalar, "SERIES", $"{Diagnostic.Quote(scalar.Text)} is not a built-in series{hint}; a price "
-            + "file must exist and is read only by commands such as scenariogrid run and submit");
+            + "file must exist and is read only by commands such as scenariogrid run, submit and ui");
         return null;
+    }
+
+    /// <summary>Describes the table of an instance's series. Returns none for a built-in series.</summary>
+    public static InputTable[] Describe(string name, SpecMap instance, SeriesTable? table)
+    {
+        if (table is not { Series: var series } || !instance.TryGet(ScenarioBinder.SeriesKey, out var node)
+            || Table.ParseReference(((SpecScalar)node).Text) is not { } hash)
+        {
+            return [];
+        }
+
+        DataFigure[] figures =
+        [
+            new("bars", "bars", series.Count, Count.Info),
+            new("barLength", "length of a bar", series.BarSeconds, Second.Info),
+            new("duration", "length of the series", series.Count * series.BarSeconds, Second.Info),
+        ];
+        return [new InputTable($"{name}.{ScenarioBinder.SeriesKey}", hash, new DataSummary("price series", figures))];
     }
 
     /// <summary>Checks that markets which are meant to move together use the same bar at the same time.</summary>

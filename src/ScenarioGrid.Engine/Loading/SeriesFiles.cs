@@ -10,7 +10,9 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="Path">The path of the replaced value in the campaign's tree.</param>
 /// <param name="Table">The table.</param>
 /// <param name="Origin">Lines that describe the file and what was changed while reading it.</param>
-internal sealed record ImportedTable(string Path, Table Table, IReadOnlyList<string> Origin);
+/// <param name="Files">The names of the files, as the campaign gives them.</param>
+internal sealed record ImportedTable(
+    string Path, Table Table, IReadOnlyList<string> Origin, IReadOnlyList<string> Files);
 
 /// <summary>The import of the price files that a campaign names.</summary>
 /// <remarks>The files of all markets of one kind are joined on their dates, because those markets select bars by
@@ -113,7 +115,7 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
             var origin = $"{file.Market}: {series.Series.Count} bars of {bars.Step} s from "
                 + $"{PriceBars.FormatTime(series.Start!.Value)} UTC, read from {bars.File}";
             var path = $"scenario.instances.{file.Market}.{ScenarioBinder.SeriesKey}";
-            return new ImportedTable(path, table, [origin, .. warnings]);
+            return new ImportedTable(path, table, [origin, .. warnings], [bars.File]);
         }
         catch (Exception e) when (e is PriceFileException or TableException)
         {
@@ -140,7 +142,8 @@ internal sealed class SeriesFiles(InputFolders folders, ComponentCatalog catalog
         var fillsGaps = ReadChoice(map, "gaps", GapChoices, keys) == "hold";
         var isJoined = ReadChoice(map, "join", JoinChoices, keys) == "dates";
         var file = map is null ? AsFileName(series) : keys.Text(map, "file");
-        if (file is null || folders.Resolve(file, problems) is not { } path || problems.Count > problemsBefore)
+        if (file is null || folders.Resolve(file, problems, mayBeMissing: map is null) is not { } path
+            || problems.Count > problemsBefore)
         {
             return null;
         }

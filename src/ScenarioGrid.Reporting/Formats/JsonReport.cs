@@ -63,6 +63,7 @@ internal sealed class JsonReport : ReportFormat
         ["tickSeconds"] = data.Campaign.TickSeconds,
         ["ticks"] = data.Campaign.Ticks,
         ["provenance"] = JsonSerializer.SerializeToNode(data.Outcome.Provenance, ChartJson.Options),
+        ["inputData"] = InputDataSummary.ToJson(data.Campaign),
         ["parameters"] = List(data.Axes.Select(a => new JsonObject
         {
             ["name"] = a.Name, ["unit"] = a.Unit?.Symbol ?? "", ["levels"] = a.Levels,

@@ -21,7 +21,8 @@ public sealed class ReportView
             new VerdictView(data, Charts), new LimitsView(data), new StressCasesView(data), new FeedbackView(data),
             new FrontierView(data, Charts), new RecommendationView(data), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
-            new WorstResultsView(data), new ParametersView(data), new StressScheduleView(data),
+            new WorstResultsView(data), new InputDataView(data), new ParametersView(data),
+            new StressScheduleView(data),
             new DefinitionsView(data), new AssumptionsView(data), new ProvenanceView(data), new AllResultsView(data),
         ];
         Sections = [.. sections.Where(section => section.HasContent)];

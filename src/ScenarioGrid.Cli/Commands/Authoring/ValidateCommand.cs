@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -17,7 +18,8 @@ internal static class ValidateCommand
         var output = CommonOptions.Output("table", "json");
         var command = new Command("validate",
             "Check a campaign file for errors.\n\n"
-            + "Reports every error with its line and column. The exit code is 2 if there are any.");
+            + "Reports every error with its line and column. The exit code is 2 if there are any. For a valid "
+            + "campaign, it prints the key figures of each input file.");
         input.AddTo(command);
         CommonOptions.AddTo(command, output);
         command.SetAction(async (parsed, _) =>
@@ -26,17 +28,18 @@ internal static class ValidateCommand
             try
             {
                 var campaign = await input.ReadAsync(parsed);
-                var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
                 if (isJson)
                 {
-                    PrintJson([], campaign.Warnings, cells);
+                    PrintJson([], campaign.Warnings, campaign);
                     return ExitCode.Ok;
                 }
 
+                var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
                 Terminal.WriteLine(FormattableString.Invariant(
                     $"{parsed.GetValue(input.File)}: valid: {campaign.Instances.Count} instances, ")
                     + FormattableString.Invariant($"{campaign.Shocks.Count} shocks, {cells} cells ")
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
+                PrintInputData(campaign);
                 return ExitCode.Ok;
             }
             catch (CommandException e) when (isJson && e.Problems is not null)
@@ -48,14 +51,30 @@ internal static class ValidateCommand
         return command;
     }
 
+    private static void PrintInputData(Campaign campaign)
+    {
+        foreach (var input in InputDataSummary.List(campaign))
+        {
+            Terminal.WriteLine("");
+            Terminal.WriteLine(input.Title);
+            var width = input.Figures.Select(figure => figure.Label.Length).DefaultIfEmpty().Max();
+            foreach (var (label, value) in input.Figures)
+            {
+                Terminal.WriteLine($"  {label.PadRight(width)}  {value}");
+            }
+        }
+    }
+
     private static void PrintJson(
-        IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, long? cells) =>
+        IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, Campaign? campaign) =>
         JsonOutput.Print(json =>
         {
             json.WriteBoolean("valid", problems.Count == 0);
-            if (cells is { } count)
+            if (campaign is not null)
             {
-                json.WriteNumber("cells", count);
+                json.WriteNumber("cells", new CellGrid(campaign.Sweep, campaign.Seed).Count);
+                json.WritePropertyName("inputData");
+                InputDataSummary.ToJson(campaign).WriteTo(json);
             }
 
             Write(json, "problems", problems);

@@ -36,9 +36,9 @@ internal sealed class CampaignInput
         AllowMultipleArgumentsPerToken = false,
     };
 
-    public Option<string?> Prices { get; } = new("--prices")
+    public Option<string?> Data { get; } = new("--data")
     {
-        Description = "Additional folder from which the campaign may read price files", HelpName = "folder",
+        Description = "Additional folder from which the campaign may read input files", HelpName = "folder",
     };
 
     /// <summary>Adds argument and options to a command.</summary>
@@ -49,13 +49,13 @@ internal sealed class CampaignInput
         command.Options.Add(Paths);
         command.Options.Add(Seed);
         command.Options.Add(Cells);
-        command.Options.Add(Prices);
+        command.Options.Add(Data);
     }
 
     /// <summary>Reads the campaign and prints its warnings. Throws a usage error that lists all errors.</summary>
     public async Task<Campaign> ReadAsync(ParseResult parsed)
     {
-        var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Prices));
+        var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Data));
         var overrides = (parsed.GetValue(Set) ?? []).ToList();
         if (parsed.GetValue(Paths) is { } paths)
         {
@@ -93,15 +93,15 @@ internal sealed class CampaignInput
     public static Task<Campaign> ReadAsync(string path, ComponentCatalog catalog, params string[] overrides) =>
         BindAsync(Open(path, catalog, null), overrides);
 
-    private static CampaignSource Open(string path, ComponentCatalog catalog, string? prices)
+    private static CampaignSource Open(string path, ComponentCatalog catalog, string? dataFolder)
     {
         var problems = new DiagnosticBag();
-        return CampaignSource.Open(path, ReadBounded(path), catalog, problems, prices)
+        return CampaignSource.Open(path, ReadBounded(path), catalog, problems, dataFolder)
             ?? throw new CommandException(problems);
     }
 
     /// <summary>
-    /// Builds the campaign from its source on a pool thread, because reading its price files can take seconds.
+    /// Builds the campaign from its source on a pool thread, because reading its input files can take seconds.
     /// </summary>
     private static async Task<Campaign> BindAsync(CampaignSource source, IReadOnlyList<string> overrides)
     {

@@ -190,8 +190,8 @@ public sealed class SeriesFilesTests : IDisposable
             ["../secret.csv", secret, "link.csv", "dots.csv", "exit/../secret.csv", "../campaign2/sibling.csv"];
         foreach (var name in names)
         {
-            Assert.Contains("SERIES_FOLDER", Errors(name), StringComparison.Ordinal);
-            Assert.Contains("SERIES_FOLDER", Errors($"{{file: {name}}}"), StringComparison.Ordinal);
+            Assert.Contains("INPUT_FOLDER", Errors(name), StringComparison.Ordinal);
+            Assert.Contains("INPUT_FOLDER", Errors($"{{file: {name}}}"), StringComparison.Ordinal);
             Assert.Equal("", Bind(Markets("replay-market", name), _outside).Errors);
         }
     }
@@ -209,7 +209,7 @@ public sealed class SeriesFilesTests : IDisposable
     {
         File.CreateSymbolicLink(Path.Combine(_folder, "loop"), "loop");
         var device = File.CreateSymbolicLink(Path.Combine(_folder, "device"), "/dev/zero").FullName;
-        Assert.Contains("SERIES_FOLDER", Errors("{file: loop}"), StringComparison.Ordinal);
+        Assert.Contains("INPUT_FOLDER", Errors("{file: loop}"), StringComparison.Ordinal);
         Assert.Contains("not a regular file",
             Assert.Throws<PriceFileException>(() => PriceFile.Read(device, new())).Message, StringComparison.Ordinal);
     }

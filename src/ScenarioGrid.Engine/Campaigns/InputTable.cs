@@ -1,0 +1,26 @@
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>One use of a table of input data in a campaign.</summary>
+/// <param name="Name">The instance and key that refer to the table, such as "aave.positions".</param>
+/// <param name="Hash">The SHA-256 of the table.</param>
+/// <param name="Summary">The description of the data.</param>
+public sealed record InputTable(string Name, string Hash, DataSummary Summary);
+
+/// <summary>The description of input data, by which a user can check that the right files were read correctly.
+/// </summary>
+/// <param name="Content">A noun phrase for the type of data, such as "book of positions".</param>
+/// <param name="Figures">The key figures, in reading order.</param>
+public sealed record DataSummary(string Content, IReadOnlyList<DataFigure> Figures)
+{
+    /// <summary>Properties of the data that make results less reliable, each with its remedy.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}
+
+/// <summary>One key figure of input data.</summary>
+/// <param name="Name">The stable name in JSON output, such as "liquidatableDebt".</param>
+/// <param name="Label">The description for readers.</param>
+/// <param name="Value">The value in base units.</param>
+/// <param name="Unit">The unit.</param>
+public sealed record DataFigure(string Name, string Label, double Value, UnitInfo Unit);

@@ -1,0 +1,201 @@
+using System.Text.Json.Nodes;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The format of a lender's key <c>positions</c>. Its table holds the reduced book.</summary>
+internal sealed class PositionBookFormat : IDataFormat
+{
+    private const string AllRows = "all";
+
+    private static readonly string[] Keys =
+        ["file", "assets", "rows", "columns", "assetColumns", "ignoreColumns", "units", "acceptUnderwater"];
+
+    public Type DataType => typeof(PositionBook);
+
+    public ImportedData? Import(SpecNode node, InputFolders folders, DiagnosticBag problems)
+    {
+        var keys = new KeyReader(problems);
+        const string Shape = "a map such as {file: positions.csv, assets: assets.csv}";
+        if (keys.As<SpecMap>(node, "positions", Shape) is not { } map)
+        {
+            return null;
+        }
+
+        var errorsBefore = problems.Count;
+        keys.CheckKnown(map, Keys);
+        var positions = ResolveFile(map, "file", folders, keys);
+        var assets = ResolveFile(map, "assets", folders, keys);
+        var rows = ReadRows(map, problems);
+        var options = ReadOptions(map, keys);
+        if (positions is null || assets is null || problems.Count > errorsBefore)
+        {
+            return null;
+        }
+
+        var book = PositionFiles.Read(positions.Path, assets.Path, options, problems, positions.Name, assets.Name);
+        if (book is null || !CheckRows(map, rows, book.Accounts.Count(ReducedBook.IsBorrower), problems))
+        {
+            return null;
+        }
+
+        try
+        {
+            var reduced = ReducedBook.Create(book, rows);
+            var origin = FormattableString.Invariant(
+                $"{book.Accounts.Count} accounts in {reduced.Book.Accounts.Count} rows");
+            return new ImportedData(BookTable.Encode(reduced), [origin]);
+        }
+        catch (TableException e)
+        {
+            problems.Add(map, "TABLE", $"{e.Message}; use fewer rows");
+            return null;
+        }
+    }
+
+    public IInputData Decode(Table table) => BookTable.Decode(table).Book;
+
+    public DataSummary Describe(Table table) => BookSummary.Create(BookTable.Decode(table));
+
+    public JsonObject CreateSchema()
+    {
+        var rowCount = new JsonObject { ["type"] = "integer", ["minimum"] = 1 };
+        var properties = new JsonObject
+        {
+            ["file"] = CreateValue("string", "a CSV or Parquet file with one row per account and asset"),
+            ["assets"] = CreateValue("string", "a CSV or Parquet file with each asset's price and terms"),
+            ["rows"] = new JsonObject
+            {
+                ["anyOf"] = new JsonArray(rowCount, new JsonObject { ["const"] = AllRows }),
+                ["description"] = $"the number of rows into which borrowers are merged, or {AllRows}",
+                ["default"] = ReducedBook.DefaultRows,
+            },
+            ["columns"] = CreateColumnSchema("positions", PositionFileOptions.PositionColumnNames),
+            ["assetColumns"] = CreateColumnSchema("assets", PositionFileOptions.AssetColumnNames),
+            ["ignoreColumns"] = CreateValue("array", "the headers of columns that are deliberately not read"),
+            ["units"] = new JsonObject
+            {
+                ["enum"] = new JsonArray("tokens", "base"),
+                ["description"] = "whether amounts are whole tokens, or base units such as wei",
+            },
+            ["acceptUnderwater"] = CreateValue("boolean", "whether much of the debt may be liquidatable at the start"),
+        };
+        var files = new JsonObject
+        {
+            ["type"] = "object",
+            ["properties"] = properties,
+            ["additionalProperties"] = false,
+            ["required"] = new JsonArray("file", "assets"),
+        };
+        var reference = new JsonObject { ["type"] = "string", ["pattern"] = $"^{Table.ReferencePrefix}" };
+        return new JsonObject { ["anyOf"] = new JsonArray(files, reference) };
+    }
+
+    private static JsonObject CreateValue(string type, string description) =>
+        new() { ["type"] = type, ["description"] = description };
+
+    private static JsonObject CreateColumnSchema(string file, IEnumerable<string> names)
+    {
+        var properties = new JsonObject();
+        foreach (var name in names)
+        {
+            properties[name] = CreateValue("string", $"the header of the column {name}");
+        }
+
+        var schema = CreateValue("object", $"the headers in the file of {file}, where they are not the standard ones");
+        schema["properties"] = properties;
+        schema["additionalProperties"] = false;
+        return schema;
+    }
+
+    private static NamedFile? ResolveFile(SpecMap map, string key, InputFolders folders, KeyReader keys) =>
+        keys.Text(map, key) is { } name && folders.Resolve(name, keys.Problems) is { } path
+            ? new NamedFile(name.Text, path)
+            : null;
+
+    private static int ReadRows(SpecMap map, DiagnosticBag problems)
+    {
+        if (!map.TryGet("rows", out var node))
+        {
+            return ReducedBook.DefaultRows;
+        }
+
+        if (node is SpecScalar { Text: AllRows })
+        {
+            return int.MaxValue;
+        }
+
+        if (node is SpecScalar scalar
+            && NumberText.ParseInteger("rows", scalar.Text, 1, int.MaxValue).TryGet(scalar, new(), out var rows))
+        {
+            return (int)rows;
+        }
+
+        problems.Add(node, "INT_RANGE", $"rows takes a positive integer such as 256, or {AllRows}");
+        return 0;
+    }
+
+    private static bool CheckRows(SpecMap map, int rows, int borrowers, DiagnosticBag problems)
+    {
+        if (Math.Min(rows, borrowers) <= ReducedBook.MaxRows && rows >= Math.Min(ReducedBook.MinRows, borrowers))
+        {
+            return true;
+        }
+
+        var range = FormattableString.Invariant($"{ReducedBook.MinRows} to {ReducedBook.MaxRows:N0}");
+        problems.Add(map.TryGet("rows", out var node) ? node : map, "INT_RANGE", FormattableString.Invariant(
+            $"the book has {borrowers:N0} accounts with debt, for which rows must be from {range}"));
+        return false;
+    }
+
+    private static PositionFileOptions ReadOptions(SpecMap map, KeyReader keys)
+    {
+        var ignored = keys.OptionalList(map, "ignoreColumns")?.Items ?? [];
+        var headers = ignored.Select(item => keys.As<SpecScalar>(item, "ignoreColumns", "headers")?.Text);
+        return new PositionFileOptions
+        {
+            Columns = ReadHeaders(map, "columns", PositionFileOptions.PositionColumnNames, keys),
+            AssetColumns = ReadHeaders(map, "assetColumns", PositionFileOptions.AssetColumnNames, keys),
+            IgnoreColumns = [.. headers.OfType<string>()],
+            Units = ReadUnits(map, keys),
+            AcceptUnderwater = ReadSwitch(map, "acceptUnderwater", keys),
+        };
+    }
+
+    private static bool ReadSwitch(SpecMap map, string key, KeyReader keys) =>
+        map.TryGet(key, out _) && keys.Text(map, key) is { } value
+        && NumberText.ParseBoolean(value.Text).TryGet(value, keys.Problems, out var isOn) && isOn;
+
+    private static AmountUnits ReadUnits(SpecMap map, KeyReader keys)
+    {
+        if (!map.TryGet("units", out _) || keys.Text(map, "units") is not { } value)
+        {
+            return AmountUnits.Unstated;
+        }
+
+        if (value.Text is not ("tokens" or "base"))
+        {
+            keys.Problems.Add(value, "CHOICE", $"units is {Diagnostic.Quote(value.Text)}; write tokens or base");
+        }
+
+        return value.Text == "base" ? AmountUnits.Base : AmountUnits.Tokens;
+    }
+
+    private static Dictionary<string, string> ReadHeaders(
+        SpecMap map, string key, IReadOnlyList<string> names, KeyReader keys)
+    {
+        var columns = keys.OptionalMap(map, key);
+        keys.CheckKnown(columns, names);
+        return (columns?.Entries ?? []).ToDictionary(
+            entry => entry.Key, entry => keys.Text(columns!, entry.Key)?.Text ?? "", StringComparer.Ordinal);
+    }
+
+    private sealed record NamedFile(string Name, string Path);
+}

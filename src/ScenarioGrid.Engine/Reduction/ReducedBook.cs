@@ -1,0 +1,92 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Reduction;
+
+/// <summary>A book with few enough rows to be simulated, and the figures of the full book that the rows do not keep.
+/// </summary>
+/// <remarks>
+/// The rows keep the number of accounts, each asset's totals, and the liquidatable debt and the debt above collateral
+/// at the book's prices. The same accounts give the same bits on every processor, in whatever order they are listed.
+/// </remarks>
+/// <param name="Book">
+/// The rows with debt in descending order of debt, followed by one row for all accounts without debt, if there are any.
+/// </param>
+/// <param name="LargestShare">The largest account's share of all debt.</param>
+/// <param name="TopTenShare">The ten largest accounts' share of all debt.</param>
+/// <param name="Error">The error that merging accounts causes. It is 0 if every borrower has its own row.</param>
+public sealed record ReducedBook(PositionBook Book, double LargestShare, double TopTenShare, ReductionError Error)
+{
+    /// <summary>The default number of rows with debt.</summary>
+    public const int DefaultRows = 128;
+
+    /// <summary>The minimum number of rows into which borrowers can be merged.</summary>
+    public const int MinRows = AccountClustering.MaxStrata + 2;
+
+    /// <summary>The maximum number of rows with debt.</summary>
+    public const int MaxRows = 10_000;
+
+    /// <summary>Returns whether an account has debt.</summary>
+    public static bool IsBorrower(BookAccount account)
+    {
+        ArgumentNullException.ThrowIfNull(account);
+        return account.Holdings.Any(holding => holding.Borrowed > 0);
+    }
+
+    /// <summary>Reduces a book.</summary>
+    /// <param name="book">The full book, with one row per account.</param>
+    /// <param name="rows">
+    /// The maximum number of rows with debt. If there are more borrowers, it must be at least <see cref="MinRows"/>.
+    /// </param>
+    public static ReducedBook Create(PositionBook book, int rows)
+    {
+        ArgumentNullException.ThrowIfNull(book);
+        var borrowers = SortByDebt(book, book.Accounts.Where(IsBorrower));
+        ArgumentOutOfRangeException.ThrowIfLessThan(rows, Math.Min(MinRows, borrowers.Length));
+        var debt = SumDebt(borrowers);
+        double GetShare(int count) => debt > 0 ? SumDebt(borrowers.Take(count)) / debt : 0;
+
+        var full = book with { Accounts = [.. borrowers.Select(borrower => borrower.Account)] };
+        var reduced = full;
+        var error = default(ReductionError);
+        if (borrowers.Length > rows)
+        {
+            var kept = CountIndividualRows(borrowers, debt, rows);
+            var merged = AccountClustering.Merge(full with { Accounts = [.. full.Accounts.Skip(kept)] }, rows - kept);
+            var sorted = SortByDebt(book, full.Accounts.Take(kept).Concat(merged));
+            reduced = book with { Accounts = [.. sorted.Select(row => row.Account)] };
+            error = ReductionError.Measure(full, reduced, debt);
+        }
+
+        var complete = book with { Accounts = [.. reduced.Accounts, .. MergeDepositors(book)] };
+        return new ReducedBook(complete, GetShare(1), GetShare(10), error);
+    }
+
+    /// <summary>
+    /// Returns the number of largest accounts that are never merged. They take a quarter of the rows, and up to half
+    /// as long as each owes at least half of an average row's debt.
+    /// </summary>
+    private static int CountIndividualRows(Borrower[] borrowers, double debt, int rows)
+    {
+        var large = borrowers.Take(rows / 2).Count(borrower => borrower.Debt >= debt / (2 * rows));
+        return Math.Min(Math.Max(large, rows / 4), rows - AccountClustering.MaxStrata);
+    }
+
+    private static BookAccount[] MergeDepositors(PositionBook book)
+    {
+        var depositors = book.Accounts.Where(account => !IsBorrower(account))
+            .OrderBy(account => account.Id, StringComparer.Ordinal).ToList();
+        return depositors.Count == 0 ? [] : [AccountSum.Compute(depositors, book.Assets.Count)];
+    }
+
+    private static Borrower[] SortByDebt(PositionBook book, IEnumerable<BookAccount> accounts)
+    {
+        var prices = book.GetPrices();
+        var borrowers = accounts.Select(account => new Borrower(account, book.Evaluate(account, prices).Debt));
+        return [.. borrowers.OrderByDescending(row => row.Debt).ThenBy(row => row.Account.Id, StringComparer.Ordinal)];
+    }
+
+    private static double SumDebt(IEnumerable<Borrower> borrowers) =>
+        borrowers.Aggregate(0.0, (sum, borrower) => sum + borrower.Debt);
+
+    private readonly record struct Borrower(BookAccount Account, double Debt);
+}
