@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -83,13 +84,14 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
             return false;
         }
 
+        var stage = replaced.Kind.Family.GetStage();
         var reason = other switch
         {
             _ when other == replaced => "they are the same instance",
             { Kind.IsAttack: true } =>
                 "an attack cannot be a substitute; list its resources under uncertainties instead",
-            _ when other.Kind.Stage != replaced.Kind.Stage =>
-                $"{other.Kind.NameWithArticle} is not in the {replaced.Kind.Stage.ToString().ToLowerInvariant()} stage",
+            _ when other.Kind.Family.GetStage() != stage =>
+                $"{other.Kind.NameWithArticle} is not in the {stage.ToString().ToLowerInvariant()} stage",
             _ => FindIncompatibility(system, system.Instances, criteria, replaced.Name, other.Name),
         };
         if (reason is not null)

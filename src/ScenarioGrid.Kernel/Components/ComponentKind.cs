@@ -46,7 +46,9 @@ public sealed class ComponentKind
     public Type Type { get; }
 
     /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
-    public Stage Stage => Family.GetStage();
+    public Stage Stage => Type.IsDefined(typeof(DerivedOracleAttribute), inherit: false)
+        ? Stage.DerivedOracle
+        : Family.GetStage();
 
     /// <summary>
     /// Parameters of the kind and of its parts, sorted by name, followed by those that were added for the data.

@@ -15,6 +15,7 @@ public enum Stage
     Bridge,
     Governance,
     Oracle,
+    DerivedOracle,
     Protocol,
     Balancer,
     Route,

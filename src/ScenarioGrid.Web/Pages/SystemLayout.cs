@@ -12,7 +12,7 @@ internal static class SystemLayout
         (Stage.Market, "Markets"),
         (Stage.Rollup, "Chains and infrastructure"),
         (Stage.Governance, "Bridges and governance"),
-        (Stage.Oracle, "Oracles"),
+        (Stage.DerivedOracle, "Oracles"),
         (Stage.Protocol, "Protocols and their users"),
         (Stage.Venue, "Trading"),
         (Stage.Defence, "Defences"),

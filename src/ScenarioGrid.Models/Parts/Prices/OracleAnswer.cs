@@ -8,6 +8,13 @@ public sealed record OracleAnswerParameters : PartParameters
     /// Liquity's limit on the difference between two oracles.
     /// </summary>
     [Bounds(0.0001, 10)] public Quantity<Number> FalseLimit { get; init; } = new(0.05);
+
+    /// <summary>
+    /// Rate limit of the published price. In an hour, the price can be multiplied or divided by at most 1 plus this
+    /// value, and the limit compounds over shorter and longer times. Use none for no limit, as in Chainlink's feeds.
+    /// </summary>
+    [Bounds(0.0001, 1e6, AllowsNone = true)]
+    public Quantity<Fraction> MaxHourlyChange { get; init; } = new(Quantity.None);
 }
 
 /// <summary>The state of an oracle in one tick, as masks over the paths.</summary>
@@ -33,16 +40,43 @@ public readonly record struct OracleStatus
 /// <remarks>
 /// <para>An old price is still valid. Each contract decides which age it accepts (<see cref="PriceCheck"/>).</para>
 /// <code>
+/// target     = last price from the oracle's source * priceMultiple, which is 1 without an oracle-error shock
+/// step       = (1 + maxHourlyChange)^(hours since the previous update)
+/// price      = clamp(target, previous price / step, previous price * step), at each update
 /// error      = ln(price / market)                  without a market, the venue's spot price is the reference
 /// valid      = a call to the oracle returns a price and does not revert
 /// stale      = not up to date, for any reason: no new price, a chain that is down, a halt, a guard
-/// frozen     = the part of that time in which a guard of the oracle itself rejected the price
+/// frozen     = the part of that time in which a guard of the oracle rejected the price or the rate limit held it
 /// false      = valid, and |error| above falseLimit
 /// </code>
-/// <para>Source: the measures are defined for ScenarioGrid.</para>
+/// <para>The start and the end of an oracle-error shock count as updates, even while the oracle is halted.</para>
+/// <para>Source: the rate limit and the measures are defined for ScenarioGrid.</para>
 /// </remarks>
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
+    private const double SecondsPerHour = 3600;
+
+    /// <summary>Bound on the log of the change that the rate limit allows, which keeps it finite.</summary>
+    private const double MaxLogChange = 100;
+
+    /// <summary>Bound on the effect of shocks, which keeps the price positive and finite.</summary>
+    private const double MaxMultiple = 1e20;
+
+    private readonly double _maxLogChangePerSecond =
+        p.MaxHourlyChange.IsNone ? 0 : LaneMath.Log1p(p.MaxHourlyChange) / SecondsPerHour;
+
+    /// <summary>Multiplier that shocks apply to the price, after the guards and before the rate limit.</summary>
+    public Lane<Number> PriceMultiple { get; } = Lane.StressInput<Number>(1);
+
+    /// <summary>Multiplier that shocks applied to the price in the previous tick.</summary>
+    public Lane<Number> PreviousPriceMultiple { get; } = Lane.State<Number>(1);
+
+    /// <summary>Last price from the oracle's source, before shocks and the rate limit.</summary>
+    public Lane<UsdPerToken> UnadjustedPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Time since the last update. It is kept only if there is a rate limit.</summary>
+    public Lane<Second> TimeSinceUpdate { get; } = Lane.State<Second>();
+
     /// <summary>Switch that halts the oracle. While it is on, the oracle keeps returning its last price.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
@@ -88,12 +122,19 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// <summary>Time in which the price is not up to date.</summary>
     public Lane<Second> StaleTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
-    /// <summary>Time during which a guard of the oracle rejected the price.</summary>
+    /// <summary>Time during which a guard of the oracle rejected the price, or its rate limit held it back.</summary>
     public Lane<Second> FrozenTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Share of time with a valid price that is further from the market than falseLimit.</summary>
     [DisplayName("share of time with a false price")]
     [Bounds(0, 1)] public Lane<Fraction> FalseShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+
+    /// <summary>Sets the initial price of an oracle that does not have to start at the reference price.</summary>
+    public void Start(int i, Vec price, Vec fair)
+    {
+        Price[i] = price;
+        Error[i] = LaneMath.Log(price / fair);
+    }
 
     /// <summary>Returns the paths on which the oracle is not halted.</summary>
     public Mask IsOpen(int i) => !Halted.IsOn(i);
@@ -108,19 +149,34 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     public void Publish(in Tick tick, int i, Vec price, Vec age, in OracleStatus status, Vec fair)
     {
         var isActive = IsOpen(i);
-        Price[i] = Vec.Select(status.Updates & isActive, price, Price[i]);
-        Age[i] = Vec.Select(status.Updates & isActive, age, Age[i] + tick.Seconds);
+        var updates = status.Updates & isActive;
+        UnadjustedPrice[i] = Vec.Select(updates, price, tick.Index == 0 ? Price[i] : UnadjustedPrice[i]);
+        var target = UnadjustedPrice[i] * Vec.Clamp(PriceMultiple[i], 1 / MaxMultiple, MaxMultiple);
+        Price[i] = p.MaxHourlyChange.IsNone ? target : ApplyRateLimit(tick, i, target, updates);
+        var isLimited = !Vec.Equal(Price[i], target);
+        Age[i] = Vec.Select(updates, age, Age[i] + tick.Seconds);
         IsValid[i] = !status.Reverts;
-        IsFresh[i] = status.IsFresh & isActive;
+        IsFresh[i] = status.IsFresh & isActive & !isLimited;
         IsHalted[i] = !isActive;
         Error[i] = LaneMath.Log(Price[i] / fair);
         Lag[i] = Vec.Abs(Error[i]);
         LagMax[i] = Lag[i];
         StaleTime[i] = Vec.Where(!IsFresh[i], tick.Seconds);
-        FrozenTime[i] = Vec.Where(status.IsFrozen, tick.Seconds);
+        FrozenTime[i] = Vec.Where(status.IsFrozen | isLimited, tick.Seconds);
         var isOffMarket = Lag[i] > p.FalseLimit;
         TicksOffMarket[i] = Vec.Where(isOffMarket, TicksOffMarket[i] + 1);
         IsAccurate[i] = TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks;
         FalseShare[i] = (isOffMarket & IsValid[i]).ToIndicator();
+    }
+
+    /// <summary>Returns the price that is as close to the target as the rate limit allows.</summary>
+    private Vec ApplyRateLimit(in Tick tick, int i, Vec target, Mask updates)
+    {
+        var moves = updates | !Vec.Equal(PriceMultiple[i], PreviousPriceMultiple[i]);
+        var elapsed = TimeSinceUpdate[i] + tick.Seconds;
+        var step = LaneMath.Exp(Vec.Min(_maxLogChangePerSecond * elapsed, MaxLogChange));
+        PreviousPriceMultiple[i] = PriceMultiple[i];
+        TimeSinceUpdate[i] = Vec.Where(!moves, elapsed);
+        return Vec.Select(moves, Vec.Clamp(target, Price[i] / step, Price[i] * step), Price[i]);
     }
 }

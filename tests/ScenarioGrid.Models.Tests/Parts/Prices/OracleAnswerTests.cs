@@ -23,6 +23,50 @@ public class OracleAnswerTests
         });
     }
 
+    [Theory]
+    [InlineData(12, 1000, 100 / 1.05 / 1.05)]
+    [InlineData(1800, 1000, 100 / 1.05 / 1.05)]
+    [InlineData(60, 4000, 100 * 1.05 * 1.05)]
+    [InlineData(60, 2100, 105)]
+    public void The_rate_limit_does_not_depend_on_the_tick(double seconds, double underlying, double expected)
+    {
+        var oracle = new ExchangeRateOracle(new() { Answer = new() { MaxHourlyChange = new(0.05) } });
+        var harness = new Harness(oracle, seconds: seconds).Set(oracle.UnderlyingPrice, 2000);
+        harness.Set(oracle.MarketPrice, 100).Start();
+
+        harness.Set(oracle.UnderlyingPrice, underlying).Step((int)(7200 / seconds));
+
+        Assert.Equal(expected, oracle.OracleAnswer.Price.Span[0], 1e-9);
+        Assert.Equal(underlying == 2100 ? 0 : seconds, oracle.OracleAnswer.FrozenTime.Span[0]);
+    }
+
+    [Fact]
+    public void The_rate_limit_allows_for_the_time_since_the_previous_update()
+    {
+        var oracle = new ExchangeRateOracle(new() { Answer = new() { MaxHourlyChange = new(0.05) } });
+        var harness = new Harness(oracle, seconds: 3600).Set(oracle.MarketPrice, 1).Start();
+
+        harness.Set(oracle.UnderlyingPrice, 2).Set(oracle.OracleAnswer.Halted, 1).Step(2);
+        Assert.Equal(1, oracle.OracleAnswer.Price.Span[0]);
+
+        harness.Set(oracle.OracleAnswer.Halted, 0).Step();
+        Assert.Equal(1.05 * 1.05 * 1.05, oracle.OracleAnswer.Price.Span[0], 1e-12);
+    }
+
+    [Fact]
+    public void An_error_does_not_compound_on_a_halted_oracle_and_leaves_no_trace()
+    {
+        var oracle = new FixedPriceOracle(new());
+        var answer = oracle.OracleAnswer;
+        var harness = new Harness(oracle).Set(oracle.MarketPrice, 100).Set(answer.Halted, 1).Start();
+
+        harness.Set(answer.PriceMultiple, 1.3).Step(5);
+        Assert.Equal(130, answer.Price.Span[0], 1e-12);
+
+        harness.Set(answer.PriceMultiple, 1).Step();
+        Assert.Equal(100, answer.Price.Span[0]);
+    }
+
     [Fact]
     public void Every_oracle_requires_a_source() =>
         Assert.All(BuiltInComponents.Catalog.Components.Values.Where(k => k.Family == Family.Oracles), kind =>
