@@ -69,6 +69,7 @@ public static class CampaignFile
         var (tick, ticks) = ReadClock(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
         CheckBars(system, tick, values);
+        BaseValueDefaults.Apply(map, system, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
         var measures = new MeasureBinder(system, keys, values, tick * ticks);
@@ -97,7 +98,7 @@ public static class CampaignFile
         }
 
         WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rareEvent is null ? limits : [], paths, problems);
-        return new Campaign
+        var campaign = new Campaign
         {
             Name = name,
             Description = description,
@@ -124,6 +125,8 @@ public static class CampaignFile
             Tables = tables,
             Warnings = problems.Warnings,
         };
+        StartChecks.Check(campaign, system, problems);
+        return problems.HasErrors ? null : campaign;
     }
 
     private static (Sweep Sweep, long? Current) ReadSweep(
@@ -143,6 +146,7 @@ public static class CampaignFile
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
         CrossChainChecks.Warn(system, axes, problems);
         SeriesBinder.CheckAlignment(system, axes, problems);
+        ParameterWarnings.Warn(system, sweep, stressCases, problems);
         WarnAboutIneffectiveScaling(system, axes, problems);
         WarnAboutLongWindows(system, sweep, clock.Horizon, problems);
         new OnsetChecks(system, stressCases, problems).Check(clock.Tick, clock.Horizon);

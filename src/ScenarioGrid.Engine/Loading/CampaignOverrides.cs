@@ -76,7 +76,13 @@ public static class CampaignOverrides
             problems.Add(value, "OVERRIDE", $"{Diagnostic.Quote(path)} cannot be set: its parent is not a map");
         }
 
-        return changes.Count > 0 ? null : CampaignUpgrade.Apply((SpecMap)changed, catalog, problems);
+        if (changes.Count > 0)
+        {
+            return null;
+        }
+
+        var upgraded = CampaignUpgrade.Apply((SpecMap)changed, catalog, problems);
+        return (SpecMap)CopyWithChanges(upgraded, null, "", "", BaseValueDefaults.Preserve(root, upgraded, catalog));
     }
 
     private static bool MayRenumberStressEntries(string text)

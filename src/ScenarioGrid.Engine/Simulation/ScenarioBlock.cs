@@ -74,6 +74,7 @@ public sealed class ScenarioBlock
     public Action<int>? AfterTick { get; set; }
 
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
+    /// <exception cref="ScenarioFaultException">An instance rejects its initial inputs.</exception>
     public void Start(int firstPath)
     {
         FirstPath = firstPath;
@@ -93,6 +94,14 @@ public sealed class ScenarioBlock
             for (var i = 0; i < _instances.Length; i++)
             {
                 _instances[i].Start(CreateTick(i, 0));
+            }
+        }
+
+        foreach (var instance in _instances)
+        {
+            if (instance.Component.CheckStart().FirstOrDefault() is { } message)
+            {
+                throw new ScenarioFaultException("rule", instance.Name, "start", firstPath, 0, message);
             }
         }
 

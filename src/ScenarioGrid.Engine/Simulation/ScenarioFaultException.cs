@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </summary>
 /// <param name="code">
 /// The error code: "numeric-fault" for a value that is not finite, "conservation" for a balance that does not match its
-/// flows, or "rule" for a violated constraint between parameters.
+/// flows, or "rule" for a violated constraint between parameters or initial inputs.
 /// </param>
 /// <param name="instance">The name of the instance.</param>
 /// <param name="subject">The port, asset or parameter.</param>
@@ -26,4 +26,7 @@ public sealed class ScenarioFaultException(
     public int Path { get; } = path;
 
     public int TickIndex { get; } = tick;
+
+    /// <summary>The description of the offending values, without their location.</summary>
+    public string Details { get; } = details;
 }

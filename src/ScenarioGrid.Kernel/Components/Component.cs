@@ -23,6 +23,13 @@ public abstract class Component
         }
     }
 
+    /// <summary>
+    /// Returns a message for each initial input that contradicts the component's parameters or data, such as a price
+    /// that differs from the price of a book of positions. Any message prevents the simulation.
+    /// </summary>
+    /// <remarks>The engine calls this method after the last call of <see cref="Start(in Tick)"/>.</remarks>
+    public virtual IEnumerable<string> CheckStart() => [];
+
     /// <summary>Advances every path of the block by one tick.</summary>
     /// <remarks>
     /// <para>An override must not allocate, and one path must never read the values of another.</para>

@@ -111,6 +111,10 @@ public sealed class ComponentKind
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>
         _records.CreateConstrained(ToArguments(values)).SelectMany(r => r.Check());
 
+    /// <summary>Returns the warnings about values that are valid but can mislead.</summary>
+    public IEnumerable<(string Parameter, string Message)> GetWarnings(double[] values) =>
+        _records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetWarnings());
+
     /// <summary>
     /// Returns a copy of the kind for one instance. Its components receive the data, and its parameters are adapted to
     /// the data as described by <see cref="IDataDependentParameters"/>.

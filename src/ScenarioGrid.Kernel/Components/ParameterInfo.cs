@@ -25,6 +25,11 @@ public sealed record ParameterInfo(
     /// <summary>True for a limit that also accepts <see cref="Quantity.None"/>.</summary>
     public bool AllowsNone { get; init; }
 
+    /// <summary>
+    /// Name of the parameter whose base value is the default, or null. See <see cref="DefaultsToBaseValueAttribute"/>.
+    /// </summary>
+    public string? DefaultSource { get; init; }
+
     /// <summary>True if <see cref="Default"/> was read from the instance's data.</summary>
     public bool IsDefaultFromData { get; init; }
 

@@ -181,6 +181,7 @@ internal sealed class ParameterRecords
         return new ParameterInfo(name, UnitOf(type), bounds.Low, bounds.High, bounds.IsInteger, null, number, property)
         {
             AllowsNone = bounds.AllowsNone,
+            DefaultSource = property.GetCustomAttribute<DefaultsToBaseValueAttribute>()?.Parameter,
             IsAttackResource = property.IsDefined(typeof(AttackResourceAttribute)),
             Uncertainty = property.GetCustomAttribute<UncertainAttribute>(),
         };

@@ -6,4 +6,15 @@ namespace ScenarioGrid.Kernel.Positions;
 /// The balances, ordered by asset. A sum of accounts may have several holdings of one asset with different terms.
 /// </param>
 /// <param name="Count">The number of accounts in the row.</param>
-public sealed record BookAccount(string Id, IReadOnlyList<Holding> Holdings, int Count = 1);
+public sealed record BookAccount(string Id, IReadOnlyList<Holding> Holdings, int Count = 1)
+{
+    /// <summary>
+    /// The effective number of borrowers in the row: the square of the sum of their debts, divided by the sum of the
+    /// squares (the inverse Herfindahl index). It defaults to <see cref="Count"/>, which is exact for equal debts.
+    /// </summary>
+    public double EffectiveCount
+    {
+        get => field > 0 ? field : Count;
+        init;
+    }
+}

@@ -8,4 +8,9 @@ public interface IConstrainedParameters
     /// includes the offending values.
     /// </summary>
     IEnumerable<(string Parameter, string Message)> Check();
+
+    /// <summary>
+    /// Returns one entry for each valid combination of values that can mislead, in the form of <see cref="Check"/>.
+    /// </summary>
+    IEnumerable<(string Parameter, string Message)> GetWarnings() => [];
 }

@@ -60,13 +60,19 @@ public enum ToxicRule
 public sealed class CdpLending(CdpLending.Parameters p) : Component
 {
     /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>
-        /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %). Borrowers
-        /// have adapted their positions to it before the scenario starts.
+        /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
         /// </summary>
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
+
+        /// <summary>
+        /// Threshold for which the synthetic borrowers opened their positions. It defaults to liquidationThreshold
+        /// under current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// </summary>
+        [Bounds(0.01, 0.999, AllowsNone = true), DefaultsToBaseValue("liquidationThreshold")]
+        public Quantity<Fraction> BookThreshold { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Liquidation threshold minus the maximum loan-to-value ratio (Aave v3 WETH: 83 % minus 80.5 %).
@@ -133,6 +139,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
             LiquidationThreshold, Math.Max(LiquidationThreshold - BorrowGap, 0), CloseFactor * LiquidationBonus,
             new RateCurve(RateBase, RateKink, RateSlope, RateSlopeHigh))
         {
+            BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
             ReserveFactor = ReserveFactor,
         };
 
@@ -143,14 +150,38 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
             var thresholdWithBonus = LiquidationThreshold * (1 + LiquidationBonus);
             if (thresholdWithBonus < 1)
             {
-                return Loans.Check(threshold);
+                return Loans.Check(Rules);
             }
 
             var message =
                 $"liquidationBonus is {LiquidationBonus.Value:0.####} at a liquidationThreshold of {threshold:0.####}; "
                 + $"(1 + bonus) * threshold is {thresholdWithBonus:0.####} and must be below 1, or every liquidation "
                 + "worsens the position";
-            return Loans.Check(threshold).Prepend(("liquidationBonus", message));
+            return Loans.Check(Rules).Prepend(("liquidationBonus", message));
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
+            Loans.GetWarnings(Rules, "liquidationThreshold");
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            LoanChecks.ExcludeBookThreshold(changes, "bookThreshold");
+            if (Loans.Pair is not { } book)
+            {
+                return;
+            }
+
+            var collateral = book.Collateral;
+            book.SetDefaults(changes, Rules);
+            changes.SetDefault("liquidationThreshold", collateral.Threshold);
+            changes.SetDefault("liquidationBonus", collateral.Bonus);
+            if (collateral.LoanToValue is { } loanToValue)
+            {
+                changes.SetDefault("borrowGap", collateral.Threshold - loanToValue);
+            }
         }
     }
 
@@ -163,6 +194,9 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
     /// <summary>Remaining grace period after a chain halt or a pause.</summary>
     public Lane<Second> Grace { get; } = Lane.State<Second>();
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     protected override void Start(in Tick tick, int i)
     {
@@ -223,13 +257,15 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
         var sellable = FixedSpread.SellableAtProfit(
             context.Price, netBonusFactor, reserves.Base, reserves.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
-        var byProfit = (sellable - context.Sold) / (maxSeizure * keeperShare);
+        var soldByBorrowers = Loans.Liquidators.Sales.Order[i];
+        var byProfit = (sellable - soldByBorrowers - context.Sold) / (maxSeizure * keeperShare);
         var byBlockSpace = context.RemainingBlockCapacity * position.Size / position.Debt;
         var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, byBlockSpace));
         var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         var isFullyClosed = exhaustsCollateral & (liquidatedShare >= 1);
+        position.ClosedShare = Vec.Where(exhaustsCollateral | (closeFactor >= 1), liquidatedShare);
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
         var badDebt = Vec.Where(exhaustsCollateral, liquidatedShare * (position.Debt - maxRepayment));

@@ -44,7 +44,7 @@ namespace ScenarioGrid.Models.Lending;
 public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 {
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI
         /// 75 %, LINK 79 %).</summary>
@@ -53,6 +53,13 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         /// <summary>Share of the collateral value that debt may reach before the account is absorbed (WETH 89.5 %, WBTC
         /// 77 %, COMP 70 %, UNI 81 %, LINK 85 %).</summary>
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.895);
+
+        /// <summary>
+        /// Threshold for which the synthetic borrowers opened their positions. It defaults to liquidationThreshold
+        /// under current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// </summary>
+        [Bounds(0.01, 0.999, AllowsNone = true), DefaultsToBaseValue("liquidationThreshold")]
+        public Quantity<Fraction> BookThreshold { get; init; } = new(Quantity.None);
 
         /// <summary>Share of the collateral value that an absorbed account is credited (WETH and WBTC 95 %, COMP, UNI
         /// and LINK 93 %).</summary>
@@ -95,13 +102,14 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
             LiquidationThreshold, BorrowFactor, (1 - LiquidationFactor) / LiquidationThreshold,
             RateCurve.Comet(BorrowBase, BorrowKink, BorrowLow, BorrowHigh))
         {
+            BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
             Supply = RateCurve.Comet(0, SupplyKink, SupplyLow, SupplyHigh),
         };
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            var problems = Loans.Check(LiquidationThreshold);
+            var problems = Loans.Check(Rules);
             if (BorrowFactor <= LiquidationThreshold)
             {
                 return problems;
@@ -110,6 +118,30 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
             var message = $"borrowFactor is {BorrowFactor.Value:0.####}; it must be at most liquidationThreshold, "
                 + $"which is {LiquidationThreshold.Value:0.####}";
             return problems.Prepend(("borrowFactor", message));
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
+            Loans.GetWarnings(Rules, "liquidationThreshold");
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            LoanChecks.ExcludeBookThreshold(changes, "bookThreshold");
+            if (Loans.Pair is not { } book)
+            {
+                return;
+            }
+
+            var collateral = book.Collateral;
+            book.SetDefaults(changes, Rules);
+            var usualLimit = collateral.Threshold * (BorrowFactor / LiquidationThreshold);
+            changes.SetDefault("liquidationThreshold", collateral.Threshold);
+            changes.SetDefault("borrowFactor", collateral.LoanToValue ?? usualLimit);
+
+            // The owner then gives up collateral worth 1 + bonus for each unit of debt.
+            changes.SetDefault("liquidationFactor", 1 / (1 + collateral.Bonus));
         }
     }
 
@@ -131,6 +163,9 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
     /// <summary>Cumulative collateral value in excess of debt that was credited to absorbed accounts.</summary>
     [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     protected override void Start(in Tick tick, int i)
     {

@@ -68,10 +68,17 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     private double _refillShare;
 
     /// <summary>Defaults are Liquity v1.</summary>
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
+
+        /// <summary>
+        /// Ratio for which the synthetic borrowers opened their positions. It defaults to minimumRatio under
+        /// current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// </summary>
+        [Bounds(1.001, 10, AllowsNone = true), DefaultsToBaseValue("minimumRatio")]
+        public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);
 
         /// <summary>Total collateral ratio below which the system is in recovery mode (150 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> CriticalRatio { get; init; } = new(1.5);
@@ -127,13 +134,14 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         internal LoanRules Rules => new(1 / MinimumRatio, 1 / MinimumRatio, MinimumRatio - 1, RateCurve.Flat(0))
         {
+            BookThreshold = 1 / (BookRatio.IsNone ? MinimumRatio : BookRatio),
             MintsBorrowedToken = true,
         };
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
-            var problems = Loans.Check(1 / MinimumRatio);
+            var problems = Loans.Check(Rules);
             if (CriticalRatio >= MinimumRatio)
             {
                 return problems;
@@ -142,6 +150,37 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
             var message = $"criticalRatio is {CriticalRatio.Value:0.####}; it must be at least minimumRatio, "
                 + $"which is {MinimumRatio.Value:0.####}";
             return problems.Prepend(("criticalRatio", message));
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings()
+        {
+            const double BonusTolerance = 0.005;
+            var warnings = Loans.GetWarnings(Rules, "minimumRatio");
+            if (Loans.Pair?.Collateral is not { Bonus: > 0 } collateral
+                || Math.Abs(1 + collateral.Bonus - 1 / collateral.Threshold) <= BonusTolerance)
+            {
+                return warnings;
+            }
+
+            return warnings.Append(("positions", $"the bonus of {collateral.Name} in the file of assets has no effect, "
+                + "because a liquidation takes all collateral up to minimumRatio; set the bonus to 0"));
+        }
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            LoanChecks.ExcludeBookThreshold(changes, "bookRatio");
+            if (Loans.Pair is not { } book)
+            {
+                return;
+            }
+
+            var collateral = book.Collateral;
+            book.SetDefaults(changes, Rules);
+            changes.SetDefault("minimumRatio", 1 / collateral.Threshold);
+            changes.SetDefault("criticalRatio", Math.Max(CriticalRatio, 1 / collateral.Threshold));
         }
     }
 
@@ -226,11 +265,15 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <summary>True while the system is in recovery mode.</summary>
     public FlagLane RecoveryMode { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => Loans.CheckStart();
+
     protected override void Start(in Tick tick, int i)
     {
         Loans.LoanFee[i] = LoanFee(i);
         Loans.Start(tick, i);
         PoolCoins[i] = p.PoolShare * p.Loans.Borrowers.Debt;
+        Loans.LiquidatableAtStart[i] = Loans.Borrowers.GetLiquidatableDebt(Loans.Price(i), GetRecoveryRatio(i), i);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -278,6 +321,13 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         return (value < debt * p.CriticalRatio) & (debt > 0);
     }
 
+    /// <summary>Returns the ratio below which recovery mode liquidates positions, or 0 in normal mode.</summary>
+    private Vec GetRecoveryRatio(int i)
+    {
+        var (debt, value) = GetSystemTotals(i);
+        return Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
+    }
+
     /// <summary>
     /// Liquidates positions against the stability pool and redistributes the debt that the pool cannot offset.
     /// </summary>
@@ -285,16 +335,16 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     {
         var context = Loans.BeginLiquidations(tick, i);
         var position = default(Position);
-        var (debt, value) = GetSystemTotals(i);
+        var debt = Loans.TotalDebt(i);
         var positionSize = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
         var pool = new StabilityPoolTotals { Coins = PoolCoins[i], Debt = debt, PositionSize = positionSize };
-        context.RecoveryRatio = Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
+        context.RecoveryRatio = GetRecoveryRatio(i);
         var marketRatio = Loans.TotalCollateral(i) * context.MarketPrice / debt;
         context.RecoveryRatioAtMarket = Vec.Where(marketRatio < p.CriticalRatio, marketRatio);
         while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
         {
-            // Redistribution enlarges the positions of cohorts, but not the attacker's loan, which is number 1.
-            position.Size *= position.Number > 1 ? PositionGrowth[i] : 1;
+            // Redistribution enlarges synthetic positions, but not the attacker's loan, which is number 1.
+            position.Size *= position.Number > 1 && !Loans.Borrowers.HasBook ? PositionGrowth[i] : 1;
             Liquidate(ref context, ref pool, ref position);
         }
 
@@ -324,13 +374,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var isBelowMinimum = value * (1 / p.MinimumRatio) < position.Debt;
         var collateralPerPosition = position.Collateral * context.MarketPrice / position.Debt * position.Size;
         var reward = p.GasCompensation + collateralPerPosition * p.GasShare;
-
-        // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
-        var remainingDebt = pool.Debt - pool.Burned - pool.Redistributed;
-        var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost)
-            & (remainingDebt > 1.5 * pool.PositionSize);
+        var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost);
         var share = Vec.Where(allowed,
-            Vec.Min(context.ShareWithinBlockCapacity(position), (remainingDebt - pool.PositionSize) / position.Debt));
+            Vec.Min(context.ShareWithinBlockCapacity(position), ShareExceptLastPosition(pool, position)));
 
         // Positions above the minimum ratio are liquidated only to the extent that the pool can offset them.
         share = Vec.Select(isBelowMinimum, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / position.Debt)));
@@ -351,6 +397,21 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         pool.Redistributed += closedDebt - burned;
     }
 
+    /// <summary>Returns the share of a cohort that can be liquidated without closing the last position.</summary>
+    private Vec ShareExceptLastPosition(in StabilityPoolTotals pool, in Position position)
+    {
+        var remainingDebt = pool.Debt - pool.Burned - pool.Redistributed;
+        if (Loans.Borrowers.HasBook)
+        {
+            // The margin exceeds the rounding error of the total debt.
+            var hasOthers = remainingDebt - position.Debt > 1e-10 * p.Loans.Borrowers.Debt;
+            return Vec.Select(hasOthers, 1, Vec.Max(1 - position.Size / position.Debt, 0));
+        }
+
+        // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
+        return Vec.Where(remainingDebt > 1.5 * pool.PositionSize, (remainingDebt - pool.PositionSize) / position.Debt);
+    }
+
     /// <summary>
     /// Redistributes debt and collateral to the remaining positions in proportion to their collateral.
     /// </summary>
@@ -366,6 +427,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
             scaledDebtBefore += borrowers.CohortDebt[row, i];
         }
 
+        context.ChangedRows = borrowers.Rows;
         var redistributes = debt > 0;
         var hasRecipients = redistributes & (collateral > 0);
         var debtPerToken = Vec.Where(hasRecipients, debt / (collateral * debtIndex));
@@ -440,7 +502,8 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         var debtIndex = borrowers.DebtIndex[i];
         var remaining = wanted;
         Vec tokens = 0;
-        for (var row = 0; row < borrowers.Rows && (remaining > 0).Any; row++)
+        var row = 0;
+        for (; row < borrowers.Rows && (remaining > 0).Any; row++)
         {
             ref var collateral = ref borrowers.CohortCollateral[row, i];
             ref var scaledDebt = ref borrowers.CohortDebt[row, i];
@@ -455,7 +518,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
         borrowers.Collateral[i] = Vec.Max(borrowers.Collateral[i] - tokens, 0);
         borrowers.BorrowersDebt[i] = Vec.Max(borrowers.BorrowersDebt[i] - (wanted - remaining), 0);
-        borrowers.Sort(i);
+        borrowers.Sort(changedRows: row, i);
         borrowers.UpdateTriggerPrices(i);
         return (wanted - remaining, tokens);
     }

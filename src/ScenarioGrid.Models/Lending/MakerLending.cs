@@ -32,11 +32,21 @@ namespace ScenarioGrid.Models.Lending;
 [Component("maker-lending", Family.Lending)]
 public sealed class MakerLending(MakerLending.Parameters p) : Component
 {
+    /// <summary>Largest limit on open auctions, which no book reaches.</summary>
+    private const double MaxHole = 1e12;
+
     /// <summary>Defaults are Maker's main ETH vault type, ETH-A, under Liquidations 2.0.</summary>
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
+
+        /// <summary>
+        /// Ratio for which the synthetic borrowers opened their positions. It defaults to liquidationRatio under
+        /// current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// </summary>
+        [Bounds(1.001, 10, AllowsNone = true), DefaultsToBaseValue("liquidationRatio")]
+        public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);
 
         /// <summary>Liquidation penalty, added to the debt that an auction must raise (13 %).</summary>
         [Bounds(0, 0.5)] public Quantity<Fraction> Penalty { get; init; } = new(0.13);
@@ -46,9 +56,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
 
         /// <summary>
         /// Maximum amount that open auctions may have to raise at one time. Maker calls it the hole (35M for ETH vault
-        /// types).
+        /// types). With positions, there is no practical limit by default.
         /// </summary>
-        [Bounds(1e3, 1e12)] public Quantity<Usd> Hole { get; init; } = new(35e6);
+        [Bounds(1e3, MaxHole)] public Quantity<Usd> Hole { get; init; } = new(35e6);
 
         public Auctions.Parameters Auctions { get; init; } = new();
 
@@ -66,12 +76,36 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
             },
         };
 
-        internal LoanRules Rules =>
-            new(1 / LiquidationRatio, 1 / LiquidationRatio, Penalty,
-                RateCurve.Flat(StabilityFee)) { MintsBorrowedToken = true };
+        internal LoanRules Rules => new(
+            1 / LiquidationRatio, 1 / LiquidationRatio, Penalty, RateCurve.Flat(StabilityFee))
+        {
+            BookThreshold = 1 / (BookRatio.IsNone ? LiquidationRatio : BookRatio),
+            MintsBorrowedToken = true,
+        };
 
         /// <inheritdoc/>
-        public IEnumerable<(string Parameter, string Message)> Check() => Loans.Check(1 / LiquidationRatio);
+        public IEnumerable<(string Parameter, string Message)> Check() => Loans.Check(Rules);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
+            Loans.GetWarnings(Rules, "liquidationRatio");
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            LoanChecks.ExcludeBookThreshold(changes, "bookRatio");
+            if (Loans.Pair is not { } book)
+            {
+                return;
+            }
+
+            var collateral = book.Collateral;
+            book.SetDefaults(changes, Rules);
+            changes.SetDefault("liquidationRatio", 1 / collateral.Threshold);
+            changes.SetDefault("penalty", collateral.Bonus);
+            changes.SetDefault("hole", MaxHole);
+        }
     }
 
     public Loans Loans { get; } = new(p.Loans, p.Rules);
@@ -88,6 +122,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     /// Cumulative collateral returned to vault owners after auctions raised the debt and the penalty.
     /// </summary>
     [Bounds(0)] public Lane<Token> Returned { get; } = Lane.Output<Token>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 

@@ -232,6 +232,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Time since the last chain outage or halt ended.</summary>
     public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
 
+    /// <summary>Price that the security module will publish next, or the current price without a module.</summary>
+    [Bounds(0)] public Lane<UsdPerToken> NextPrice { get; } = Lane.Output<UsdPerToken>(1);
+
     /// <summary>Number of pushes included on the chain.</summary>
     [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
@@ -249,6 +252,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         IncludedPrice[i] = price;
         OsmPrice[i] = price;
         OsmNextPrice[i] = price;
+        NextPrice[i] = price;
         OracleAnswer.Price[i] = price;
         TimeSinceOutage[i] = p.GracePeriod;
         for (var j = 0; j < Bias.Rows; j++)
@@ -384,5 +388,6 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             Reverts = timeSinceOutage < p.GracePeriod,
         };
         OracleAnswer.Publish(tick, i, answer, age, status, MarketPrice[i]);
+        NextPrice[i] = p.OsmDelay > 0 ? OsmNextPrice[i] : OracleAnswer.Price[i];
     }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.Amm;
+
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Action that borrowers take to avoid liquidation.</summary>
@@ -17,6 +19,9 @@ public enum BorrowerPolicy
     /// buy more collateral.
     /// </summary>
     Band,
+
+    /// <summary>Repay debt by selling collateral at the venue, and never borrow more.</summary>
+    Sell,
 }
 
 /// <summary>The prices and limits that borrowers face in a tick, and their transactions in it.</summary>
@@ -42,6 +47,15 @@ public struct BorrowerActions
 
     /// <summary>Remaining capacity under the supply cap, valued at the oracle price.</summary>
     public Vec SupplyCapacity;
+
+    /// <summary>Token reserve of a constant-product pool as deep as the venue, after the sales so far.</summary>
+    public Vec BaseReserve;
+
+    /// <summary>Quote reserve of that pool. It is 0 while the venue is down.</summary>
+    public Vec QuoteReserve;
+
+    /// <summary>One minus the venue's fee.</summary>
+    public Vec FeeFactor;
 
     /// <summary>Tokens pledged as collateral.</summary>
     public Vec Pledged;
@@ -69,9 +83,55 @@ public struct BorrowerActions
     /// the oracle would still show the position as insolvent after all the cash is spent.</remarks>
     public readonly Mask IsWorthRescuing(BorrowerPolicy policy, Vec collateral, Vec debt, Vec cash, double swapCost)
     {
-        var canAct = (cash > 0) & (collateral * MarketPrice * (1 - swapCost) > debt);
+        var canAct = (cash > 0) & HasEquity(collateral, debt, swapCost);
         var cashAtOracle = policy == BorrowerPolicy.TopUp ? cash * OraclePremium : cash;
         return policy == BorrowerPolicy.Band ? canAct : canAct & (collateral * Price + cashAtOracle > debt);
+    }
+
+    /// <summary>Returns the paths on which selling the collateral at the market price would repay the debt.</summary>
+    public readonly Mask HasEquity(Vec collateral, Vec debt, double swapCost) =>
+        collateral * MarketPrice * (1 - swapCost) > debt;
+
+    /// <summary>
+    /// Returns the cash that raises a position to a collateral ratio, if sales at the venue's marginal price provide
+    /// the given share of the whole repayment.
+    /// </summary>
+    public readonly Vec CashToReach(double ratio, Vec collateral, Vec debt, double saleShare)
+    {
+        if (saleShare >= 1)
+        {
+            return 0;
+        }
+
+        var gap = Vec.Max(ratio * debt - collateral * Price, 0);
+        var gainPerRepayment = ratio - saleShare * Price * BaseReserve / (FeeFactor * QuoteReserve);
+        var cashAlone = gap / ratio;
+        return Vec.Select(gainPerRepayment > 0, Vec.Min((1 - saleShare) * gap / gainPerRepayment, cashAlone), cashAlone);
+    }
+
+    /// <summary>
+    /// Sells the collateral whose proceeds raise a position to a collateral ratio, and moves the venue's reserves. If
+    /// the venue is too shallow, it sells the amount that comes closest. It sells nothing if that lowers the ratio.
+    /// </summary>
+    /// <remarks>
+    /// With reserves x and y and fee factor g, the amount q is the smaller root of
+    /// (collateral - q) * Price = ratio * (debt - g * q * y / (x + g * q)).
+    /// </remarks>
+    public (Vec Tokens, Vec Proceeds) SellToReach(Mask sells, double ratio, Vec collateral, Vec debt)
+    {
+        var gap = ratio * debt - collateral * Price;
+        var slope = FeeFactor * (ratio * QuoteReserve - gap) - Price * BaseReserve;
+        var discriminant = slope * slope - 4 * Price * FeeFactor * gap * BaseReserve;
+        var root = 2 * gap * BaseReserve / (slope + Vec.Sqrt(discriminant));
+        var closest = FixedSpread.SellableAtProfit(Price, ratio, BaseReserve, QuoteReserve, FeeFactor);
+        var tokens = Vec.Min(Vec.Select((slope > 0) & (discriminant >= 0), root, closest), collateral);
+        var proceeds = ConstantProduct.AmountOut(tokens, BaseReserve, QuoteReserve, FeeFactor);
+        sells &= (gap > 0) & (tokens > 0) & (QuoteReserve > 0) & (proceeds * collateral > tokens * debt);
+        tokens = Vec.Where(sells, tokens);
+        proceeds = Vec.Where(sells, proceeds);
+        BaseReserve += FeeFactor * tokens;
+        QuoteReserve -= proceeds;
+        return (tokens, proceeds);
     }
 
     /// <summary>Returns the share of its oracle value that collateral loses when it is sold in the market.</summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Positions;
+
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Balances of a cohort of borrowers.</summary>
@@ -18,13 +20,21 @@ public readonly record struct CohortBalances(Vec Collateral, Vec Debt, Vec Size)
 /// target ratio        t = targetHealth / LT
 /// policy topUp        adds collateral worth t * D - C * P
 /// policy repay        repays D - C * P / t
+/// policy sell         repays R = (t * D - C * P) / (t - saleShare * P / venue price)
+///                     with the cash (1 - saleShare) * R, and sells collateral at the venue for the rest
 /// policy band         sells collateral to repay (t * D - C * P) / (t - 1 / (1 - f))
 /// bot's new loan      (C * P - t * D) / (t - (1 - f))
 /// </code>
 /// <para>
-/// The initial ratios are log-spaced from minInitialHealthFactor / LT to ratioHigh. Whales are single large positions
-/// with a common health factor. Borrowers apply their policy below topUpHealthFactor, and a bot takes a new loan above
-/// releverageHealthFactor.
+/// The cohorts are the rows of the book under positions, or else synthetic. Synthetic ratios are log-spaced from
+/// minInitialHealthFactor / LT0 to ratioHigh, where LT0 is the threshold for which the book was built. Whales are
+/// single large positions with a common health factor. The book does not change with LT unless borrowersAdapt is set.
+/// </para>
+/// <para>
+/// Borrowers apply their policy below topUpHealthFactor, and a bot takes a new loan above releverageHealthFactor. A
+/// cohort is responsive as a whole, with the probability responsiveShare. A row that sums several accounts is divided
+/// into a responsive and an unresponsive cohort instead. The responsive share is Binomial(n, responsiveShare) / n,
+/// where n is the row's effective number of borrowers, which gives the mean and variance of independent accounts.
 /// </para>
 /// <para>
 /// Borrowers monitor their health factor at the oracle price, because the contract liquidates at that price. They trade
@@ -42,14 +52,34 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>A trigger price that is never reached.</summary>
     private const double UnreachablePrice = 1e300;
 
-    private readonly (double Ratio, double Debt)[] _initialCohorts = CreateInitialCohorts(p, rules.Threshold);
+    /// <summary>Offset of the draws of later rows, which skips the draws that are reserved for the protocol.</summary>
+    private const int LaterDrawOffset = 1_000_000;
 
-    public sealed record Parameters : PartParameters
+    private readonly PairBook? _book = PairBook.Find(p.Positions);
+    private readonly (double Ratio, double Debt)[] _syntheticCohorts =
+        p.Positions is null ? CreateSyntheticCohorts(p, p.BorrowersAdapt ? rules.Threshold : rules.BookThreshold) : [];
+
+    private CohortSorter? _sorter;
+
+    public sealed record Parameters : PartParameters, IDataDependentParameters
     {
+        /// <summary>The protocol's accounts. Without them, the borrowers are synthetic cohorts.</summary>
+        public PositionBook? Positions { get; init; }
+
+        /// <summary>
+        /// True if borrowers have adapted to the liquidation threshold, so that each account has the same debt and
+        /// health factor under any threshold. Use it for questions about the long run. If false, the positions stay
+        /// fixed: a lower threshold liquidates accounts at once, and a higher one only gives them more room.
+        /// </summary>
+        public bool BorrowersAdapt { get; init; }
+
         /// <summary>Number of cohorts of identical positions per path.</summary>
         [Bounds(2, 128, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(64);
 
-        /// <summary>Initial debt of all borrowers.</summary>
+        /// <summary>
+        /// Initial debt of all borrowers. With positions, it defaults to their total, and another value scales every
+        /// account.
+        /// </summary>
         [Bounds(1e3, 1e12), Uncertain("more debt", AdverseDirection.Higher)]
         public Quantity<Usd> Debt { get; init; } = new(100e6);
 
@@ -93,6 +123,18 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// <summary>Cash that a responsive cohort can add, as a share of its initial debt (30 %).</summary>
         [Bounds(0, 2)] public Quantity<Fraction> BorrowerCash { get; init; } = new(0.3);
 
+        /// <summary>
+        /// Share of the repayments under the policy sell that is raised by selling collateral (assumed; 78 % in Maker's
+        /// ETH-B vaults in 2021 and 2022). The rest is paid in cash, until borrowerCash is used up.
+        /// </summary>
+        [Bounds(0, 1)] public Quantity<Fraction> SaleShare { get; init; } = new(1);
+
+        /// <summary>
+        /// True if responsive borrowers also act on the next price of a delayed oracle, such as a push-feed with
+        /// osmDelay, before it takes effect.
+        /// </summary>
+        public bool AnticipatesOracle { get; init; }
+
         /// <summary>Mean time until a responsive cohort acts (assumed).</summary>
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
@@ -111,7 +153,34 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// <summary>Fee and slippage that an automation bot expects on a swap (Uniswap: 30 bps).</summary>
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
 
-        internal int Rows => (int)(Cohorts + Whales);
+        /// <summary>Number of cohorts. A row of the book that is divided by responsiveness gives two.</summary>
+        internal int Rows => PairBook.Find(Positions)?.Rows.Sum(row => IsDivided(row) ? 2 : 1) ?? (int)(Cohorts + Whales);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            if (Positions is not { } book)
+            {
+                return;
+            }
+
+            string[] synthetic =
+            [
+                "cohorts", "minInitialHealthFactor", "ratioHigh", "ratioDecay", "positionSize", "whales", "whaleShare",
+                "whaleHealth",
+            ];
+            foreach (var name in synthetic)
+            {
+                changes.Exclude(name, "it describes synthetic borrowers, which the positions replace");
+            }
+
+            var prices = book.GetPrices();
+            var debt = PairBook.Find(book)?.TotalDebt ?? book.Accounts.Sum(row => book.Evaluate(row, prices).Debt);
+            changes.SetDefault("debt", debt);
+        }
+
+        internal bool IsDivided(PairRow row) => row.Decisions > 1 && Policy != BorrowerPolicy.Passive;
     }
 
     /// <summary>Collateral of each cohort.</summary>
@@ -125,6 +194,12 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     /// <summary>Debt of a single position in each cohort. It is only stored if there are whales.</summary>
     public Lane<Usd> CohortSize { get; } = Lane.State<Usd>(0, p.Whales > 0 ? p.Rows : 1);
+
+    /// <summary>Number of accounts in each cohort. It is only stored for a book of positions.</summary>
+    public Lane<Count> CohortAccounts { get; } = Lane.State<Count>(0, p.Positions is null ? 1 : p.Rows);
+
+    /// <summary>True for responsive cohorts. It is only stored for the policy sell, which needs no cash.</summary>
+    public FlagLane CohortSells { get; } = FlagLane.State(false, p.Policy == BorrowerPolicy.Sell ? p.Rows : 1);
 
     /// <summary>Factor by which the cohorts' debts have grown since the start.</summary>
     public Lane<Number> DebtIndex { get; } = Lane.State<Number>(1);
@@ -161,10 +236,13 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// </summary>
     public Lane<Usd> PenaltySaved { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Number of cohorts plus the number of whales.</summary>
-    public int Rows => _initialCohorts.Length;
+    /// <summary>Number of cohorts, including whales.</summary>
+    public int Rows { get; } = p.Rows;
 
-    private static (double Ratio, double Debt)[] CreateInitialCohorts(Parameters p, double threshold)
+    /// <summary>True if the cohorts come from a book of positions.</summary>
+    public bool HasBook => _book is not null;
+
+    private static (double Ratio, double Debt)[] CreateSyntheticCohorts(Parameters p, double threshold)
     {
         var lowest = p.MinInitialHealthFactor / threshold;
         var step = LaneMath.Log(p.RatioHigh / lowest) / (p.Cohorts - 1);
@@ -183,23 +261,63 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     {
         BorrowersDebt[i] = p.Debt;
         Collateral[i] = 0;
-        for (var row = 0; row < Rows; row++)
+        if (_book is not null)
         {
-            var (ratio, debt) = _initialCohorts[row];
-            var cash = p.Policy == BorrowerPolicy.Band ? debt : debt * p.BorrowerCash;
-            CohortCollateral[row, i] = debt * ratio / price;
-            CohortDebt[row, i] = debt;
-            CohortCash[row, i] = Vec.Where(
-                tick.PathUniform(row, i) < (p.Policy == BorrowerPolicy.Passive ? 0 : p.ResponsiveShare), cash);
-            Collateral[i] += CohortCollateral[row, i];
+            StartFromBook(tick, _book, i);
+        }
+
+        for (var row = 0; row < _syntheticCohorts.Length; row++)
+        {
+            var (ratio, debt) = _syntheticCohorts[row];
+            StartCohort(row, debt * ratio / price, debt, tick.PathUniform(row, i) < p.ResponsiveShare, i);
             if (p.Whales > 0)
             {
                 CohortSize[row, i] = row < p.Cohorts ? p.PositionSize : debt;
             }
         }
 
-        Sort(i);
+        Sort(Rows, i);
         UpdateTriggerPrices(i);
+    }
+
+    private void StartFromBook(in Tick tick, PairBook book, int i)
+    {
+        var scale = p.Debt / book.TotalDebt;
+        var adaptation = p.BorrowersAdapt ? book.Collateral.Threshold / rules.Threshold : 1;
+        var row = 0;
+        for (var index = 0; index < book.Rows.Count; index++)
+        {
+            var accounts = book.Rows[index];
+            var collateral = accounts.Collateral * scale * (accounts.Debt > 0 ? adaptation : 1);
+            var debt = accounts.Debt * scale;
+            var uniform = tick.PathUniform(index, i);
+            var isResponsive = uniform < p.ResponsiveShare;
+            Vec share = 1;
+            if (p.IsDivided(accounts))
+            {
+                // The first cohort holds the unresponsive accounts, and the second the responsive ones.
+                share = Counts.Binomial(accounts.Decisions, p.ResponsiveShare, 1 - uniform) / accounts.Decisions;
+                CohortAccounts[row, i] = Vec.Max(accounts.Count * (1 - share), 1);
+                StartCohort(row++, collateral * (1 - share), debt * (1 - share), isResponsive: default, i);
+                isResponsive = share > 0;
+            }
+
+            CohortAccounts[row, i] = Vec.Max(accounts.Count * share, 1);
+            StartCohort(row++, collateral * share, debt * share, isResponsive, i);
+        }
+    }
+
+    private void StartCohort(int row, Vec collateral, Vec debt, Mask isResponsive, int i)
+    {
+        var cash = p.Policy == BorrowerPolicy.Band ? debt : debt * p.BorrowerCash;
+        CohortCollateral[row, i] = collateral;
+        CohortDebt[row, i] = debt;
+        CohortCash[row, i] = p.Policy == BorrowerPolicy.Passive ? 0 : Vec.Where(isResponsive, cash);
+        Collateral[i] += collateral;
+        if (p.Policy == BorrowerPolicy.Sell)
+        {
+            CohortSells[row, i] = isResponsive;
+        }
     }
 
     /// <summary>Returns the balances of a cohort, or zeros for the row after the last cohort.</summary>
@@ -210,8 +328,36 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             return default;
         }
 
-        var positionSize = p.Whales > 0 ? CohortSize[row, i] : p.PositionSize;
-        return new CohortBalances(CohortCollateral[row, i], CohortDebt[row, i] * DebtIndex[i], positionSize);
+        var debt = CohortDebt[row, i] * DebtIndex[i];
+        var size = p.Whales > 0 ? CohortSize[row, i] : p.PositionSize;
+        size = HasBook ? Vec.Select(debt > 0, debt / CohortAccounts[row, i], 1) : size;
+        return new CohortBalances(CohortCollateral[row, i], debt, size);
+    }
+
+    /// <summary>Records that a share of a cohort's accounts was closed. A remainder is at least one account.</summary>
+    public void CloseAccounts(int row, Vec share, int i)
+    {
+        if (HasBook)
+        {
+            CohortAccounts[row, i] = Vec.Max(CohortAccounts[row, i] * (1 - share), 1);
+        }
+    }
+
+    /// <summary>Returns the debt of the cohorts that are liquidatable at a price.</summary>
+    /// <param name="price">Price of the collateral in units of debt.</param>
+    /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public Vec GetLiquidatableDebt(Vec price, Vec recoveryRatio, int i)
+    {
+        var total = Vec.Zero;
+        for (var row = 0; row < Rows; row++)
+        {
+            var debt = CohortDebt[row, i] * DebtIndex[i];
+            var value = CohortCollateral[row, i] * price;
+            total += Vec.Where((value * rules.Threshold < debt) | (value < debt * recoveryRatio), debt);
+        }
+
+        return total;
     }
 
     /// <summary>
@@ -229,6 +375,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
         var reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
         var actionProbability = inclusionProbability * reactionProbability;
+        var changedRows = 0;
         for (var row = 0; row < Rows; row++)
         {
             var value = CohortCollateral[row, i] * scaledPrice;
@@ -239,12 +386,14 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             }
 
             var (collateral, debt, _) = GetCohort(row, i);
-            var isWorthRescuing =
-                actions.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
+            var isWorthRescuing = p.Policy == BorrowerPolicy.Sell
+                ? CohortSells[row, i] & actions.HasEquity(collateral, debt, p.BotCost)
+                : actions.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
             var canAct = isWeak & isOpen & isWorthRescuing;
             if (canAct.Any)
             {
-                RestoreHealth(ref actions, canAct & (tick.Uniform(FirstDraw + row, i) < actionProbability), row, i);
+                RestoreHealth(ref actions, canAct & (tick.Uniform(GetDraw(row), i) < actionProbability), row, i);
+                changedRows = row + 1;
             }
         }
 
@@ -261,7 +410,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             var canAct = isStrong & isOpen & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
             if (canAct.Any)
             {
-                Releverage(ref actions, canAct & (tick.Uniform(FirstDraw + row, i) < actionProbability), row, i);
+                Releverage(ref actions, canAct & (tick.Uniform(GetDraw(row), i) < actionProbability), row, i);
+                changedRows = Rows;
             }
         }
 
@@ -270,10 +420,45 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         PenaltySaved[i] -= actions.SwapCost * actions.DebtUnitPrice;
         Defended[i] = (actions.Repaid + Vec.Where(!(actions.Borrowed > 0), actions.Pledged * actions.MarketPrice))
             * actions.DebtUnitPrice;
+
+        // Liquidation stops at the first cohort that is healthy on all paths, so the cohorts must be sorted.
+        Sort(changedRows, i);
+    }
+
+    private static int GetDraw(int row) =>
+        FirstDraw + row < Loans.FirstProtocolDraw ? FirstDraw + row : LaterDrawOffset + row;
+
+    /// <summary>Repays debt with the proceeds of a sale at the venue, and with cash if saleShare is below 1.</summary>
+    private void SellCollateral(ref BorrowerActions actions, Mask acts, int row, int i)
+    {
+        var collateral = CohortCollateral[row, i];
+        var scaledDebt = CohortDebt[row, i];
+        var debt = scaledDebt * DebtIndex[i];
+        var target = p.TargetHealth / rules.Threshold;
+        var wantedCash = actions.CashToReach(target, collateral, debt, p.SaleShare);
+        var cash = Vec.Where(acts, Vec.Min(wantedCash, CohortCash[row, i]));
+        var (sold, proceeds) = actions.SellToReach(acts, target, collateral, debt - cash);
+        var repaid = Vec.Min(cash + proceeds, debt);
+        CohortCash[row, i] -= cash;
+        CohortCollateral[row, i] = collateral - sold;
+        CohortDebt[row, i] = Vec.Max(scaledDebt - repaid / DebtIndex[i], 0);
+        actions.Repaid += repaid;
+        actions.Withdrawn += sold;
+        actions.SwapCost += Vec.Max(sold * actions.MarketPrice - proceeds, 0);
+
+        // A shallow venue spreads a rescue over several ticks. Count it once, when it is complete.
+        var limit = (collateral - sold) * actions.Price * rules.Threshold;
+        RecordAvoidedPenalty(acts & (limit >= (debt - repaid) * p.TopUpHealthFactor), collateral, scaledDebt, debt, i);
     }
 
     private void RestoreHealth(ref BorrowerActions actions, Mask acts, int row, int i)
     {
+        if (p.Policy == BorrowerPolicy.Sell)
+        {
+            SellCollateral(ref actions, acts, row, i);
+            return;
+        }
+
         ref var collateral = ref CohortCollateral[row, i];
         ref var scaledDebt = ref CohortDebt[row, i];
         var debt = scaledDebt * DebtIndex[i];
@@ -369,42 +554,13 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>Sorts the cohorts by ascending collateral ratio, with debt-free cohorts last.</summary>
-    /// <remarks>This is a bubble sort. A few passes are enough, because few cohorts change in a tick.</remarks>
-    public void Sort(int i)
+    /// <param name="changedRows">Number of rows at the front that may be out of order.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void Sort(int changedRows, int i)
     {
-        var isSorted = false;
-        for (var last = Rows - 1; last > 0 && !isSorted; last--)
-        {
-            isSorted = true;
-            for (var row = 0; row < last; row++)
-            {
-                var debt = CohortDebt[row, i];
-                var nextDebt = CohortDebt[row + 1, i];
-                var isStronger = CohortCollateral[row, i] * nextDebt > CohortCollateral[row + 1, i] * debt;
-                var swaps = (nextDebt > 0) & (isStronger | !(debt > 0));
-                if (swaps.None)
-                {
-                    continue;
-                }
-
-                isSorted = false;
-                Swap(CohortCollateral, row, swaps, i);
-                Swap(CohortDebt, row, swaps, i);
-                Swap(CohortCash, row, swaps, i);
-                if (p.Whales > 0)
-                {
-                    Swap(CohortSize, row, swaps, i);
-                }
-            }
-        }
-    }
-
-    private static void Swap(Lane lane, int row, Mask swaps, int i)
-    {
-        var current = lane[row, i];
-        var next = lane[row + 1, i];
-        lane[row, i] = Vec.Select(swaps, next, current);
-        lane[row + 1, i] = Vec.Select(swaps, current, next);
+        // The first call comes from Start, so no tick allocates.
+        _sorter ??= new CohortSorter(CohortCollateral, CohortDebt, CohortCash, CohortSize, CohortAccounts, CohortSells);
+        _sorter.Sort(changedRows, i);
     }
 
     /// <summary>
@@ -431,15 +587,16 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>
-    /// Returns the debt per token of the first cohort that has both collateral and cash, searching from a row in the
-    /// given direction.
+    /// Returns the debt per token of the first cohort that has collateral and the means to act, searching from a row in
+    /// the given direction.
     /// </summary>
     private Vec DebtPerToken(int row, int step, int i)
     {
         var found = Vec.Zero;
         for (; row >= 0 && row < Rows && !(found > 0).All; row += step)
         {
-            var canAct = (CohortCollateral[row, i] > 0) & (CohortCash[row, i] > 0);
+            var hasMeans = p.Policy == BorrowerPolicy.Sell ? CohortSells[row, i] : CohortCash[row, i] > 0;
+            var canAct = (CohortCollateral[row, i] > 0) & hasMeans;
             found = Vec.Select(found > 0, found, Vec.Where(canAct, CohortDebt[row, i] / CohortCollateral[row, i]));
         }
 

@@ -65,6 +65,9 @@ public struct LiquidationContext
     /// <summary>Part of <see cref="ClosedDebt"/> that belongs to attackers' loans.</summary>
     public Vec ClosedAttackerDebt;
 
+    /// <summary>Number of cohorts, counted from the weakest, that may have changed.</summary>
+    public int ChangedRows;
+
     /// <summary>Total debt closed.</summary>
     public readonly Vec ClosedDebt => Repaid + Absorbed + BadDebt;
 
@@ -102,6 +105,7 @@ public struct LiquidationContext
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         var isFullyClosed = share >= 1;
+        position.ClosedShare = share;
         position.Collateral = Vec.Where(!isFullyClosed, Vec.Max(position.Collateral - seized, 0));
         position.Debt = Vec.Where(!isFullyClosed, Vec.Max(position.Debt - closedDebt, 0));
         return (closedDebt, seized);

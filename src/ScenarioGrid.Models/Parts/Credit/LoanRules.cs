@@ -7,6 +7,9 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="Borrow">Borrow rate curve.</param>
 public sealed record LoanRules(double Threshold, double LoanToValue, double PenaltyPerDebt, RateCurve Borrow)
 {
+    /// <summary>The threshold for which a synthetic book was built.</summary>
+    public double BookThreshold { get; init; } = Threshold;
+
     /// <summary>
     /// Share of interest that the protocol keeps. It applies only if there is no separate supply rate curve.
     /// </summary>

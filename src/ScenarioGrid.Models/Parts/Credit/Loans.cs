@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Parts.Credit;
@@ -50,20 +51,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Returns the errors in these parameters for a given liquidation threshold.</summary>
-        internal IEnumerable<(string Parameter, string Message)> Check(double threshold)
-        {
-            var borrowers = Borrowers;
-            var lowest = Borrowers.MinInitialHealthFactor / threshold;
-            (string Name, double Value, double Bound, string BoundName)[] rules =
-            [
-                ("ratioHigh", borrowers.RatioHigh, lowest, "the ratio of the weakest cohort"),
-                ("targetHealth", borrowers.TargetHealth, borrowers.TopUpHealthFactor, "topUpHealthFactor"),
-                ("releverageHealthFactor", borrowers.ReleverageHealthFactor, borrowers.TargetHealth, "targetHealth"),
-            ];
-            return rules.Where(r => r.Value <= r.Bound).Select(r =>
-                (r.Name, $"{r.Name} is {r.Value:0.####}; it must be above {r.BoundName}, which is {r.Bound:0.####}"));
-        }
+        /// <summary>The book of positions, or null if there is none or it has several pairs.</summary>
+        internal PairBook? Pair => PairBook.Find(Borrowers.Positions);
     }
 
     public Borrowers Borrowers { get; } = new(p.Borrowers, rules);
@@ -82,6 +71,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>Price at which the protocol values collateral.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
+
+    /// <summary>Price that the oracle will publish next, or 0 if it does not announce its prices.</summary>
+    public Lane<UsdPerToken> NextOraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.nextPrice?", fallback: 0);
 
     /// <summary>Collateral pledged by attackers in this tick.</summary>
     public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
@@ -130,6 +122,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Debt of the accounts that are liquidatable before any price moves, for example because the threshold is lower
+    /// than the one under which they borrowed.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -209,6 +207,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         }
 
         Borrowers.Start(tick, Price(i), i);
+        LiquidatableAtStart[i] = Borrowers.GetLiquidatableDebt(Price(i), recoveryRatio: 0, i);
         LoanPool.Start(i);
         InitialPrice[i] = MarketPrice(i);
         Liquidators.GasMean[i] = Liquidators.Keepers.GasCost.GasPrice[i];
@@ -218,6 +217,37 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         CapitalEfficiency[i] = BorrowLimit[i];
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
+
+    /// <summary>Returns the initial inputs that contradict the book of positions or the borrowers' behaviour.</summary>
+    public IEnumerable<string> CheckStart()
+    {
+        var errors = p.Pair is { } book ? CheckStartingPrices(book) : [];
+        return p.Borrowers.AnticipatesOracle && NextOraclePrice.Span[0] <= 0
+            ? errors.Append("anticipatesOracle is true, but the oracle does not announce its next price; use a "
+                + "push-feed with osmDelay, or remove anticipatesOracle")
+            : errors;
+    }
+
+    private IEnumerable<string> CheckStartingPrices(PairBook book)
+    {
+        const double Tolerance = StartingPrices.OracleTolerance;
+        var oracle = StartingPrices.Check("the oracle", OraclePrice.Span[0], book.Collateral, Tolerance);
+        var market = StartingPrices.Check(
+            "the venue's market", InitialPrice.Span[0], book.Collateral, StartingPrices.MarketTolerance);
+
+        // Without the slot 'borrowed', the debt keeps its dollar value.
+        var debtPrice = Liquidators.DebtPrice.Span[0];
+        var isDollarDebt = debtPrice == 1 && book.Debt.Factor == BookAsset.DollarFactor;
+        var source = $"the slot 'borrowed', which must name the market of {book.Debt.Name},";
+        var debt = rules.MintsBorrowedToken || isDollarDebt
+            ? []
+            : StartingPrices.Check(source, debtPrice, book.Debt, Tolerance);
+        return oracle.Concat(market).Concat(debt);
+    }
+
+    /// <summary>Returns the price, in units of debt, at which borrowers judge their health.</summary>
+    private Vec MonitoredPrice(int i) =>
+        p.Borrowers.AnticipatesOracle ? Vec.Min(OraclePrice[i], NextOraclePrice[i]) / DebtUnitPrice(i) : Price(i);
 
     /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
     /// <returns>True if, on any path, a borrower has reason to act or a loan may be liquidatable.</returns>
@@ -255,7 +285,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             LendToAttacker(price, i);
         }
 
-        var scaledPrice = price / Borrowers.DebtIndex[i];
+        var scaledPrice = MonitoredPrice(i) / Borrowers.DebtIndex[i];
         var isTriggered = (scaledPrice < Borrowers.Trigger[i]) | (scaledPrice > Borrowers.ReleverageTrigger[i]);
         var isAttackerLiquidatable = AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i];
         return (isTriggered | isAttackerLiquidatable).Any;
@@ -283,11 +313,20 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     private void Defend(in Tick tick, int i)
     {
         var keepers = Liquidators.Keepers;
+        var price = MonitoredPrice(i);
         var actions = new BorrowerActions
         {
-            Price = Price(i), DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
-            SupplyCapacity = Caps.SupplyRoom[i] * Price(i), MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
+            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
+            SupplyCapacity = Caps.SupplyRoom[i] * price, MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
         };
+        if (p.Borrowers.Policy == BorrowerPolicy.Sell)
+        {
+            var reserves = Liquidators.GetExpectedReserves(i);
+            actions.BaseReserve = reserves.Base;
+            actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], reserves.Quote);
+            actions.FeeFactor = 1 - Liquidators.Sales.Fee[i];
+        }
+
         Borrowers.Defend(tick, ref actions, IsOpen(i), keepers.InclusionProbability(keepers.Blocks[i], i), i);
 
         // Loans that use all the cash can exceed it by a rounding error.
@@ -298,9 +337,6 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         BaseOut[i] += actions.Withdrawn;
         Liquidators.Sales.Order[i] += actions.Withdrawn;
         Buy[i] += actions.Borrowed * Liquidators.DebtCost(i);
-
-        // Liquidation stops at the first cohort that is healthy on all paths, so the cohorts must be sorted.
-        Borrowers.Sort(i);
     }
 
     /// <summary>
@@ -351,17 +387,20 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             var isUnchanged = Vec.Equal(position.Collateral, collateral);
             debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
             collateral = position.Collateral;
+            Borrowers.CloseAccounts(position.Number - FirstCohortNumber, position.ClosedShare, i);
+            context.ChangedRows = position.Number - FirstCohortNumber + 1;
         }
 
         do
         {
             position.Number++;
             var balances = position.Number == AttackerNumber
-                ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], p.Borrowers.PositionSize)
+                ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], AttackerPositionSize(i))
                 : Borrowers.GetCohort(position.Number - FirstCohortNumber, i);
             position.Collateral = balances.Collateral;
             position.Debt = balances.Debt;
             position.Size = balances.Size;
+            position.ClosedShare = 0;
             var value = position.Collateral * context.Price;
             var isUnhealthy = (value * rules.Threshold < position.Debt)
                 | (value < position.Debt * context.RecoveryRatio);
@@ -380,10 +419,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         return position.IsLiquidatable.Any;
     }
 
+    /// <summary>Returns the debt of one of the attacker's positions. Among real accounts, the loan is one.</summary>
+    private Vec AttackerPositionSize(int i) =>
+        Borrowers.HasBook ? Vec.Select(AttackerDebt[i] > 0, AttackerDebt[i], 1) : p.Borrowers.PositionSize;
+
     /// <summary>Records the results of this tick's liquidations: cash, collateral, losses and the sell order.</summary>
     public void EndLiquidations(in LiquidationContext context, int i)
     {
-        Borrowers.Sort(i);
+        Borrowers.Sort(context.ChangedRows, i);
         Borrowers.UpdateTriggerPrices(i);
         var keeperCost = context.Repaid * (1 + p.Liquidators.FlashFee) + context.Gas;
         RecordKeeperPurchase(context.Sold, context.Sold, context.Repaid, keeperCost, i);

@@ -17,6 +17,9 @@ public struct Position
     /// <summary>Debt of a single position.</summary>
     public Vec Size;
 
+    /// <summary>Share of the positions that was closed in full in this tick.</summary>
+    public Vec ClosedShare;
+
     /// <summary>
     /// Paths on which the positions are liquidatable. If there are none, healthier cohorts are skipped.
     /// </summary>

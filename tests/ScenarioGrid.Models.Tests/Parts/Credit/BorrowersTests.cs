@@ -141,7 +141,7 @@ public class BorrowersTests
             var before = Enumerable.Range(0, 8).Select(path => ReadCohorts(borrowers, path)).ToArray();
             for (var i = 0; i < borrowers.CohortDebt.Vectors; i++)
             {
-                borrowers.Sort(i);
+                borrowers.Sort(borrowers.Rows, i);
             }
 
             for (var path = 0; path < 8; path++)
