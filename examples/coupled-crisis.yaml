@@ -21,8 +21,9 @@ scenario:
     book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 110M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
+    # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
-             cohorts: 32}
+             cohorts: 32, borrowersAdapt: true}
     region: {kind: shared-host}
     elsewhere: {kind: shared-host}
     dao: {kind: token-governance, treasury: 20M USD, detectionTime: 12h}

@@ -22,7 +22,8 @@ scenario:
               runSpeed: 0 /yr, pegReversion: 2000 /yr}
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD}
+    # A question about the long run: borrowers keep their health factors under every threshold.
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, borrowersAdapt: true}
   correlations:
     - {between: [btc, own-token], correlation: 0.6}
   stress:

@@ -38,7 +38,9 @@ scenario:
     both-feeds: {kind: composite-oracle, chain: optimistic, market: eth, sources: [perps-feed, second-feed],
                  rule: liquity}
     wrapped-feed: {kind: push-feed, chain: validity, market: wrapped}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16}
+    # A question about the long run: borrowers keep their health factors under every threshold.
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16,
+             borrowersAdapt: true}
     loans: {kind: cdp-lending, chain: validity, oracle: wrapped-feed, router: wrapped-pool, debt: 60M USD, cohorts: 16}
     perps: {kind: perpetual-margin, chain: optimistic, oracle: perps-feed, router: perps-book, openInterest: 150M USD,
             marginMode: cross, leverage: 3}

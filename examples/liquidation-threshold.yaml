@@ -16,8 +16,9 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth, gasLimit: 10M gas, referenceBaseFee: 12 gwei}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD, fee: 30 bps}
     feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
+    # A question about the long run: borrowers keep their health factors under every threshold.
     lending: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, initialUtilisation: 60 %,
-              cohorts: 16, liquidationsPerBlock: 28}
+              cohorts: 16, liquidationsPerBlock: 28, borrowersAdapt: true}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}

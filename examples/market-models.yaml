@@ -18,7 +18,9 @@ scenario:
     book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 400M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 200M USD, cohorts: 32}
+    # A question about the long run: borrowers keep their health factors under every threshold.
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 200M USD, cohorts: 32,
+             borrowersAdapt: true}
 sweep:
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
 uncertainties:

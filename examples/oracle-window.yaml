@@ -18,8 +18,9 @@ scenario:
     book: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
+    # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 120M USD, initialUtilisation: 60 %,
-             cohorts: 32, liquidationsPerBlock: 28}
+             cohorts: 32, liquidationsPerBlock: 28, borrowersAdapt: true}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020}
     - {at: 1h, shock: volatility, market: eth, multiple: 2, for: 24h}

@@ -29,8 +29,10 @@ scenario:
     linear: {kind: discount-oracle, feed: of-a-week, market: pt, maxYield: 15 %/yr}
     prompt: {kind: discount-oracle, feed: of-hours, market: pt, discount: compound, maxYield: 500 %/yr}
     weekly: {kind: discount-oracle, feed: of-a-week, market: pt, discount: compound, maxYield: 500 %/yr}
+    # A question about the long run: borrowers keep their health factors under every threshold.
     lender: {kind: cdp-lending, chain: ethereum, oracle: linear, router: pool, debt: 100M USD, ratioHigh: 1.5,
-             ratioDecay: 4, cohorts: 16, positionSize: 200k USD, borrowGap: 2 %, liquidationBonus: 4 %}
+             ratioDecay: 4, cohorts: 16, positionSize: 200k USD, borrowGap: 2 %, liquidationBonus: 4 %,
+             borrowersAdapt: true}
   stress:
     - {name: rates, at: 10d, shock: rate-jump, market: pt, rise: 30 %/yr, riseTime: 2d, halfLife: 14d}
     - {name: depeg, at: 20d, shock: price-jump, market: asset, size: -20 %, fall: 5d, recovery: 0s, severity: 0}

@@ -12,7 +12,8 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 40M USD}
     router: {kind: optimal-router, chain: ethereum, venues: [pool]}
-    loans: {kind: cdp-lending, chain: ethereum, oracle: feed, router: router, debt: 50M USD}
+    # A question about the long run: borrowers keep their health factors under every threshold.
+    loans: {kind: cdp-lending, chain: ethereum, oracle: feed, router: router, debt: 50M USD, borrowersAdapt: true}
   stress:
     - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 1h, recovery: 0s}
 sweep:

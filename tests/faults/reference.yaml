@@ -17,7 +17,7 @@ scenario:
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, window: 30m}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
-             cohorts: 32}
+             cohorts: 32, borrowersAdapt: true}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, signers: 9, threshold: 6,
              largestOrganisation: 3, tvl: 200M USD, limit: governor, keyCompromise: 0.3 /yr, detectionTime: 2h}
   correlations:

@@ -15,7 +15,7 @@ scenario:
               runSpeed: 0 /yr, pegReversion: 2000 /yr}
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
-    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, borrowersAdapt: true}
   correlations:
     - {between: [btc, own-token], correlation: 0.6}
   stress:
