@@ -11,6 +11,8 @@ return args switch
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["advice", .. var rest] => AdviceRun.Run(rest),
     ["search", var folder] => SearchCheck.Run(folder),
+    ["book", .. var rest] => BookImport.Run(
+        ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
     ["options"] => OptionRun.Run(),
     ["kernels", .. var rest] => KernelBenchmarks.Run(rest),
     _ => Usage(),
@@ -25,6 +27,7 @@ static int Usage()
                bench first FILE [--cells N] [--warm]                                      measure cold-start cost
                bench advice FILE... [--paths N] [--case-paths N] [--cases N] [--seed N] score recommendations
                bench search RUN_FOLDER                                                    compare search with full run
+               bench book [--accounts N] [--rows N]                                       load and reduce a book
                bench options                                                              time option pricing
                bench kernels [BenchmarkDotNet options]                                    time the numerical kernels
         """);

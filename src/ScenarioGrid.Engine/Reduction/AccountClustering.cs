@@ -19,6 +19,9 @@ internal sealed class AccountClustering
 
     private const int RefinementPasses = 2;
 
+    /// <summary>The number of a group's largest accounts from which the centres of its halves are estimated.</summary>
+    private const int MaxSampleSize = 8192;
+
     /// <summary>The number of accounts times groups above which the last pass is too slow and is omitted.</summary>
     private const long MaxComparisons = 300_000_000;
 
@@ -29,6 +32,10 @@ internal sealed class AccountClustering
     private readonly Stratum[] _strata;
     private readonly ShockOutcomes[] _outcomes;
 
+    /// <summary>The holdings of all accounts in one array, which is much faster to read than the accounts.</summary>
+    private readonly Holding[] _holdings;
+    private readonly int[] _firstHolding;
+
     private AccountClustering(PositionBook book)
     {
         _book = book;
@@ -36,6 +43,8 @@ internal sealed class AccountClustering
         _debts = new double[book.Accounts.Count];
         _strata = new Stratum[book.Accounts.Count];
         _outcomes = new ShockOutcomes[book.Accounts.Count];
+        _holdings = new Holding[book.Accounts.Sum(account => account.Holdings.Count)];
+        _firstHolding = new int[book.Accounts.Count + 1];
         var prices = book.GetPrices();
         foreach (var (index, account) in book.Accounts.Index())
         {
@@ -44,6 +53,8 @@ internal sealed class AccountClustering
             _debts[index] = value.Debt;
             _strata[index] = new Stratum(value.IsLiquidatable, value.DebtAboveCollateral > 0, hasOwnTerms);
             _outcomes[index] = ComputeOutcomes(account);
+            account.Holdings.ToArray().CopyTo(_holdings, _firstHolding[index]);
+            _firstHolding[index + 1] = _firstHolding[index] + account.Holdings.Count;
         }
     }
 
@@ -66,8 +77,7 @@ internal sealed class AccountClustering
     private List<Group> Bisect(int rows)
     {
         // The index of a group's first account is unique, so the order of the queue has no ties.
-        var queue = new PriorityQueue<Group, Group>(Comparer<Group>.Create(
-            (a, b) => (b.Error, b.Debt, b.Members[0]).CompareTo((a.Error, a.Debt, a.Members[0]))));
+        var queue = new PriorityQueue<Group, (double Error, double Debt, int First)>();
         var single = new List<Group>();
         void Add(Group group)
         {
@@ -77,7 +87,7 @@ internal sealed class AccountClustering
             }
             else
             {
-                queue.Enqueue(group, group);
+                queue.Enqueue(group, (-ComputeError(group), -group.Debt, group.Members[0]));
             }
         }
 
@@ -96,20 +106,28 @@ internal sealed class AccountClustering
 
     private List<Group> Split(Group group)
     {
-        var bit = FindDividingBit(group);
-        var halves = Divide(group, account => _outcomes[account].IsSet(bit));
+        var sample = group.Members.Length > MaxSampleSize ? CreateGroup(group.Members[..MaxSampleSize]) : group;
+        var bit = FindDividingBit(sample);
+        var halves = Divide(sample, account => _outcomes[account].IsSet(bit));
         if (halves.Count == 1)
         {
             return SplitByDebt(group);
         }
 
-        for (var pass = 0; pass < RefinementPasses; pass++)
+        for (var pass = 1; pass < RefinementPasses; pass++)
         {
-            var refined = Reassign(halves);
+            var refined = DivideByDistance(sample, halves);
             halves = refined.Count == 2 ? refined : halves;
         }
 
-        return halves;
+        var result = DivideByDistance(group, halves);
+        return result.Count == 2 ? result : Divide(group, account => _outcomes[account].IsSet(bit));
+    }
+
+    private List<Group> DivideByDistance(Group group, List<Group> halves)
+    {
+        ShockOutcomes[] centres = [halves[0].Outcomes, halves[1].Outcomes];
+        return Divide(group, account => FindNearest(_outcomes[account], centres, current: 0, candidates: [1]) == 0);
     }
 
     /// <summary>Splits accounts that no shock distinguishes into the larger and the smaller ones.</summary>
@@ -128,10 +146,11 @@ internal sealed class AccountClustering
 
     private int FindDividingBit(Group group)
     {
+        var centre = group.Outcomes;
         var differingDebt = new double[ShockOutcomes.Bits];
         foreach (var account in group.Members)
         {
-            _outcomes[account].AddDifferences(group.Outcomes, _debts[account], differingDebt);
+            _outcomes[account].AddDifferences(centre, _debts[account], differingDebt);
         }
 
         return differingDebt.Index().MaxBy(bit => Math.Min(bit.Item, group.Debt - bit.Item)).Index;
@@ -159,7 +178,8 @@ internal sealed class AccountClustering
         return [.. members.Where(list => list.Count > 0).Select(list => CreateGroup([.. list.Order()]))];
     }
 
-    private static int FindNearest(in ShockOutcomes account, ShockOutcomes[] centres, int current, int[] candidates)
+    private static int FindNearest(
+        in ShockOutcomes account, ShockOutcomes[] centres, int current, ReadOnlySpan<int> candidates)
     {
         var nearest = current;
         var shortest = account.ComputeDistance(centres[current]);
@@ -178,17 +198,28 @@ internal sealed class AccountClustering
 
     private Group CreateGroup(int[] members)
     {
-        var row = AccountSum.Compute(members.Select(account => _book.Accounts[account]), _book.Assets.Count);
-        var outcomes = ComputeOutcomes(row);
+        var sum = new AccountSum(_book.Assets.Count);
         var debt = 0.0;
-        var error = 0.0;
         foreach (var account in members)
         {
+            sum.Add(_holdings.AsSpan(_firstHolding[account].._firstHolding[account + 1]));
             debt += _debts[account];
-            error += _debts[account] * _outcomes[account].ComputeDistance(outcomes);
         }
 
-        return new Group(members, row, debt, error) { Outcomes = outcomes };
+        var row = members.Length == 1 ? _book.Accounts[members[0]] : sum.ToRow();
+        return new Group(members, row, debt, ComputeOutcomes(row));
+    }
+
+    private double ComputeError(Group group)
+    {
+        var centre = group.Outcomes;
+        var error = 0.0;
+        foreach (var account in group.Members)
+        {
+            error += _debts[account] * _outcomes[account].ComputeDistance(centre);
+        }
+
+        return error;
     }
 
     private ShockOutcomes ComputeOutcomes(BookAccount account)
@@ -201,16 +232,5 @@ internal sealed class AccountClustering
     private readonly record struct Stratum(bool IsLiquidatable, bool IsInsolvent, bool HasOwnTerms);
 
     /// <summary>Accounts, given by their indices in ascending order, and their merged row.</summary>
-    private sealed class Group(int[] members, BookAccount row, double debt, double error)
-    {
-        public ShockOutcomes Outcomes;
-
-        public int[] Members => members;
-
-        public BookAccount Row => row;
-
-        public double Debt => debt;
-
-        public double Error => error;
-    }
+    private sealed record Group(int[] Members, BookAccount Row, double Debt, ShockOutcomes Outcomes);
 }

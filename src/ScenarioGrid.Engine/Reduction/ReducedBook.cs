@@ -75,7 +75,9 @@ public sealed record ReducedBook(PositionBook Book, double LargestShare, double 
     {
         var depositors = book.Accounts.Where(account => !IsBorrower(account))
             .OrderBy(account => account.Id, StringComparer.Ordinal).ToList();
-        return depositors.Count == 0 ? [] : [AccountSum.Compute(depositors, book.Assets.Count)];
+        var sum = new AccountSum(book.Assets.Count);
+        depositors.ForEach(account => sum.Add([.. account.Holdings]));
+        return depositors.Count > 1 ? [sum.ToRow()] : [.. depositors];
     }
 
     private static Borrower[] SortByDebt(PositionBook book, IEnumerable<BookAccount> accounts)

@@ -47,14 +47,17 @@ public readonly record struct ReductionError(double LiquidatableDebt, double Deb
         var liquidatableGroups = MemoryMarshal.Cast<double, Vector256<double>>(liquidatable.AsSpan());
         var aboveCollateralGroups = MemoryMarshal.Cast<double, Vector256<double>>(aboveCollateral.AsSpan());
         var values = new ShockedValues();
+        var debts = values.Debt.AsSpan(0, JointShocks.Groups);
+        var collaterals = values.Collateral.AsSpan(0, JointShocks.Groups);
+        var limits = values.LiquidationLimit.AsSpan(0, JointShocks.Groups);
         foreach (var account in book.Accounts)
         {
             shocks.Evaluate(account, values);
             for (var group = 0; group < JointShocks.Groups; group++)
             {
-                var debt = values.Debt[group];
-                var collateral = values.Collateral[group];
-                liquidatableGroups[group] += debt & Vector256.LessThan(values.LiquidationLimit[group], debt);
+                var debt = debts[group];
+                var collateral = collaterals[group];
+                liquidatableGroups[group] += debt & Vector256.LessThan(limits[group], debt);
                 aboveCollateralGroups[group] += (debt - collateral) & Vector256.LessThan(collateral, debt);
             }
         }

@@ -26,7 +26,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
     /// <summary>The cached runs, least recently used first. A cached run is never modified.</summary>
     private readonly List<(RunSnapshot Snapshot, RunFolder Run)> _cache = [];
 
-    /// <summary>The price tables that the editor requested last.</summary>
+    /// <summary>The tables that the editor requested last.</summary>
     private EditorTables? _editorTables;
 
     /// <summary>The memory limit for the results and tables of all cached runs, in bytes.</summary>
@@ -62,8 +62,9 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         return run;
     }
 
-    public Task<SubmitResponse> StartAsync(string text, Caller caller) =>
-        new CampaignClient(service, caller).SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths));
+    public Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null) =>
+        new CampaignClient(service, caller)
+            .SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths), tables);
 
     public async Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {

@@ -3,18 +3,20 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Web.Api;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
@@ -51,15 +53,16 @@ internal static class EditorRoutes
         });
         app.MapPost("/try/check", async (HttpContext http, CancellationToken _) =>
         {
-            var text = await CampaignRoutes.ReadBodyAsync(http);
-            return Results.Text(Validate(catalog, text, await FindTablesAsync(cache, text, http)), "application/json");
+            var problems = new DiagnosticBag();
+            var campaign = await BindAsync(cache, http, await CampaignRoutes.ReadBodyAsync(http), problems);
+            return Results.Text(Describe(campaign, problems, FindFiles(http)), "application/json");
         });
         app.MapPost("/try/time", async (HttpContext http, CancellationToken _) =>
         {
             // There is no estimate for a cluster, because the time depends on its other campaigns.
             var text = await CampaignRoutes.ReadBodyAsync(http);
-            return Results.Text(
-                cache.Source.IsCluster ? "" : EstimateRunTime(catalog, text, await FindTablesAsync(cache, text, http)));
+            var campaign = cache.Source.IsCluster ? null : await BindAsync(cache, http, text, new DiagnosticBag());
+            return Results.Text(campaign is null ? "" : EstimateRunTime(campaign));
         });
         app.MapPost("/try", async (HttpContext http, CancellationToken cancellationToken) =>
         {
@@ -68,7 +71,7 @@ internal static class EditorRoutes
             try
             {
                 http.RequireSubmitter();
-                var submission = cache.Source.StartAsync(text, http.Caller());
+                var submission = StartAsync(cache, http, text);
                 await (http.RequestServices.GetService<AuditLog>()
                     ?.LogSubmissionAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
                 return Results.Redirect($"/runs/{Uri.EscapeDataString((await submission).Campaign)}");
@@ -78,43 +81,100 @@ internal static class EditorRoutes
                 return Page(http, text, example: "", error: e.Message);
             }
         }).RequireRateLimiting(RequestLimits.Submit);
+        if (app.ServiceProvider.GetService<EditorFiles>() is { } files)
+        {
+            MapFiles(app, files);
+        }
+    }
+
+    private static void MapFiles(IEndpointRouteBuilder app, EditorFiles files)
+    {
+        app.MapPut("/try/files/{name}", async (HttpContext http, string name) =>
+        {
+            var length = http.Request.ContentLength
+                ?? throw new GridException(GridErrorCode.Invalid, "send the header Content-Length");
+            http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+                EditorFiles.MaxFileBytes;
+            await files.SaveAsync(name, length, http.Request.Body, http.RequestAborted);
+            return Results.NoContent();
+        });
+        app.MapDelete("/try/files/{name}", (string name) =>
+        {
+            files.Remove(name);
+            return Results.NoContent();
+        });
+    }
+
+    private static EditorFiles? FindFiles(HttpContext http) => http.RequestServices.GetService<EditorFiles>();
+
+    private static async Task<Campaign?> BindAsync(
+        RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems)
+    {
+        var hashes = TableReferences.Find(Encoding.UTF8.GetString(text));
+        var tables = await cache.Source.FindTablesAsync(hashes, http.Caller());
+        return FindFiles(http) is { } files
+            ? await files.BindAsync(FileName, text, tables, problems, http.RequestAborted)
+            : CampaignFile.Read(FileName, text, cache.Source.Catalog, problems, tables);
+    }
+
+    private static async Task<SubmitResponse> StartAsync(RunCache cache, HttpContext http, string text)
+    {
+        if (FindFiles(http) is null)
+        {
+            return await cache.Source.StartAsync(text, http.Caller());
+        }
+
+        var problems = new DiagnosticBag();
+        var campaign = await BindAsync(cache, http, Encoding.UTF8.GetBytes(text), problems)
+            ?? throw new GridException(GridErrorCode.Invalid, problems.Sorted()[0].ToString());
+        return await cache.Source.StartAsync(campaign.Text, http.Caller(), campaign.Tables);
     }
 
     private static IResult Page(HttpContext http, string text, string example, string error)
     {
         var canRun = http.Caller().Role >= Role.Submitter;
-        return http.Page<EditorPage, EditorView>(new EditorView(text, ExampleCampaigns.Names, example, error, canRun));
+        return http.Page<EditorPage, EditorView>(new EditorView(text, ExampleCampaigns.Names, example, error, canRun)
+        {
+            MaxFileBytes = FindFiles(http) is null ? null : EditorFiles.MaxFileBytes,
+        });
     }
-
-    private static Task<TableSet> FindTablesAsync(RunCache cache, byte[] text, HttpContext http) =>
-        cache.Source.FindTablesAsync(TableReferences.Find(Encoding.UTF8.GetString(text)), http.Caller());
 
     private static string ResolveExample(string? example) =>
         ExampleCampaigns.Names.Contains(example) ? example! : ExampleCampaigns.DefaultName;
 
     /// <summary>
-    /// Returns the errors and warnings with their positions, and the size of a valid campaign, as JSON.
+    /// Returns the errors and warnings with their positions, the uploaded files, and the size and input data of a valid
+    /// campaign, as JSON.
     /// </summary>
-    private static string Validate(ComponentCatalog catalog, byte[] text, TableSet tables)
+    private static string Describe(Campaign? campaign, DiagnosticBag problems, EditorFiles? files)
     {
-        var problems = new DiagnosticBag();
-        var campaign = CampaignFile.Read(FileName, text, catalog, problems, tables);
-        return JsonSerializer.Serialize(new
+        var inputs = campaign is null ? [] : InputDataSummary.List(campaign);
+        var result = new
         {
             facts = campaign is null ? null : DescribeSize(new ScenarioPlan(campaign)),
-            problems = problems.Sorted().Select(p => new { line = p.Line, column = p.Column, text = p.Message }),
-            warnings = campaign?.Warnings.Select(p => new { line = p.Line, column = p.Column, text = p.Message }),
-        }, ApiDocuments.Options);
+            problems = problems.Sorted().Select(Locate),
+            warnings = campaign?.Warnings.Select(Locate),
+            files = files?.List(),
+            inputs = inputs.Select(DescribeInput),
+        };
+        return JsonSerializer.Serialize(result, ApiDocuments.Options);
     }
 
-    /// <summary>Estimates the run time of a valid campaign on this machine by simulating two blocks of paths.</summary>
-    private static string EstimateRunTime(ComponentCatalog catalog, byte[] text, TableSet tables)
-    {
-        if (CampaignFile.Read(FileName, text, catalog, new DiagnosticBag(), tables) is not { } campaign)
-        {
-            return "";
-        }
+    private static object DescribeInput(InputDataSummary input) =>
+        new { title = input.Title, figures = input.Figures.Select(figure => new[] { figure.Label, figure.Value }) };
 
+    /// <summary>Converts a problem. It has a file name only if it is not in the editor's text.</summary>
+    private static object Locate(Diagnostic problem) => new
+    {
+        file = problem.File == FileName ? null : problem.File,
+        line = problem.Line,
+        column = problem.Column,
+        text = problem.Message,
+    };
+
+    /// <summary>Estimates the run time of a valid campaign on this machine by simulating two blocks of paths.</summary>
+    private static string EstimateRunTime(Campaign campaign)
+    {
         var plan = new ScenarioPlan(campaign);
         var seconds = RunCost.Measure(plan).EstimateSeconds(plan) / Environment.ProcessorCount;
         return $"It takes about {QuantityFormatter.Format(Math.Max(1, seconds), Second.Info)} on this machine.";

@@ -8,6 +8,7 @@ public static partial class ExampleCampaigns
 {
     private const string Prefix = "ScenarioGrid.Examples.";
     private const string Suffix = ".yaml";
+    private const string InputPrefix = "ScenarioGrid.ExampleInputs/";
 
     /// <summary>The example that the editor opens by default.</summary>
     public const string DefaultName = "liquidation-threshold";
@@ -17,6 +18,14 @@ public static partial class ExampleCampaigns
         [.. typeof(ExampleCampaigns).Assembly.GetManifestResourceNames()
             .Where(n => n.StartsWith(Prefix, StringComparison.Ordinal))
             .Select(n => n[Prefix.Length..^Suffix.Length]).Order(StringComparer.Ordinal)];
+
+    /// <summary>The files that examples read, by their paths relative to the examples.</summary>
+    internal static IEnumerable<string> InputFileNames => InputResources.Keys;
+
+    private static Dictionary<string, string> InputResources { get; } =
+        typeof(ExampleCampaigns).Assembly.GetManifestResourceNames()
+            .Where(n => n.StartsWith(InputPrefix, StringComparison.Ordinal))
+            .ToDictionary(n => n[InputPrefix.Length..].Replace('\\', '/'), StringComparer.Ordinal);
 
     /// <summary>The names of the examples by the kinds, shocks, attacks, crises and statistics that they use.</summary>
     private static readonly Lazy<ILookup<string, string>> Uses = new(() => Names
@@ -34,6 +43,29 @@ public static partial class ExampleCampaigns
         var bytes = new byte[resource.Length];
         resource.ReadExactly(bytes);
         return bytes;
+    }
+
+    /// <summary>Returns the relative paths of the input files that an example names.</summary>
+    public static IReadOnlyList<string> FindInputFiles(string name)
+    {
+        var text = Encoding.UTF8.GetString(Read(name));
+        var named = InputFileNames.Where(file => text.Contains(file, StringComparison.Ordinal));
+        return [.. named.Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>Writes input files of the examples below a folder.</summary>
+    /// <exception cref="IOException">A file exists or cannot be written.</exception>
+    public static void WriteInputFiles(IEnumerable<string> files, string folder)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        foreach (var file in files)
+        {
+            var path = Path.Combine(folder, file);
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            using var resource = typeof(ExampleCampaigns).Assembly.GetManifestResourceStream(InputResources[file])!;
+            using var copy = new FileStream(path, FileMode.CreateNew);
+            resource.CopyTo(copy);
+        }
     }
 
     /// <summary>Matches the value of keys such as "kind:", and the statistic of an objective or limit.</summary>

@@ -27,7 +27,7 @@ public interface IRunSource
     Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns the price tables with these hashes: from the folders of earlier runs or, on a cluster, from the caller's
+    /// Returns the tables with these hashes: from the folders of earlier runs or, on a cluster, from the caller's
     /// own tables.
     /// </summary>
     /// <remarks>
@@ -39,7 +39,8 @@ public interface IRunSource
     /// <summary>Starts a campaign.</summary>
     /// <param name="text">The text of the campaign file.</param>
     /// <param name="caller">The authenticated user.</param>
-    Task<SubmitResponse> StartAsync(string text, Caller caller);
+    /// <param name="tables">The tables that the text refers to, or null if they are already stored.</param>
+    Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null);
 
     /// <summary>Cancels a running campaign and keeps its results.</summary>
     Task CancelAsync(string id, Caller caller);

@@ -61,10 +61,10 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         }
     }
 
-    public async Task<SubmitResponse> StartAsync(string text, Caller caller)
+    public async Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null)
     {
         var problems = new DiagnosticBag();
-        var tables = await FindTablesAsync(TableReferences.Find(text), caller);
+        tables ??= await FindTablesAsync(TableReferences.Find(text), caller);
         var bytes = Encoding.UTF8.GetBytes(text);
         var campaign = CampaignFile.Read("campaign", bytes, catalog, problems, tables)
             ?? throw new GridException(GridErrorCode.Invalid, problems.Sorted()[0].ToString());

@@ -22,7 +22,8 @@ public static class PageServer
     /// <param name="runs">The runs to show.</param>
     /// <param name="port">The port on the loopback address, or 0 to choose a free one.</param>
     /// <param name="access">Decides which requests are served.</param>
-    public static WebApplication Build(RunCache runs, int port, PageAccess access)
+    /// <param name="dataFolder">A folder whose files campaigns in the editor may read, or null.</param>
+    public static WebApplication Build(RunCache runs, int port, PageAccess access, string? dataFolder = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
@@ -32,6 +33,7 @@ public static class PageServer
             kestrel.Listen(IPAddress.Loopback, port);
         });
         builder.Services.AddRouting();
+        builder.Services.AddSingleton(_ => new EditorFiles(runs.Source.Catalog, dataFolder));
         builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
         var app = builder.Build();
         app.UseSecurityHeaders();

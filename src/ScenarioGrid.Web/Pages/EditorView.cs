@@ -9,5 +9,8 @@ namespace ScenarioGrid.Web.Pages;
 public sealed record EditorView(string Text, IReadOnlyList<string> Examples, string Example, string Error, bool CanRun)
     : IPageView
 {
+    /// <summary>The maximum size of an uploaded input file, or null if the server accepts none.</summary>
+    public long? MaxFileBytes { get; init; }
+
     public PageFrame Frame => new("Try it", PageUrls.Editor, "try") { Scripts = ["codemirror.js", "editor.js"] };
 }

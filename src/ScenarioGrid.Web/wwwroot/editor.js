@@ -3,7 +3,8 @@
 (() => {
   'use strict';
   const area = document.querySelector('textarea');
-  const [facts, list, share] = ['facts', 'problems', 'share'].map(id => document.getElementById(id));
+  const [facts, list, share, files, inputs] = ['facts', 'problems', 'share', 'files', 'inputs']
+    .map(id => document.getElementById(id));
   const serverError = facts.textContent;
 
   // --- Text in a URL ---
@@ -164,7 +165,13 @@
   });
   editor.getInputField().setAttribute('aria-label', area.getAttribute('aria-label') + '. Press Escape to leave the editor.');
 
-  const mark = ({ line, column, text }, kind) => {
+  const create = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
+
+  const mark = ({ file, line, column, text }, kind) => {
+    if (file) {
+      list.append(create('li', `${kind === 'error' ? '' : 'Warning: '}${file}:${line}: ${text}`));
+      return;
+    }
     const at = Math.max(0, line - 1);
     editor.addLineClass(at, 'background', kind);
     const marker = document.createElement('span');
@@ -181,6 +188,55 @@
     list.append(item);
   };
 
+  // --- Input files ---
+
+  // Sends a change to an uploaded file, and returns the error message, if any.
+  const changeFile = async (method, name, body) => {
+    try {
+      const response = await fetch('/try/files/' + encodeURIComponent(name), { method, body });
+      return response.ok ? '' : await response.text();
+    } catch {
+      return `${name} could not be sent to the server.`;
+    }
+  };
+
+  const showFiles = names => files.querySelector('ul').replaceChildren(...names.map(name => {
+    const remove = Object.assign(create('button', 'Remove'), { type: 'button', ariaLabel: `Remove ${name}` });
+    remove.addEventListener('click', async () => {
+      files.querySelector('p').textContent = await changeFile('DELETE', name);
+      await check();
+    });
+    const item = create('li', name + ' ');
+    item.append(remove);
+    return item;
+  }));
+
+  const showInputs = found => inputs.replaceChildren(...found.flatMap(({ title, figures }) => {
+    const table = Object.assign(document.createElement('dl'), { className: 'facts-list' });
+    figures.forEach(([label, value]) => table.append(create('dt', label), create('dd', value)));
+    return [create('h2', title), table];
+  }));
+
+  const upload = async ({ target: picker }) => {
+    const maxBytes = Number(picker.dataset.maxBytes);
+    const errors = [];
+    facts.textContent = 'Reading the files\u2026';
+    for (const file of [...picker.files]) {
+      errors.push(file.size <= maxBytes ? await changeFile('PUT', file.name, file)
+        : `${file.name} is larger than ${maxBytes >> 20} MiB; start scenariogrid ui with --data FOLDER instead.`);
+    }
+    picker.value = ''; // Choosing the same file again must replace it.
+    files.querySelector('p').textContent = errors.filter(Boolean).join(' ');
+    await check();
+  };
+
+  if (files) {
+    files.hidden = false;
+    files.querySelector('input').addEventListener('change', upload);
+  }
+
+  // --- Validation ---
+
   let latestRequest = 0;
   let estimateTimer;
   const check = async () => {
@@ -189,6 +245,8 @@
     const response = await fetch('/try/check', { method: 'POST', body: editor.getValue() });
     const found = response.ok ? await response.json() : { problems: [{ line: 1, column: 1, text: await response.text() }] };
     if (request !== latestRequest) return;
+    if (found.files) showFiles(found.files);
+    showInputs(found.inputs || []);
     list.replaceChildren();
     editor.clearGutter('marks');
     editor.eachLine(line => ['error', 'warning'].forEach(kind => editor.removeLineClass(line, 'background', kind)));

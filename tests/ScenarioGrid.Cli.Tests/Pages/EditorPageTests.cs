@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using ScenarioGrid.Cli.Tests.Commands;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -36,6 +37,36 @@ public class EditorPageTests
 
         await runButton.ClickAsync();
         await page.WaitForURLAsync("**/runs/oracle-window-01");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task Position_files_are_added_corrected_and_run()
+    {
+        using var folder = new TempFolder();
+        BookCampaign.Write(folder);
+        await File.AppendAllTextAsync(folder["positions.csv"], "late,<img>,1,0\n");
+        await using var site = await PageSite.StartAsync();
+        var page = await site.OpenAsync("try", width: 420);
+        var problems = page.Locator("#problems");
+        var picker = page.GetByLabel("Input files");
+
+        await ReplaceAsync(page, "[^]*", BookCampaign.Text);
+        await Expect(problems).ToContainTextAsync("Line 17: 'positions.csv' is not among the input files");
+        await picker.SetInputFilesAsync([folder["positions.csv"], folder["assets.csv"], folder["campaign.yaml"]]);
+        await Expect(problems).ToContainTextAsync("positions.csv:403: unknown asset '<img>'");
+        await page.GetByLabel("Remove campaign.yaml").ClickAsync();
+        await Expect(page.Locator("#files li")).ToHaveCountAsync(2);
+
+        BookCampaign.Write(folder);
+        await picker.SetInputFilesAsync(folder["positions.csv"]);
+        await Expect(page.Locator("#inputs")).ToContainTextAsync("200M USD");
+        await site.AssertHealthyAsync(page, "try-files");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true }).ClickAsync();
+        await page.WaitForURLAsync("**/runs/book-01");
+        await Expect(page.FrameLocator("iframe").Locator("#input-data"))
+            .ToContainTextAsync("200M USD", new() { Timeout = 60_000 });
     }
 
     /// <summary>Replaces the first match in the editor, and leaves the cursor after the new text.</summary>

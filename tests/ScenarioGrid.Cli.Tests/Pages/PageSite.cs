@@ -16,11 +16,11 @@ internal sealed class PageSite : IAsyncDisposable
     private readonly WebApplication _app;
     private Browser? _browser;
 
-    private PageSite(IRunSource? source)
+    private PageSite(IRunSource? source, string? dataFolder)
     {
         _source = source ?? UiCommand.OpenFolder(Root, BuiltInComponents.Catalog);
         _cache = new RunCache(_source, TimeProvider.System);
-        _app = PageServer.Build(_cache, 0, Access);
+        _app = PageServer.Build(_cache, 0, Access, dataFolder);
     }
 
     public string Root => _folder.Path;
@@ -32,9 +32,10 @@ internal sealed class PageSite : IAsyncDisposable
 
     /// <summary>Starts the server and logs in.</summary>
     /// <param name="source">The runs to show; by default a temporary folder. The site disposes it.</param>
-    public static async Task<PageSite> StartAsync(IRunSource? source = null)
+    /// <param name="dataFolder">A folder that campaigns in the editor may read.</param>
+    public static async Task<PageSite> StartAsync(IRunSource? source = null, string? dataFolder = null)
     {
-        var site = new PageSite(source);
+        var site = new PageSite(source, dataFolder);
         await site._app.StartAsync();
         site.Client.BaseAddress = new Uri(HttpApi.GetUrl(site._app)!);
         (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();

@@ -52,7 +52,9 @@ internal static class InitCommand
     {
         var campaign = Path.Combine(folder, "campaign.yaml");
         var schema = Path.Combine(folder, "scenariogrid.schema.json");
-        foreach (var file in (string[])[campaign, schema])
+        var inputs = ExampleCampaigns.FindInputFiles(template);
+        string[] files = [campaign, schema, .. inputs.Select(input => Path.Combine(folder, input))];
+        foreach (var file in files)
         {
             CommonOptions.Require(!File.Exists(file),
                 $"{file} exists and is not overwritten; choose another folder with --dir");
@@ -62,8 +64,8 @@ internal static class InitCommand
         AtomicFile.Write(schema,
             s => s.Write(System.Text.Encoding.UTF8.GetBytes(XmlDocs.CreateSchema(catalog) + "\n")));
         AtomicFile.Write(campaign, s => s.Write(ExampleCampaigns.Read(template)));
-        Terminal.WriteLine(campaign);
-        Terminal.WriteLine(schema);
+        ExampleCampaigns.WriteInputFiles(inputs, folder);
+        Array.ForEach(files, Terminal.WriteLine);
         new Terminal(noColor: true).WriteMessage(
             $"next: scenariogrid plan {campaign}, then: scenariogrid run {campaign}");
     }

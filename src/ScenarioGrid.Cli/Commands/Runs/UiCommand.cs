@@ -25,27 +25,34 @@ internal static class UiCommand
             DefaultValueFactory = _ => DefaultPort,
         };
         var cluster = ClusterOption.Create("Show the campaigns on this cluster instead of local runs");
+        var data = new Option<string?>("--data")
+        {
+            Description = "Folder from which campaigns in the editor may read input files", HelpName = "folder",
+        };
         var command = new Command("ui", "Explore, edit and start runs in a browser.\n\n"
             + "Prints a URL that logs in one browser on this machine, and runs until Ctrl-C.\n\n"
             + "Example: scenariogrid ui")
         {
-            runs, port, cluster,
+            runs, port, cluster, data,
         };
         command.SetAction(async (parsed, stop) =>
         {
             var portNumber = parsed.GetValue(port);
             CommonOptions.Require(portNumber is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
+            var dataFolder = parsed.GetValue(data);
+            CommonOptions.Require(
+                dataFolder is null || Directory.Exists(dataFolder), $"there is no folder {dataFolder}");
             if (parsed.GetValue(cluster) is { } address)
             {
                 await using var link = await ClusterConnection.OpenAsync(
                     ClusterOption.GetRequired(address), new Terminal(noColor: true), stop);
                 var campaigns = new ClusterRuns(
                     link.Service, parsed.GetDocumentedCatalog(), link.Address, TimeProvider.System);
-                return await ServeAsync(campaigns, portNumber, stop);
+                return await ServeAsync(campaigns, portNumber, dataFolder, stop);
             }
 
             await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetDocumentedCatalog());
-            return await ServeAsync(folder, portNumber, stop);
+            return await ServeAsync(folder, portNumber, dataFolder, stop);
         });
         return command;
     }
@@ -55,7 +62,8 @@ internal static class UiCommand
         root, catalog,
         (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
 
-    private static async Task<int> ServeAsync(IRunSource source, int portNumber, CancellationToken stop)
+    private static async Task<int> ServeAsync(
+        IRunSource source, int portNumber, string? dataFolder, CancellationToken stop)
     {
         using var cache = new RunCache(source, TimeProvider.System);
         var terminal = new Terminal(noColor: true);
@@ -63,7 +71,7 @@ internal static class UiCommand
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
         var access = new PageAccess(
             nextSecret => terminal.WriteMessage($"A browser logged in. For another one: {GetUrl(nextSecret)}"));
-        await using var app = PageServer.Build(cache, portNumber, access);
+        await using var app = PageServer.Build(cache, portNumber, access, dataFolder);
         try
         {
             await app.StartAsync(stop);
