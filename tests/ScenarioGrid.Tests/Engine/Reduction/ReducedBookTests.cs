@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
@@ -70,7 +71,7 @@ public class ReducedBookTests
         var reversed = ReducedBook.Create(Full with { Accounts = [.. Full.Accounts.Reverse()] }, rows: 128);
 
         Assert.Equal(BookTable.Encode(Reduced).Hash, BookTable.Encode(reversed).Hash);
-        Assert.Equal("HASH", BookTable.Encode(Reduced).Hash[..16]);
+        Assert.Equal("f03b39bcfe1973ee", BookTable.Encode(Reduced).Hash[..16]);
     }
 
     [Theory]
@@ -92,9 +93,9 @@ public class ReducedBookTests
     public void Threshold_cuts_and_depegs_liquidate_about_the_same_debt() => AssertSingleShocks(Full, Reduced.Book);
 
     [SkippableTheory]
-    [InlineData("compound-v2-2023-05-09")]
-    [InlineData("aave-v3-wsteth-2023-06")]
-    public void A_real_book_in_128_rows_meets_the_tolerances(string name)
+    [InlineData("compound-v2-2023-05-09", 148_368_293)]
+    [InlineData("aave-v3-wsteth-2023-06", 39_817_034)]
+    public void A_real_book_in_128_rows_meets_the_tolerances(string name, double repaidInJune2022)
     {
         var data = Environment.GetEnvironmentVariable("SCENARIOGRID_DATA");
         Skip.If(string.IsNullOrEmpty(data), $"SCENARIOGRID_DATA does not name a folder with {name}");
@@ -105,10 +106,54 @@ public class ReducedBookTests
         var reduced = ReducedBook.Create(full, ReducedBook.DefaultRows);
 
         var error = MeasureError(full, reduced.Book);
-        File.AppendAllText("/tmp/book/err.txt", $"DBG {name} {error} {reduced.Error}\n");
         Assert.True(error.IsAcceptable && reduced.Error.IsAcceptable, $"measured {error}, reported {reduced.Error}");
         AssertSameTotals(full, reduced.Book);
         AssertSingleShocks(full, reduced.Book);
+        var path = ReadPrices(full, Path.Combine(data, "prices", "tokens-1h-2022-06.csv"));
+        var repaid = reduced.Book.Accounts.Sum(row => LiquidateProRata(reduced.Book, row, path));
+        Assert.Equal(repaidInJune2022, repaid, 0.02 * repaidInJune2022);
+    }
+
+    /// <summary>Moves each asset's price like its own column in a file, or else like one for its factor.</summary>
+    private static List<double[]> ReadPrices(PositionBook book, string file)
+    {
+        var rows = File.ReadLines(file).Select(line => line.Split(',')).ToList();
+        var proxies = new Dictionary<string, string>
+        {
+            ["ETH"] = "WETH", ["BTC"] = "WBTC", ["STETH"] = "stETH", ["ALT"] = "LINK",
+        };
+        double Read(string[] row, BookAsset asset)
+        {
+            var column = rows[0].IndexOf(rows[0].Contains(asset.Name) ? asset.Name : proxies[asset.Factor]);
+            return double.Parse(row[column], CultureInfo.InvariantCulture);
+        }
+
+        double GetPrice(string[] row, BookAsset asset) =>
+            asset.Factor == "USD" ? asset.Price : asset.Price * Read(row, asset) / Read(rows[1], asset);
+        return [.. rows.Skip(1).Select(row => book.Assets.Select(asset => GetPrice(row, asset)).ToArray())];
+    }
+
+    /// <summary>Repays half of the debt until the row is healthy or empty, and returns the total repaid.</summary>
+    private static double LiquidateProRata(PositionBook book, BookAccount row, List<double[]> path)
+    {
+        var bonusValue = row.Holdings.Sum(h => h.Supplied * book.Assets[h.Asset].Price * book.GetBonus(h));
+        var premium = 1 + bonusValue / book.Evaluate(row, book.GetPrices()).Collateral;
+        var collateralLeft = 1.0;
+        var debtLeft = 1.0;
+        var repaid = 0.0;
+        foreach (var (collateral, limit, debt) in path.Select(prices => book.Evaluate(row, prices)))
+        {
+            while (collateralLeft * limit < debtLeft * debt
+                && collateralLeft * collateral > 1e-6 && debtLeft * debt > 1)
+            {
+                var amount = Math.Min(debtLeft * debt / 2, collateralLeft * collateral / premium);
+                debtLeft -= amount / debt;
+                collateralLeft -= amount * premium / collateral;
+                repaid += amount;
+            }
+        }
+
+        return repaid;
     }
 
     /// <summary>Lowers each asset's threshold or price alone, and allows an error of 0.5 % of all debt.</summary>
