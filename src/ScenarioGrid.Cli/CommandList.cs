@@ -18,6 +18,7 @@ internal static class CommandList
             ValidateCommand.Create(),
             PlanCommand.Create(),
             SeriesCommand.Create(),
+            CalibrateCommand.Create(),
             SchemaCommand.Create(),
         ]),
         new("Run an analysis",

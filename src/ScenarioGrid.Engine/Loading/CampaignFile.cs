@@ -20,7 +20,7 @@ public static class CampaignFile
     internal static readonly string[] Keys =
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
-        "current", "measures", "costs", "objectives", "limits", "rareEvent",
+        "current", "measures", "costs", "objectives", "limits", "rareEvent", IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
@@ -51,6 +51,13 @@ public static class CampaignFile
         if (root is not SpecMap map)
         {
             problems.Add(root, "SHAPE", $"a campaign must be a map with the keys {string.Join(", ", Keys)}");
+            return null;
+        }
+
+        if (map.TryGet(IncludedFiles.Key, out var included))
+        {
+            problems.Add(included, "INCLUDE", "files cannot be included here, because only the campaign's text is "
+                + "available; use the run or submit command, or copy the files' content into the campaign");
             return null;
         }
 

@@ -9,9 +9,9 @@ namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>A campaign file on this machine, which may name other files and can be bound with overrides.</summary>
 /// <remarks>
-/// Binding validates the file and turns it into a <see cref="Campaign"/>. It replaces each file name by a reference to
-/// a <see cref="Table"/>, so the campaign depends only on its text and its <see cref="Campaign.Tables"/>. Each file is
-/// read once.
+/// Binding validates the file and turns it into a <see cref="Campaign"/>. It merges the included files and replaces
+/// every other file name by a reference to a <see cref="Table"/>, so the campaign depends only on its text and its
+/// <see cref="Campaign.Tables"/>. Each file is read once.
 /// </remarks>
 public sealed class CampaignSource
 {
@@ -20,6 +20,7 @@ public sealed class CampaignSource
     private readonly string _text;
     private readonly ComponentCatalog _catalog;
     private readonly InputFiles _inputs;
+    private readonly IncludedFiles _includedFiles;
 
     private CampaignSource(string file, SpecMap root, string text, InputFiles inputs)
     {
@@ -28,6 +29,7 @@ public sealed class CampaignSource
         _text = text;
         _catalog = inputs.Catalog;
         _inputs = inputs;
+        _includedFiles = new IncludedFiles(inputs.Folders);
     }
 
     /// <summary>Parses a campaign file. Returns null after reporting at least one problem.</summary>
@@ -60,7 +62,11 @@ public sealed class CampaignSource
         if (problems.HasErrors || root is not SpecMap map)
         {
             // Binding reports semantic errors too, so that they appear together with the syntax errors.
-            CampaignFile.Bind(root, text, inputs.Catalog, problems);
+            if (root is not SpecMap invalid || !invalid.TryGet(IncludedFiles.Key, out _))
+            {
+                CampaignFile.Bind(root, text, inputs.Catalog, problems);
+            }
+
             return null;
         }
 
@@ -74,7 +80,7 @@ public sealed class CampaignSource
     /// <param name="stored">The tables that the text refers to, or null to read those beside the file.</param>
     public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems, TableSet? stored = null)
     {
-        if (CampaignOverrides.Apply(_file, _root, overrides, _catalog, problems) is not { } root)
+        if (Compose(overrides, problems) is not { } root)
         {
             return null;
         }
@@ -85,16 +91,40 @@ public sealed class CampaignSource
             return null;
         }
 
-        if (overrides.Count + imported.Count == 0)
+        if (overrides.Count + imported.Count == 0 && !_root.TryGet(IncludedFiles.Key, out _))
         {
             return CampaignFile.Bind(_root, _text, _catalog, problems, tables);
         }
 
         string[] references = [.. imported.Select(table => $"{table.Path}={table.Table.Reference}")];
         var campaign = CampaignOverrides.Read(_file, root, references, _catalog, problems, tables);
-        var comments = string.Concat(imported.SelectMany(table => table.Origin).Select(ToComment));
+        if (campaign is null)
+        {
+            return null;
+        }
+
+        var origin = _includedFiles.Origin.Concat(imported.SelectMany(table => table.Origin));
         var sources = string.Concat(tables.All.Select(table => FormatSources(table, imported)));
-        return campaign is null ? null : campaign with { Text = comments + sources + campaign.Text };
+        var text = string.Concat(origin.Select(ToComment)) + sources + campaign.Text;
+        if (_includedFiles.Origin.Count > 0)
+        {
+            // The merged text is stored and read again, so the size limits of a single file apply to it.
+            SpecReader.Read($"{_file} with its included files", Encoding.UTF8.GetBytes(text), problems);
+        }
+
+        return problems.HasErrors ? null : campaign with { Text = text };
+    }
+
+    /// <summary>Merges the included files and applies the overrides, which can replace the list of files.</summary>
+    private SpecMap? Compose(IReadOnlyList<string> overrides, DiagnosticBag problems)
+    {
+        var byTarget = overrides.ToLookup(text => text.StartsWith(IncludedFiles.Key + "=", StringComparison.Ordinal));
+        var root = byTarget.Contains(true)
+            ? CampaignOverrides.Apply(_file, _root, [.. byTarget[true]], _catalog, problems)
+            : _root;
+        return root is not null && _includedFiles.Merge(root, problems) is { } merged
+            ? CampaignOverrides.Apply(_file, merged, [.. byTarget[false]], _catalog, problems)
+            : null;
     }
 
     /// <summary>Names the files of a table that was imported now, or that the text already referred to.</summary>
@@ -107,7 +137,7 @@ public sealed class CampaignSource
     /// <summary>
     /// Formats a line as a YAML comment. A file name cannot end the comment or make the text invalid.
     /// </summary>
-    private static string ToComment(string line) =>
+    public static string ToComment(string line) =>
         $"# {string.Concat(line.Select(c => char.IsBetween(c, ' ', '~') || char.IsLetter(c) ? c : '?'))}\n";
 
     private TableSet? CollectTables(

@@ -53,7 +53,7 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
             return null;
         }
 
-        var key = (format.DataType, CampaignOverrides.FormatValue(value));
+        var key = (format.DataType, $"{value.File}\n{CampaignOverrides.FormatValue(value)}");
         if (_imported.TryGetValue(key, out var cached))
         {
             cached.RepeatWarnings(value, problems);

@@ -11,6 +11,8 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="ExtraFolder">Another allowed folder, or null.</param>
 internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
 {
+    private readonly Dictionary<string, string> _includedFolders = new(StringComparer.Ordinal);
+
     /// <summary>
     /// For a campaign in the editor, the further allowed folders in which a name is looked up, in this order, if the
     /// campaign's folder has no such file. Null for a campaign file.
@@ -20,6 +22,16 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
     /// <summary>Receives each name that is resolved, and its path.</summary>
     public Action<string, string>? Resolved { get; init; }
 
+    /// <summary>Records an included file, so that the file names in it start from its own folder.</summary>
+    /// <param name="name">The value that names the file.</param>
+    /// <returns>The name of the file for messages, which its nodes must have.</returns>
+    public string AddIncludedFile(SpecScalar name)
+    {
+        var file = Path.Combine(Path.GetDirectoryName(name.File) ?? "", name.Text);
+        _includedFolders[file] = Path.GetDirectoryName(FromCampaignFolder(name)) ?? "";
+        return file;
+    }
+
     /// <summary>Returns the path to open for a file name, without links, or null after reporting a problem.</summary>
     /// <remarks>The result does not reveal whether a file outside the allowed folders exists.</remarks>
     /// <param name="name">The file name in the campaign.</param>
@@ -27,10 +39,10 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
     /// <param name="mayBeMissing">True if the name may also be something other than a file.</param>
     public string? Resolve(SpecScalar name, DiagnosticBag problems, bool mayBeMissing = false)
     {
-        var path = Find(name.Text);
+        var path = Find(FromCampaignFolder(name));
         if (path is not null && (SearchFolders is null || mayBeMissing || File.Exists(path)))
         {
-            Resolved?.Invoke(name.Text, path);
+            Resolved?.Invoke(FromCampaignFolder(name), path);
             return path;
         }
 
@@ -61,4 +73,7 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
             return null;
         }
     }
+
+    private string FromCampaignFolder(SpecScalar name) =>
+        Path.Combine(_includedFolders.GetValueOrDefault(name.File, ""), name.Text);
 }

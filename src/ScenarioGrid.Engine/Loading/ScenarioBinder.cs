@@ -48,7 +48,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     {
         foreach (var entry in instances?.Entries ?? [])
         {
-            if (keys.ValidateName(instances!.File, entry.Line, entry.Column, entry.Key)
+            if (keys.ValidateName(instances!.GetFile(entry), entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
             {
                 ReadInstance(entry.Key, map);

@@ -57,6 +57,7 @@ public sealed partial class CampaignSchema
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
+            (IncludedFiles.Key, Include()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),
             ("presets", Presets()),
@@ -73,6 +74,8 @@ public sealed partial class CampaignSchema
                 "Enables importance splitting. Names a measure that rises (or falls) as the rare event approaches.")),
         ]);
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
+        root["if"] = WithProperty(IncludedFiles.Key, false);
+        root["then"] = DeclaresInstances();
         root["definitions"] = _definitions;
         root.Insert(0, "$schema", "http://json-schema.org/draft-07/schema#");
         root.Insert(1, "title", "ScenarioGrid campaign");
@@ -89,15 +92,32 @@ public sealed partial class CampaignSchema
         _definitions["stress"] = StressEntry(shocks, attacks);
         var instances = MapOf(OneOfKinds(components));
         instances["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" };
-        instances["minProperties"] = 1;
         var correlation = Map(
             ("between", List(Identifier())),
             ("correlation", new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 }));
         var scenario = Map(("horizon", Quantity(Second.Info)), ("tick", Quantity(Second.Info)),
             ("instances", instances), ("correlations", List(WithRequired(correlation, "between", "correlation"))),
             ("stress", List(Stress())));
-        return WithRequired(scenario, "horizon", "tick", "instances");
+        return WithRequired(scenario, "horizon", "tick");
     }
+
+    private static JsonObject Include() => new()
+    {
+        ["type"] = StringArray(["array", "string"]),
+        ["items"] = new JsonObject { ["type"] = "string" },
+        ["description"] = "YAML files with further instances, parameters and correlations, as written by calibrate.",
+    };
+
+    /// <summary>Creates the rules that apply only if no included file can supply instances or their kinds.</summary>
+    private static JsonObject DeclaresInstances()
+    {
+        var instances = MapOf(WithRequired([], "kind"));
+        instances["minProperties"] = 1;
+        return WithProperty("scenario", WithRequired(WithProperty("instances", instances), "instances"));
+    }
+
+    private static JsonObject WithProperty(string key, JsonNode schema) =>
+        new() { ["properties"] = new JsonObject { [key] = schema } };
 
     private JsonObject OneOfKinds(IEnumerable<ComponentKind> kinds)
     {
@@ -105,7 +125,6 @@ public sealed partial class CampaignSchema
         return new JsonObject
         {
             ["type"] = "object",
-            ["required"] = StringArray(["kind"]),
             ["properties"] = new JsonObject { ["kind"] = Choice(all.Select(k => k.Name)) },
             ["allOf"] = new JsonArray([.. Cases("kind", all)]),
         };

@@ -25,7 +25,7 @@ public sealed class KeyReader(DiagnosticBag problems)
         var text = Suggestion.Text(entry.Key, known);
         var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Take(40))})";
         var message = $"unknown key {Diagnostic.Quote(entry.Key)}{allowed}";
-        problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_KEY", message);
+        problems.Add(map.GetFile(entry), entry.Line, entry.Column, "UNKNOWN_KEY", message);
     }
 
     /// <summary>Returns the value of a required key, or null after reporting an error.</summary>

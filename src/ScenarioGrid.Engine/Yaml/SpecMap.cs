@@ -29,6 +29,9 @@ public sealed class SpecMap : SpecNode
     /// <summary>Gets the entry of a key, which includes the key's location.</summary>
     public bool TryGetEntry(string key, [NotNullWhen(true)] out SpecEntry? entry) => _byKey.TryGetValue(key, out entry);
 
+    /// <summary>Returns the name of the file that contains the key of an entry.</summary>
+    internal string GetFile(SpecEntry entry) => entry.File ?? File;
+
     internal void Append(SpecEntry entry)
     {
         _entries.Add(entry);

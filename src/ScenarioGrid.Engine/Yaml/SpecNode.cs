@@ -51,4 +51,8 @@ public abstract class SpecNode : ISourceLocation
 /// <param name="Line">Line of the key, counted from 1.</param>
 /// <param name="Column">Column of the key, counted from 1.</param>
 /// <param name="Value">The value of the key.</param>
-public sealed record SpecEntry(string Key, int Line, int Column, SpecNode Value);
+public sealed record SpecEntry(string Key, int Line, int Column, SpecNode Value)
+{
+    /// <summary>The included file that contains the key, or null if the key is in the file of its map.</summary>
+    public string? File { get; init; }
+}

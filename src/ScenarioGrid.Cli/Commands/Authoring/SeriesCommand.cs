@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;
@@ -20,7 +21,7 @@ internal static class SeriesCommand
             HelpName = "file",
             Arity = ArgumentArity.OneOrMore,
         };
-        var formatOptions = PriceFileOptions.All.ToDictionary(option => option, CreateOption);
+        var formatOptions = new PriceOptions();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("series",
@@ -30,15 +31,14 @@ internal static class SeriesCommand
             + "option once for all files, or once per file with 'auto' for its default.\n\n"
             + "Example: scenariogrid series eth.csv btc.csv --from 2020-01-01");
         command.Arguments.Add(files);
-        CommonOptions.AddTo(command, [.. formatOptions.Values, output, noColor]);
+        CommonOptions.AddTo(command, [.. formatOptions.All, output, noColor]);
         command.SetAction(parsed =>
         {
             try
             {
                 var paths = parsed.GetValue(files)!;
-                var values = formatOptions.ToDictionary(pair => pair.Key, pair => parsed.GetValue(pair.Value) ?? []);
-                var join = new PriceJoin(
-                    [.. paths.Select((path, file) => PriceFile.Read(path, GetOptions(values, file, paths.Length)))]);
+                var options = formatOptions.Read(parsed, paths.Length);
+                var join = new PriceJoin([.. paths.Select((path, file) => PriceFile.Read(path, options[file]))]);
                 PrintWarnings(join);
                 PrintStatistics([.. join.Files], parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
             }
@@ -50,27 +50,6 @@ internal static class SeriesCommand
             return ExitCode.Ok;
         });
         return command;
-    }
-
-    private static Option<string[]> CreateOption(PriceFileOption option) => new(option.Flag)
-    {
-        Description = option.Description,
-        HelpName = option.Choices is { } choices ? string.Join('|', choices) : "value",
-        AllowMultipleArgumentsPerToken = false,
-    };
-
-    private static PriceFileOptions GetOptions(Dictionary<PriceFileOption, string[]> values, int file, int fileCount)
-    {
-        var options = new PriceFileOptions();
-        foreach (var (option, given) in values.Where(pair => pair.Value.Length > 0))
-        {
-            CommonOptions.Require(given.Length == 1 || given.Length == fileCount,
-                $"{option.Flag} is given {given.Length} times for {fileCount} files; give it once, or once per file");
-            var value = given[given.Length == 1 ? 0 : file];
-            options = value == "auto" ? options : options.With(option, value);
-        }
-
-        return options;
     }
 
     private static void PrintWarnings(PriceJoin join)

@@ -1,0 +1,70 @@
+using System.CommandLine;
+using System.Text;
+using System.Text.Json;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Commands.Inputs;
+
+/// <summary>The options that select where the <c>calibrate</c> command writes its results.</summary>
+internal sealed class CalibrationOutput
+{
+    private readonly Option<string?> _file = new("--out")
+    {
+        Description = "YAML file to write, which a campaign can include, or - to print only the YAML",
+        HelpName = "file",
+    };
+
+    private readonly Option<string> _format = CommonOptions.Output("table", "json");
+    private readonly Option<bool> _json = new("--json") { Description = "Same as --output json" };
+    private readonly Option<bool> _noColor = CommonOptions.NoColor();
+
+    /// <summary>The command-line options.</summary>
+    public IEnumerable<Option> All => [_file, _format, _json, _noColor];
+
+    /// <summary>Throws a usage error if the options conflict, or if the output could replace an input.</summary>
+    public void Check(ParseResult parsed)
+    {
+        var file = parsed.GetValue(_file);
+        CommonOptions.Require(
+            file != "-" || !IsJson(parsed), "--out - and --json both write to standard output; give --out a file");
+        CommonOptions.Require(file is null or "-" || Path.GetExtension(file).ToUpperInvariant() is ".YAML" or ".YML",
+            "--out must end in .yaml or .yml, so that a campaign can include the file");
+    }
+
+    /// <summary>Writes the YAML file if one was requested, and prints the results.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="yaml">The text that a campaign can include.</param>
+    /// <param name="print">Prints the results for a reader.</param>
+    /// <param name="writeJson">Writes the results as the members of a JSON object.</param>
+    public void Write(ParseResult parsed, string yaml, Action<Terminal> print, Action<Utf8JsonWriter> writeJson)
+    {
+        var file = parsed.GetValue(_file);
+        if (file == "-")
+        {
+            Console.Out.Write(yaml);
+            return;
+        }
+
+        if (file is not null)
+        {
+            AtomicFile.Write(file, stream => stream.Write(Encoding.UTF8.GetBytes(yaml)));
+        }
+
+        if (IsJson(parsed))
+        {
+            JsonOutput.Print(writeJson);
+            return;
+        }
+
+        var terminal = new Terminal(parsed.GetValue(_noColor));
+        print(terminal);
+        Terminal.WriteLine();
+        terminal.WriteParagraph(file is null
+            ? "Add --out FILE.yaml to write a file that a campaign can include."
+            : $"Wrote {file}. List it under 'include' in a campaign.");
+    }
+
+    private bool IsJson(ParseResult parsed) => parsed.GetValue(_json) || parsed.GetValue(_format) == "json";
+}

@@ -1,0 +1,244 @@
+using System.Text.Json;
+using ScenarioGrid.Analysis.Calibration;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Cli.Output;
+
+/// <summary>The name and the SHA-256 hash of the file from which a market's prices were read.</summary>
+internal sealed record PriceOrigin(string File, string Hash);
+
+/// <summary>The presentation of fitted markets as tables, as JSON and as YAML that a campaign can include.</summary>
+/// <param name="result">The fitted markets.</param>
+/// <param name="origins">The file of each market.</param>
+internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnlyList<PriceOrigin> origins)
+{
+    private string Period => $"Bars of {FormatDuration(result.Window.BarSeconds)} from "
+        + $"{PriceBars.FormatTime(result.Window.FirstBar)} to {PriceBars.FormatTime(result.Window.LastBar)} UTC.";
+
+    private string TestStart => PriceBars.FormatTime(result.Window.FirstTestBar);
+
+    /// <summary>Prints the comparison of models, the estimates and the tests.</summary>
+    public void Print(Terminal terminal)
+    {
+        void PrintSection(string title, string[] headings, IEnumerable<StyledText[]> rows)
+        {
+            Terminal.WriteLine();
+            terminal.WriteParagraph(title);
+            terminal.WriteTable(headings, rows);
+        }
+
+        terminal.WriteParagraph(Period);
+        if (result.Comparison.Count > 1)
+        {
+            PrintSection($"Models fitted to the bars before {TestStart} (a lower BIC is better):",
+                ["model", "parameters", "log-likelihood", "BIC above best", "VaR tests rejected", ""],
+                result.Comparison.Select(GetCells));
+        }
+
+        foreach (var market in result.Markets)
+        {
+            PrintSection($"{market.Name}: {market.Kind}. {DescribeSample(market)}",
+                ["parameter", "value", "standard error"],
+                market.Parameters.Select(p => new StyledText[] { p.Info.Name, p.Text, DescribeError(p) }));
+        }
+
+        if (result.Correlations.Count > 0)
+        {
+            PrintSection("Correlations:", ["markets", "in the data", "standard error", "simulated", "of the draws"],
+                result.Correlations.Select(GetCells));
+        }
+
+        PrintSection($"Value at risk (VaR) of falls, fitted before {TestStart} and tested from then on:",
+            ["market", "VaR", "periods", "exceeded", "expected", "Kupiec p", "Christoffersen p", "result"],
+            result.Markets.SelectMany(market => market.Tests.Select(test => GetCells(market, test))));
+    }
+
+    /// <summary>Returns the markets and their correlations as YAML, with the evidence in comments.</summary>
+    public string ToYaml()
+    {
+        List<string> lines =
+        [
+            Comment("Markets fitted by scenariogrid calibrate, by maximum likelihood. The drift is 0."),
+            Comment(Period),
+            Comment($"The VaR tests use a fit to the bars before {TestStart}, and the bars from then on."),
+            .. result.Warnings.Select(warning => Comment($"Warning {warning.Code}: {warning.Message}")),
+            $"version: {CampaignFile.Version}",
+            "scenario:",
+            "  instances:",
+        ];
+        lines.AddRange(result.Markets.Zip(origins).SelectMany(pair => ToYaml(pair.First, pair.Second)));
+        if (result.Correlations.Count > 0)
+        {
+            lines.Add("  correlations:");
+            lines.AddRange(result.Correlations.Select(pair =>
+                $"    - {{between: [{pair.First}, {pair.Second}], correlation: {QuantityFormat.Number(pair.Value)}}}  "
+                + Comment($"returns: {pair.Observed:0.000} in the data (standard error {pair.StandardError:0.000}), "
+                    + $"{pair.Simulated:0.000} simulated")));
+        }
+
+        return string.Join('\n', lines) + "\n";
+    }
+
+    /// <summary>Writes the results in base units.</summary>
+    public void WriteJson(Utf8JsonWriter json)
+    {
+        json.WriteString("model", result.Model);
+        json.WriteString("firstBar", FormatIsoTime(result.Window.FirstBar));
+        json.WriteString("firstTestBar", FormatIsoTime(result.Window.FirstTestBar));
+        json.WriteString("lastBar", FormatIsoTime(result.Window.LastBar));
+        json.WriteNumber("barSeconds", result.Window.BarSeconds);
+        WriteObjects(json, "comparison", result.Comparison, score =>
+        {
+            json.WriteString("model", score.Model);
+            json.WriteNumber("parameters", score.Parameters);
+            json.WriteNumberOrNull("logLikelihood", score.LogLikelihood);
+            json.WriteNumberOrNull("bic", score.Bic);
+            json.WriteNumber("rejectedTests", CountRejections(score));
+        });
+        WriteObjects(json, "markets", result.Markets.Zip(origins), pair => WriteMarket(json, pair.First, pair.Second));
+        WriteObjects(json, "correlations", result.Correlations, pair =>
+        {
+            json.WriteStrings("between", [pair.First, pair.Second]);
+            json.WriteNumber("correlation", pair.Value);
+            json.WriteNumber("observed", pair.Observed);
+            json.WriteNumber("standardError", pair.StandardError);
+            json.WriteNumber("simulated", pair.Simulated);
+        });
+        WriteObjects(json, "warnings", result.Warnings, warning =>
+        {
+            json.WriteString("code", warning.Code);
+            json.WriteString("message", warning.Message);
+        });
+    }
+
+    private static void WriteObjects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> writeMembers)
+    {
+        json.WriteStartArray(name);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            writeMembers(item);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static void WriteMarket(Utf8JsonWriter json, FittedMarket market, PriceOrigin origin)
+    {
+        json.WriteString("name", market.Name);
+        json.WriteString("kind", market.Kind);
+        json.WriteString("file", origin.File);
+        json.WriteString("sha256", origin.Hash);
+        json.WriteNumber("returns", market.Returns);
+        json.WriteNumber("spot", market.Spot);
+        json.WriteNumber("sampleVolatility", market.SampleVolatility);
+        json.WriteNumber("modelVolatility", market.ModelVolatility);
+        json.WriteNumber("sampleTrend", market.SampleTrend);
+        json.WriteBoolean("isRejected", market.Tests.Any(test => test.IsRejected));
+        WriteObjects(json, "parameters", market.Parameters, parameter =>
+        {
+            json.WriteString("name", parameter.Info.Name);
+            json.WriteNumber("value", parameter.Value);
+            json.WriteNumberOrNull("standardError", parameter.StandardError);
+            json.WriteBoolean("isEstimated", parameter.FixedBecause is null);
+            json.WriteBoolean("isAtBound", parameter.IsAtBound);
+        });
+        WriteObjects(json, "valueAtRiskTests", market.Tests, test =>
+        {
+            json.WriteNumber("horizonSeconds", test.HorizonSeconds);
+            json.WriteNumber("confidence", test.Confidence);
+            json.WriteNumber("periods", test.Periods);
+            json.WriteNumber("exceedances", test.Exceedances);
+            json.WriteNumber("kupiecPValue", test.KupiecPValue);
+            json.WriteNumber("independencePValue", test.IndependencePValue);
+            json.WriteNumber("christoffersenPValue", test.ChristoffersenPValue);
+            json.WriteString("outcome", JsonNamingPolicy.CamelCase.ConvertName(test.Outcome.ToString()));
+        });
+    }
+
+    private static IEnumerable<string> ToYaml(FittedMarket market, PriceOrigin origin)
+    {
+        const string Indent = "      ";
+        yield return $"    {market.Name}:";
+        yield return Indent + Comment($"{origin.File}, SHA-256 {origin.Hash}");
+        yield return Indent + Comment(DescribeSample(market));
+        foreach (var test in market.Tests)
+        {
+            yield return Indent + Comment($"VaR {DescribeLevel(test)}: exceeded in {test.Exceedances} of "
+                + $"{test.Periods} periods, Kupiec p {FormatPValue(test.KupiecPValue)}, Christoffersen p "
+                + $"{FormatPValue(test.ChristoffersenPValue)}, {DescribeOutcome(test)}");
+        }
+
+        yield return $"{Indent}kind: {market.Kind}";
+        yield return $"{Indent}spot: {QuantityFormat.Exact(market.Spot, UsdPerToken.Info)}  # the last close";
+        foreach (var parameter in market.Parameters)
+        {
+            var label = double.IsNaN(parameter.StandardError) ? "" : "standard error ";
+            var comment = Comment(parameter.FixedBecause ?? label + DescribeError(parameter));
+            yield return $"{Indent}{parameter.Info.Name}: {parameter.Text}  {comment}";
+        }
+    }
+
+    private static string Comment(string text) => CampaignSource.ToComment(text).TrimEnd();
+
+    private static string DescribeSample(FittedMarket market) =>
+        $"{market.Returns} returns with a volatility of {100 * market.SampleVolatility:0.#} %/yr (model: "
+        + $"{100 * market.ModelVolatility:0.#} %/yr). Their trend of {100 * market.SampleTrend:0} %/yr is not used.";
+
+    private static string DescribeError(MarketParameter parameter) => parameter switch
+    {
+        { FixedBecause: not null } => "not estimated",
+        { IsAtBound: true } => "at its bound",
+        { StandardError: double.NaN } => "not determined",
+        _ => parameter.Format(QuantityFormat.Rounded(parameter.StandardError, 2)),
+    };
+
+    private static string DescribeLevel(ValueAtRiskTest test) =>
+        $"{100 * test.Confidence:0} % over {FormatDuration(test.HorizonSeconds)}";
+
+    private static string DescribeOutcome(ValueAtRiskTest test) => test.Outcome switch
+    {
+        ValueAtRiskOutcome.TooManyExceedances => "rejected: too many",
+        ValueAtRiskOutcome.TooFewExceedances => "rejected: too few",
+        ValueAtRiskOutcome.DependentExceedances => "rejected: not independent",
+        ValueAtRiskOutcome.TooFewData => "too few periods",
+        _ => "not rejected",
+    };
+
+    private static string FormatDuration(double seconds) => seconds switch
+    {
+        TimeSpan.SecondsPerMinute => "1 min",
+        TimeSpan.SecondsPerHour => "1 h",
+        TimeSpan.SecondsPerDay => "1 d",
+        _ => QuantityFormat.Text(seconds, Second.Info),
+    };
+
+    private static string FormatIsoTime(double time) => PriceBars.FormatTime(time).Replace(' ', 'T') + "Z";
+
+    private static string FormatPValue(double value) => value < 0.001 ? "<0.001" : $"{value:0.000}";
+
+    private static int CountRejections(ModelScore score) => score.Tests.Sum(tests => tests.Count(t => t.IsRejected));
+
+    private static StyledText[] GetCells(FittedCorrelation pair) =>
+    [
+        $"{pair.First}, {pair.Second}", $"{pair.Observed:0.000}", $"{pair.StandardError:0.000}",
+        $"{pair.Simulated:0.000}", $"{pair.Value:0.000}",
+    ];
+
+    private static StyledText[] GetCells(FittedMarket market, ValueAtRiskTest test) =>
+    [
+        market.Name, DescribeLevel(test), $"{test.Periods}", $"{test.Exceedances}", $"{test.ExpectedExceedances:0.0}",
+        FormatPValue(test.KupiecPValue), FormatPValue(test.ChristoffersenPValue), DescribeOutcome(test),
+    ];
+
+    private StyledText[] GetCells(ModelScore score) =>
+    [
+        score.Model, $"{score.Parameters}", $"{score.LogLikelihood:0.0}", $"{score.Bic - result.Comparison[0].Bic:0.0}",
+        $"{CountRejections(score)} of {score.Tests.Sum(tests => tests.Count)}",
+        score.Model == result.Model ? "selected" : "",
+    ];
+}
