@@ -1,7 +1,9 @@
 using System.Collections.ObjectModel;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -53,6 +55,10 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
             {
                 numbers[i] = values.Read(node, kind.Parameters[i]) ?? numbers[i];
             }
+            else if (kind.Parameters[i] is { IsDefaultFromData: true, ExclusionReason: null } parameter)
+            {
+                CheckDefaultFromData(map, parameter);
+            }
         }
 
         if (keys.Problems.Count == errorsBefore)
@@ -65,6 +71,18 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         }
 
         return numbers;
+    }
+
+    private void CheckDefaultFromData(SpecMap map, ParameterInfo parameter)
+    {
+        var value = parameter.Default;
+        if ((value < parameter.Low || value > parameter.High) && !(parameter.AllowsNone && value is Quantity.None))
+        {
+            string Format(double number) => QuantityFormat.Text(number, parameter.Unit);
+            keys.Problems.Add(map, "RANGE", $"the input files give {parameter.Name} the value {Format(value)}, but it "
+                + $"must be between {Format(parameter.Low)} and {Format(parameter.High)}; correct the files, or set "
+                + parameter.Name);
+        }
     }
 
     /// <summary>

@@ -71,7 +71,20 @@ internal sealed class AccountClustering
             groups = clustering.Reassign(groups);
         }
 
-        return groups.Select(group => group.Row);
+        return groups.Select(group => group.Row with { EffectiveCount = clustering.ComputeEffectiveCount(group) });
+    }
+
+    /// <summary>Returns the inverse of the Herfindahl index of a group's debts.</summary>
+    private double ComputeEffectiveCount(Group group)
+    {
+        var index = 0.0;
+        foreach (var account in group.Members)
+        {
+            var share = _debts[account] / group.Debt;
+            index += share * share;
+        }
+
+        return index > 0 ? Math.Clamp(1 / index, 1, group.Row.Count) : 1;
     }
 
     private List<Group> Bisect(int rows)

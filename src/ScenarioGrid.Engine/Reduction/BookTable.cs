@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Reduction;
 /// <code>
 /// table    = "SGB1", largest share, top ten share, two errors, count, assets, count, accounts
 /// asset    = name, factor, price, threshold, bonus, ltv?, supply cap?, borrow cap?
-/// account  = id, number of merged accounts, count, holdings
+/// account  = id, number of merged accounts, their effective number, count, holdings
 /// holding  = asset index, supplied, borrowed, threshold?, bonus?
 /// </code>
 /// <para>Integers have 32 bits and other numbers are doubles, both little-endian. A text is its length in bytes,
@@ -78,6 +78,7 @@ internal static class BookTable
     {
         WriteText(writer, account.Id);
         writer.Write(account.Count);
+        writer.Write(account.EffectiveCount);
         writer.Write(account.Holdings.Count);
         foreach (var holding in account.Holdings)
         {
@@ -146,11 +147,13 @@ internal static class BookTable
     {
         var id = ReadText(reader);
         var count = ReadInteger(reader, min: 1, MaxMergedAccounts);
+        var effectiveCount = ReadNumber(reader, max: count);
+        Require(effectiveCount >= 1);
         var holdings = ReadList(reader, min: 0, MaxHoldingsPerAsset * assetCount, () => new Holding(
             ReadInteger(reader, min: 0, assetCount - 1), ReadNumber(reader), ReadNumber(reader),
             ReadOptional(reader, max: 1), ReadOptional(reader, max: 1)));
         Require(holdings.Zip(holdings.Skip(1)).All(pair => pair.First.Asset <= pair.Second.Asset));
-        return new BookAccount(id, holdings, count);
+        return new BookAccount(id, holdings, count) { EffectiveCount = effectiveCount };
     }
 
     private static T[] ReadList<T>(BinaryReader reader, int min, int max, Func<T> readItem) =>
