@@ -120,7 +120,7 @@ public sealed class PairBookCampaignTests : IDisposable
     }
 
     private static Diagnostic GetError(Func<Campaign> load) =>
-        Assert.Single(Assert.Throws<CampaignException>(load).Errors);
+        Assert.Single(Assert.Throws<CampaignException>(load).Diagnostics);
 
     private static double GetValue(Campaign campaign, string parameter)
     {
