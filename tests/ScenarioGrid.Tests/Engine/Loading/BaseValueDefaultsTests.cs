@@ -23,10 +23,11 @@ public class BaseValueDefaultsTests
         Assert.Equal(threshold, GetValue(campaign, "bookThreshold"));
 
         // Overrides and searches store a new text, from which a cluster must build the same book.
+        var axis = Load("cdp-lending", Sweep).Sweep.Axes[0];
         Campaign[] changed =
         [
             Load("cdp-lending" + parameters, sections, "vaults.liquidationThreshold=60%"),
-            campaign.WithOnlyVariants([[]]).WithPaths(8),
+            campaign.WithOnlyVariants([[new AxisValue(axis, 0.65)]]).WithPaths(8),
         ];
         Assert.All(changed, other => Assert.Equal(threshold, GetValue(TestCampaigns.Parse(other.Text), "bookThreshold")));
     }
