@@ -23,6 +23,7 @@ internal static class CommandList
         ]),
         new("Run an analysis",
         [
+            ExposureCommand.Create(),
             RunCommand.Create(),
             ResumeCommand.Create(),
             BalanceCommand.Create(),

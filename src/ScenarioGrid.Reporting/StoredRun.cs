@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -40,8 +41,8 @@ public static class StoredRun
     /// <summary>Analyses the results of a run.</summary>
     /// <param name="folder">The run. For a large run, use <see cref="LargeRunSummary"/> instead.</param>
     /// <param name="withSeries">
-    /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop is then
-    /// simulated too, unless the run has stored it.
+    /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop and the
+    /// results with passive borrowers are then simulated too, unless the run has stored them.
     /// </param>
     public static RunOutcome Analyse(RunFolder folder, bool withSeries)
     {
@@ -58,12 +59,30 @@ public static class StoredRun
         return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {
             Feedback = storedFeedback ?? reruns.Feedback,
+            Passive = ComparePassive(folder, plan, frontier, withSeries),
             CostBenefits = reruns.CostBenefits,
             ReverseStressNotes = RunNotes.Read(folder),
             IsInProgress = !folder.Manifest.IsFinished,
             DisputedCells = folder.Manifest.DisputedCells,
             Service = reruns.Service,
         };
+    }
+
+    /// <summary>Returns the results with passive borrowers of the cells that have uncalibrated behaviour.</summary>
+    private static PassiveComparison[] ComparePassive(
+        RunFolder folder, ScenarioPlan plan, Frontier frontier, bool maySimulate)
+    {
+        var context = new AssessmentContext(plan.Campaign, plan.Cells, frontier, folder.Results);
+        PassiveComparison? Compare(EvaluatedCell cell)
+        {
+            var result = PassiveResults.Read(folder, cell.Index)
+                ?? (maySimulate ? PassiveBorrowers.Simulate(plan, cell, context.Results[cell.Index]) : null);
+            return result is null ? null : PassiveComparison.Create(plan.Campaign, plan.Cells, cell, result);
+        }
+
+        var cells = context.CurrentAndReported
+            .Where(cell => PassiveBorrowers.FindUncalibrated(plan.Campaign, cell).Count > 0);
+        return [.. cells.AsParallel().AsOrdered().Select(Compare).OfType<PassiveComparison>()];
     }
 
     private static ScenarioPlan CreatePlan(RunFolder folder) => new(folder.Campaign, folder.Manifest.BlockPaths);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -52,6 +53,9 @@ public sealed class AssessmentContext
     /// cell with the best verdict. Null if no cell has a result.
     /// </summary>
     public EvaluatedCell? Reported { get; }
+
+    /// <summary>The results with passive borrowers, as far as they were computed.</summary>
+    public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
 
     /// <summary>The current configuration and then the reported one, each once.</summary>
     public IEnumerable<EvaluatedCell> CurrentAndReported =>

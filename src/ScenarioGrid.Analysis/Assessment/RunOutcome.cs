@@ -25,6 +25,11 @@ public sealed record RunOutcome(
     /// </summary>
     public IReadOnlyList<CostBenefit> CostBenefits { get; init; } = [];
 
+    /// <summary>
+    /// The current and the reported configuration with passive borrowers. It is empty if behaviour is calibrated.
+    /// </summary>
+    public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
+
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];
 

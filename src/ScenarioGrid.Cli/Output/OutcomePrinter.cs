@@ -73,6 +73,11 @@ internal static class OutcomePrinter
             PrintLimits(data, cell, terminal);
         }
 
+        foreach (var table in PassiveBorrowerText.GetTables(data))
+        {
+            terminal.WriteTable(table);
+        }
+
         if (frontier.Recommendation is { } chosen)
         {
             PrintFrontier(outcome, chosen, terminal);

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Spectre.Console;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -175,6 +176,14 @@ internal sealed class Terminal
 
             _screen.Write(grid);
         }
+    }
+
+    /// <summary>Writes an empty line, the caption of a table and the table to standard output.</summary>
+    public void WriteTable(FormattedTable table)
+    {
+        WriteLine();
+        WriteParagraph(StyledText.Bold(table.Caption));
+        WriteTable(table.Headings, table.Rows.Select(row => row.Select(text => (StyledText)text).ToArray()));
     }
 
     private IAnsiConsole CreateConsole(TextWriter writer) => AnsiConsole.Create(new AnsiConsoleSettings

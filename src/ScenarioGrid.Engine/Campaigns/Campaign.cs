@@ -172,6 +172,9 @@ public sealed record InstanceSpec(
         init;
     }
 
+    /// <summary>The names of the parameters that the campaign file sets for a component. Empty for an attack.</summary>
+    public IReadOnlyList<string> WrittenParameters { get; init; } = [];
+
     /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
     public bool HasDefaultBudget { get; init; }
 

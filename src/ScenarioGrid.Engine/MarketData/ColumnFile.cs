@@ -46,6 +46,9 @@ public sealed class ColumnFile : IDisposable
     /// <summary>The line of the current row, or of the header before the first <see cref="Read"/>.</summary>
     public int Line => _row.Number;
 
+    /// <summary>Whether a row has been skipped, or reading has ended early, because of an error.</summary>
+    public bool HasLostRows { get; private set; }
+
     /// <summary>Whether any error has been reported since the file was opened.</summary>
     public bool HasErrors => _problems.Count > _errorsBefore;
 
@@ -93,6 +96,7 @@ public sealed class ColumnFile : IDisposable
                 _rowCount++;
                 if (IsOverLimit())
                 {
+                    HasLostRows = true;
                     return false;
                 }
 
@@ -101,6 +105,7 @@ public sealed class ColumnFile : IDisposable
                     return true;
                 }
 
+                HasLostRows = true;
                 Error(null, "CELL_COUNT", $"the row has {_row.Count} cells, but the header has {_headers.Count}");
             }
 
@@ -262,6 +267,7 @@ public sealed class ColumnFile : IDisposable
 
     private void Report(Exception e)
     {
+        HasLostRows = true;
         var prefix = Name + ": ";
         var message = e.Message.StartsWith(prefix, StringComparison.Ordinal) ? e.Message[prefix.Length..] : e.Message;
         _problems.Add(Name, Math.Max(1, Line), 1, "UNREADABLE_FILE", message);

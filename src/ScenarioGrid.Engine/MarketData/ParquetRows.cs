@@ -81,6 +81,8 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
         {
             [typeof(string)] = ReadTextAsync,
             [typeof(ReadOnlyMemory<char>)] = ReadTextAsync,
+            [typeof(byte[])] = ReadBytesAsync,
+            [typeof(ReadOnlyMemory<byte>)] = ReadBytesAsync,
         };
         Add<double>("R");
         Add<float>("R");
@@ -107,6 +109,14 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
         var values = new string?[group.RowCount];
         await group.ReadAsync(field, values.AsMemory());
         return row => values[row] ?? "";
+    }
+
+    /// <summary>Reads binary values, such as addresses, as hexadecimal text.</summary>
+    private static async Task<Func<int, string>> ReadBytesAsync(ParquetRowGroupReader group, DataField field)
+    {
+        var values = new byte[]?[group.RowCount];
+        await group.ReadAsync(field, values.AsMemory());
+        return row => values[row] is { } bytes ? "0x" + Convert.ToHexStringLower(bytes) : "";
     }
 
     private static async Task<Func<int, string>> ReadValuesAsync<T>(

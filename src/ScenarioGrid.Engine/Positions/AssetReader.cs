@@ -30,7 +30,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     public static IReadOnlyList<FileColumn> Columns { get; } =
         [Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Decimals];
 
-    /// <summary>Reads the assets. Returns null if not even their names can be read.</summary>
+    /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
     /// <remarks>An asset with an invalid cell is still listed, so that its positions cause no further errors.</remarks>
     public static AssetList? Read(string path, string name, PositionFileOptions options, DiagnosticBag problems)
     {
@@ -58,7 +58,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
         }
 
         CheckCurrency();
-        return _assets.Assets.Count == 0 ? null : _assets;
+        return file.HasLostRows || _assets.Assets.Count == 0 ? null : _assets;
     }
 
     private void ReadRow()

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -81,7 +82,42 @@ internal sealed class JsonReport : ReportFormat
         })),
         ["recommendation"] = data.Recommendation is { } choice ? ConvertRecommendation(data, choice) : null,
         ["feedback"] = List(data.Outcome.Feedback.Select(ConvertFeedback)),
+        ["passiveBorrowers"] = List(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
     };
+
+    /// <summary>Converts the result of a cell with passive borrowers, next to that with the campaign's.</summary>
+    private static JsonObject ConvertPassive(ReportData data, PassiveComparison comparison)
+    {
+        var cell = comparison.Assumed;
+        var lenders = PassiveBorrowers.FindUncalibrated(data.Campaign, cell);
+        var node = new JsonObject
+        {
+            ["cell"] = cell.Index,
+            ["lenders"] = List(lenders.Select(name => JsonValue.Create(name))),
+            ["assumed"] = ConvertCriteria(
+                data, cell, limit => data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value),
+        };
+        node["passive"] = comparison.Passive is { } passive
+            ? ConvertCriteria(data, passive, limit => comparison.GetEstimate(data.Campaign, limit))
+            : new JsonObject { ["error"] = comparison.Result.Error };
+        return node;
+    }
+
+    private static JsonObject ConvertCriteria(ReportData data, EvaluatedCell cell, Func<LimitSpec, Estimate> estimate)
+    {
+        var limits = data.Campaign.Limits.Zip(cell.Limits, (limit, outcome) =>
+        {
+            var node = ConvertEstimate(estimate(limit));
+            node["verdict"] = outcome.Verdict.ToString().ToLowerInvariant();
+            return node;
+        });
+        return new JsonObject
+        {
+            ["objectives"] = List(cell.Objectives.Select(ConvertEstimate)),
+            ["limits"] = List(limits),
+            ["passes"] = cell.Passes,
+        };
+    }
 
     /// <summary>Converts a feedback attribution, which compares a cell with and without price impact.</summary>
     private static JsonObject ConvertFeedback(FeedbackAttribution loop) => new()

@@ -27,6 +27,7 @@ internal sealed class MarkdownReport : ReportFormat
         writer.WriteLine($"**{Escape(VerdictText.GetHeadline(data))}**\n");
         writer.WriteLine($"{Escape(string.Join(' ', ExecutiveSummary.GetSentences(data)))}\n");
         WriteLimits(data, writer);
+        WritePassiveBorrowers(data, writer);
         writer.Write(outcome.Service is { } service ? $"{Escape(ServiceText.Describe(service))}\n\n" : "");
         WriteFeedback(data, writer);
         WriteChoice(data, writer);
@@ -52,6 +53,22 @@ internal sealed class MarkdownReport : ReportFormat
             foreach (var line in VerdictText.GetLimitRows(data, cell))
             {
                 WriteRow([line.Text, line.Value, line.Interval, ReportData.FormatVerdict(line.Verdict)], writer);
+            }
+
+            writer.WriteLine();
+        }
+    }
+
+    private static void WritePassiveBorrowers(ReportData data, StreamWriter writer)
+    {
+        foreach (var table in PassiveBorrowerText.GetTables(data))
+        {
+            writer.WriteLine($"{Escape(table.Caption)}\n");
+            WriteRow(table.Headings, writer);
+            writer.WriteLine("|---|--:|--:|");
+            foreach (var row in table.Rows)
+            {
+                WriteRow(row, writer);
             }
 
             writer.WriteLine();

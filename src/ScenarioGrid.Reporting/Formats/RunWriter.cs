@@ -11,7 +11,7 @@ internal static class RunWriter
 {
     private const int MaxFailuresListed = 1000;
 
-    /// <summary>Writes the time series, the feedback attribution, checks.json and the report in every format.</summary>
+    /// <summary>Writes the results of the diagnostic reruns, checks.json and the report in every format.</summary>
     public static void Write(RunFolder folder, RunOutcome outcome)
     {
         if (outcome.Series.Count > 0)
@@ -24,6 +24,11 @@ internal static class RunWriter
         if (outcome.Feedback.Count > 0)
         {
             FeedbackTable.Write(folder, outcome.Feedback);
+        }
+
+        foreach (var comparison in outcome.Passive)
+        {
+            PassiveResults.Write(folder, comparison.Result);
         }
 
         AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));

@@ -23,7 +23,7 @@ internal sealed class HtmlReport : ReportFormat
         try
         {
             var view = new ReportView(new ReportData(outcome));
-            to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, ReportView>(view)));
+            to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(view)));
         }
         finally
         {

@@ -1,14 +1,13 @@
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>View model of the HTML report.</summary>
-public sealed class ReportView
+public sealed class ReportView : IDocumentView
 {
     private readonly ReportData _data;
 
@@ -18,7 +17,8 @@ public sealed class ReportView
         Charts = ChartSet.Create(data);
         SectionView[] sections =
         [
-            new VerdictView(data, Charts), new LimitsView(data), new StressCasesView(data), new FeedbackView(data),
+            new VerdictView(data, Charts), new LimitsView(data), CreatePassiveSection(data),
+            new StressCasesView(data), new FeedbackView(data),
             new FrontierView(data, Charts), new RecommendationView(data), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
             new WorstResultsView(data), new InputDataView(data), new ParametersView(data),
@@ -39,10 +39,6 @@ public sealed class ReportView
     /// <summary>The sections that this run has, in reading order.</summary>
     public IReadOnlyList<SectionView> Sections { get; }
 
-    public IEnumerable<LinkView> Menu => Sections
-        .Where(section => section.MenuLabel is not null)
-        .Select(section => new LinkView(section.MenuLabel!, $"#{section.Id}"));
-
     /// <summary>The size, horizon, seed and id of the run in one line.</summary>
     public string Facts
     {
@@ -56,4 +52,12 @@ public sealed class ReportView
                 + $"run {_data.Outcome.Provenance.Run}";
         }
     }
+
+    private static FiguresView CreatePassiveSection(ReportData data) =>
+        new("passive", "Passive borrowers", "Result with passive borrowers")
+        {
+            Note = "Borrower behaviour is not calibrated, so each configuration was run again on the same paths with "
+                + "borrowers who do nothing. The verdict of the run uses the campaign's borrowers.",
+            Tables = [.. PassiveBorrowerText.GetTables(data)],
+        };
 }

@@ -20,6 +20,8 @@ internal static class FindingText
 
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
+        FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
+        FindingCode.UncalibratedBehaviour => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
         FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
@@ -31,6 +33,10 @@ internal static class FindingText
         var finding = findings[0];
         return finding.Code switch
         {
+            FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour =>
+                PassiveBorrowerText.DescribeReliance(data, findings),
+            FindingCode.PassiveBorrowersError => PassiveBorrowerText.DescribeError(data, finding),
+            FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
             FindingCode.AdjacentFailure => DescribeAdjacentFailure(data, finding),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),

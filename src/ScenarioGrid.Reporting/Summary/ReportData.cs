@@ -25,7 +25,10 @@ public sealed class ReportData
             _rowByCell[Cells[row].Index] = row;
         }
 
-        _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
+        _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results)
+        {
+            Passive = outcome.Passive,
+        };
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
             Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
         ObjectiveLabels = [.. Frontier.Objectives.Select(o => o.Label)];

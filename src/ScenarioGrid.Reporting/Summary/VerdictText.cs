@@ -35,8 +35,13 @@ public static class VerdictText
     /// <summary>Returns the label of the status followed by the reason for it.</summary>
     /// <param name="assessment">The assessment of the run.</param>
     /// <param name="limitCount">The number of limits of the campaign.</param>
-    public static string GetHeadline(RunAssessment assessment, int limitCount) =>
-        $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
+    public static string GetHeadline(RunAssessment assessment, int limitCount)
+    {
+        var headline = $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
+        return assessment.Status == RunStatus.Pass && assessment.Findings.Any(PassiveBorrowerText.IsReliance)
+            ? $"{headline} This relies on uncalibrated borrower behaviour."
+            : headline;
+    }
 
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");

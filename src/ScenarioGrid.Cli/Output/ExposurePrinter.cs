@@ -1,0 +1,40 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Cli.Output;
+
+/// <summary>Prints a <see cref="BookExposure"/> as tables.</summary>
+internal static class ExposurePrinter
+{
+    /// <summary>The number of rows shown of a table that has one row per asset or factor.</summary>
+    private const int MaxRows = 6;
+
+    /// <summary>Prints the summary, the tables, and last the result of any requested shock.</summary>
+    public static void Print(BookExposure exposure, Terminal terminal)
+    {
+        var text = new ExposureText(exposure);
+        foreach (var sentence in text.Summary)
+        {
+            terminal.WriteParagraph(sentence);
+        }
+
+        FormattedTable[] tables =
+        [
+            Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
+            Shorten(text.Depegs), Shorten(text.ThresholdCuts),
+        ];
+        Array.ForEach(tables, terminal.WriteTable);
+        Terminal.WriteLine();
+        terminal.WriteParagraph(text.Shock is { } shock
+            ? StyledText.Bold(shock)
+            : StyledText.Faint("Use --shock ETH=-30% for another move, and --json or --html FILE for all rows."));
+    }
+
+    private static FormattedTable Shorten(FormattedTable table) => table.Rows.Count <= MaxRows
+        ? table
+        : table with
+        {
+            Caption = $"{table.Caption} (largest {MaxRows} of {table.Rows.Count})",
+            Rows = [.. table.Rows.Take(MaxRows)],
+        };
+}

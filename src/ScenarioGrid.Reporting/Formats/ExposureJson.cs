@@ -1,0 +1,93 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting.Charts;
+
+namespace ScenarioGrid.Reporting.Formats;
+
+/// <summary>A <see cref="BookExposure"/> as JSON. Amounts are in dollars, and shares and moves are fractions.</summary>
+public static class ExposureJson
+{
+    /// <summary>The version of the format. It increases when a field changes or is removed.</summary>
+    private const int SchemaVersion = 1;
+
+    private static readonly JsonSerializerOptions Options =
+        new(ChartJson.Options) { WriteIndented = true, NewLine = "\n" };
+
+    /// <summary>Returns the document. Its first figures are those after the shock, if there is one.</summary>
+    /// <param name="exposure">The figures.</param>
+    /// <param name="warnings">The warnings about the input files.</param>
+    public static string Serialise(BookExposure exposure, IEnumerable<Diagnostic> warnings)
+    {
+        var document = new JsonObject { ["schemaVersion"] = SchemaVersion };
+        AddRisk(document, exposure.AfterShock);
+        document["shock"] = ConvertShock(exposure);
+        document["totals"] = ConvertTotals(exposure);
+        document["concentration"] = ToNode(exposure.Concentration);
+        document["assets"] = ToNode(exposure.Assets.Select(ConvertAsset));
+        document["largestAccounts"] = ToNode(exposure.LargestAccounts.Select(ConvertAccount));
+        document["health"] = ToNode(exposure.Health.Select(
+            band => new { band.From, To = FiniteOrNull(band.To), band.Accounts, band.Debt }));
+        document["priceMoves"] = ConvertCurves(exposure.PriceMoves, "factor", "move");
+        document["depegs"] = ConvertCurves(exposure.Depegs, "asset", "move");
+        document["thresholdCuts"] = ConvertCurves(exposure.ThresholdCuts, "asset", "cut");
+        document["warnings"] = ToNode(warnings);
+        return document.ToJsonString(Options);
+    }
+
+    private static JsonNode? ToNode(object value) => JsonSerializer.SerializeToNode(value, Options);
+
+    private static double? FiniteOrNull(double value) => double.IsFinite(value) ? value : null;
+
+    private static JsonObject AddRisk(JsonObject node, DebtAtRisk risk)
+    {
+        node["liquidatableDebt"] = risk.LiquidatableDebt;
+        node["debtAboveCollateral"] = risk.DebtAboveCollateral;
+        node["liquidatableAccounts"] = risk.LiquidatableAccounts;
+        return node;
+    }
+
+    private static JsonNode? ConvertShock(BookExposure exposure) => ToNode(exposure.Assets
+        .Zip(exposure.Shock?.Moves ?? [], (total, move) => new { Asset = total.Asset.Name, Move = move })
+        .Where(asset => asset.Move != 0));
+
+    private static JsonObject ConvertTotals(BookExposure exposure) => new()
+    {
+        ["accounts"] = exposure.Accounts,
+        ["borrowers"] = exposure.Borrowers,
+        ["supplied"] = exposure.Supplied,
+        ["debt"] = exposure.Debt,
+        ["liquidatableDebtAtStart"] = exposure.AtStart.LiquidatableDebt,
+        ["debtAboveCollateralAtStart"] = exposure.AtStart.DebtAboveCollateral,
+    };
+
+    private static object ConvertAsset(AssetExposure total) => new
+    {
+        Asset = total.Asset.Name,
+        Follows = total.Asset.Factor,
+        total.Asset.Price,
+        total.Asset.Threshold,
+        total.Supplied,
+        total.Borrowed,
+    };
+
+    private static object ConvertAccount(AccountExposure account) => new
+    {
+        Account = account.Id,
+        Supplied = account.Value.Collateral,
+        account.Value.Debt,
+        HealthFactor = FiniteOrNull(account.Value.HealthFactor),
+        account.MainCollateral,
+        account.MainDebt,
+        account.LiquidationMove,
+    };
+
+    /// <summary>Converts curves to one flat list with a row for each subject and change.</summary>
+    private static JsonArray ConvertCurves(IEnumerable<RiskCurve> curves, string subject, string change)
+    {
+        var rows = curves.SelectMany(curve => curve.Changes.Zip(
+            curve.Risks, (size, risk) => AddRisk(new JsonObject { [subject] = curve.Name, [change] = size }, risk)));
+        return new JsonArray([.. rows]);
+    }
+}

@@ -1,0 +1,28 @@
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Html.Sections;
+
+namespace ScenarioGrid.Reporting.Html;
+
+/// <summary>View model of a self-contained HTML page.</summary>
+public interface IDocumentView
+{
+    string Name { get; }
+
+    /// <summary>The paragraph below the name. May be empty.</summary>
+    string Description { get; }
+
+    /// <summary>One line on how the figures were computed.</summary>
+    string Facts { get; }
+
+    string EngineVersion { get; }
+
+    ChartSet Charts { get; }
+
+    /// <summary>The sections in reading order.</summary>
+    IReadOnlyList<SectionView> Sections { get; }
+
+    IEnumerable<LinkView> Menu => Sections
+        .Where(section => section.MenuLabel is not null)
+        .Select(section => new LinkView(section.MenuLabel!, $"#{section.Id}"));
+}

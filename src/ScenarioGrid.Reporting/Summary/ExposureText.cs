@@ -1,0 +1,142 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The sentences and tables that describe a <see cref="BookExposure"/>.</summary>
+/// <param name="exposure">The figures.</param>
+public sealed class ExposureText(BookExposure exposure)
+{
+    private const int AddressLength = 42;
+
+    /// <summary>The totals, the concentration and the debt at risk at the start.</summary>
+    public IReadOnlyList<string> Summary =>
+    [
+        $"{Integer(exposure.Accounts)} accounts supply {Dollars(exposure.Supplied)}. {Integer(exposure.Borrowers)} of "
+            + $"them owe {Dollars(exposure.Debt)}.",
+        DescribeConcentration(exposure.Concentration),
+        $"At the prices of the book: {Describe(exposure.AtStart)}",
+    ];
+
+    /// <summary>The moves of the requested shock and its result, or null if there is none.</summary>
+    public string? Shock => exposure.Shock is { } shock
+        ? $"After {DescribeMoves(shock)}: {Describe(exposure.AfterShock)}"
+        : null;
+
+    /// <summary>The totals of each asset, largest first.</summary>
+    public FormattedTable Assets => new(
+        "Assets, in USD",
+        ["asset", "follows", "threshold", "supplied", "borrowed"],
+        [.. exposure.Assets.OrderByDescending(asset => asset.Supplied + asset.Borrowed).Select(FormatAsset)],
+        TextColumns: 2);
+
+    /// <summary>The accounts with the most debt.</summary>
+    public FormattedTable LargestAccounts => new(
+        "Largest borrowers, in USD, with the move of all volatile assets that makes each liquidatable",
+        ["account", "mainly supplies", "mainly owes", "supplied", "debt", "share", "health", "move"],
+        [.. exposure.LargestAccounts.Select(FormatAccount)],
+        TextColumns: 3);
+
+    /// <summary>The distribution of health factors.</summary>
+    public FormattedTable Health => new(
+        "Borrowers by health factor, with their debt in USD",
+        ["health factor", "accounts", "debt", "share"],
+        [.. exposure.Health.Select(FormatBand)]);
+
+    /// <summary>The liquidatable debt after moves of the price factors.</summary>
+    public FormattedTable PriceMoves => Tabulate(
+        "Liquidatable debt in USD after a price move (all: every asset that does not follow USD)", "factor",
+        exposure.PriceMoves, ShownMoves, FormatMove);
+
+    /// <summary>The debt above collateral after moves of the price factors.</summary>
+    public FormattedTable Shortfalls => PriceMoves with
+    {
+        Caption = "Debt above collateral in USD after a price move",
+        Rows = FormatCurves(exposure.PriceMoves, ShownMoves, risk => risk.DebtAboveCollateral),
+    };
+
+    /// <summary>The liquidatable debt after moves of single assets.</summary>
+    public FormattedTable Depegs => Tabulate(
+        "Liquidatable debt in USD after a depeg: one asset moves and all other prices stay", "asset",
+        exposure.Depegs, [-0.2, -0.15, -0.1, -0.05, -0.03, -0.01, 0.01, 0.05], FormatMove);
+
+    /// <summary>The liquidatable debt after cuts of thresholds.</summary>
+    public FormattedTable ThresholdCuts => Tabulate(
+        "Liquidatable debt in USD after a liquidation threshold is cut, in e-mode too", "asset",
+        exposure.ThresholdCuts, [0.01, 0.02, 0.03, 0.05, 0.1], cut => $"-{QuantityFormat.Number(100 * cut)} pt");
+
+    private static double[] ShownMoves => [-0.5, -0.3, -0.2, -0.1, -0.05, 0.1, 0.2, 0.5];
+
+    /// <summary>Returns the range of a band, such as "1.05 to 1.1".</summary>
+    internal static string FormatRange(HealthBand band) => band switch
+    {
+        { From: 0 } => $"below {QuantityFormat.Number(band.To)}",
+        { To: double.PositiveInfinity } => $"{QuantityFormat.Number(band.From)} or more",
+        _ => $"{QuantityFormat.Number(band.From)} to {QuantityFormat.Number(band.To)}",
+    };
+
+    private static string Integer(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Dollars(double value) => $"{Amount(value)} USD";
+
+    private static string Amount(double dollars) =>
+        dollars is > 0 and < 1 ? "<1" : QuantityFormat.Text(Math.Round(dollars), Count.Info);
+
+    private static string Percent(double share) => (100 * share).ToString("0.0", CultureInfo.InvariantCulture) + " %";
+
+    private static string FormatMove(double move) => $"{(move > 0 ? "+" : "")}{QuantityFormat.Number(100 * move)} %";
+
+    private static string DescribeConcentration(Concentration shares) =>
+        $"The largest borrower owes {Percent(shares.LargestShare)} of the debt, the 10 largest "
+        + $"{Percent(shares.Top10Share)} and the 100 largest {Percent(shares.Top100Share)}. The debt is as "
+        + $"concentrated as that of {QuantityFormat.Number(Math.Round(shares.EffectiveBorrowers, 1))} equal borrowers.";
+
+    private static string[] FormatAsset(AssetExposure total) =>
+    [
+        total.Asset.Name, total.Asset.Factor, Percent(total.Asset.Threshold), Amount(total.Supplied),
+        Amount(total.Borrowed),
+    ];
+
+    private static FormattedTable Tabulate(
+        string caption, string subject, IReadOnlyList<RiskCurve> curves, double[] changes, Func<double, string> format)
+    {
+        var rows = FormatCurves(curves, changes, risk => risk.LiquidatableDebt);
+        return new FormattedTable(caption, [subject, .. changes.Select(format)], rows);
+    }
+
+    private static string[][] FormatCurves(
+        IReadOnlyList<RiskCurve> curves, double[] changes, Func<DebtAtRisk, double> select) =>
+        [.. curves.Select(curve => changes.Select(x => Amount(select(curve.At(x)))).Prepend(curve.Name).ToArray())];
+
+    private string[] FormatAccount(AccountExposure account) =>
+    [
+        account.Id.Length >= AddressLength ? $"{account.Id[..8]}...{account.Id[^6..]}" : account.Id,
+        account.MainCollateral ?? "nothing",
+        account.MainDebt,
+        Amount(account.Value.Collateral),
+        Amount(account.Value.Debt),
+        Percent(account.Value.Debt / exposure.Debt),
+        QuantityFormat.Number(account.Value.HealthFactor),
+        account.LiquidationMove is { } move ? FormatMove(Math.Round(move, 3)) : "none",
+    ];
+
+    private string[] FormatBand(HealthBand band) =>
+        [FormatRange(band), Integer(band.Accounts), Amount(band.Debt), Percent(band.Debt / exposure.Debt)];
+
+    private string DescribeMoves(PriceShock shock)
+    {
+        var groups = exposure.Assets.Zip(shock.Moves)
+            .Where(pair => pair.Second != 0)
+            .GroupBy(pair => pair.Second, pair => pair.First.Asset.Name)
+            .Select(group => $"{FormatMove(group.Key)} in {Prose.List(group)}");
+        return string.Join("; ", groups.DefaultIfEmpty("no move"));
+    }
+
+    private static string Describe(DebtAtRisk risk) =>
+        $"{Dollars(risk.LiquidatableDebt)} is liquidatable in {Integer(risk.LiquidatableAccounts)} "
+        + $"{(risk.LiquidatableAccounts == 1 ? "account" : "accounts")}, and debt above collateral is "
+        + $"{Dollars(risk.DebtAboveCollateral)}.";
+}

@@ -1,0 +1,98 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The sentences and tables that compare a run with its result for passive borrowers.</summary>
+public static class PassiveBorrowerText
+{
+    private const int MaxSubjectsNamed = 3;
+
+    /// <summary>Returns a table of objectives and limits for each cell that has a result with passive borrowers.
+    /// </summary>
+    public static IEnumerable<FormattedTable> GetTables(ReportData data) => data.Outcome.Passive
+        .Where(comparison => comparison.Passive is not null)
+        .Select(comparison => new FormattedTable(
+            $"With passive borrowers: {Name(data, comparison.Assumed.Index)}, base case",
+            ["objective or limit", "assumed behaviour", "passive borrowers"],
+            [.. GetObjectiveRows(data, comparison), .. GetLimitRows(data, comparison)]))
+        .Where(table => table.Rows.Count > 0);
+
+    /// <summary>Returns true if a finding states that something passes only with uncalibrated behaviour.</summary>
+    internal static bool IsReliance(Finding finding) =>
+        finding.Code is FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour;
+
+    /// <summary>Describes the limits and stress cases that one cell passes only with uncalibrated behaviour.</summary>
+    internal static string DescribeReliance(ReportData data, IReadOnlyList<Finding> findings)
+    {
+        var subjects = findings.Take(MaxSubjectsNamed).Select(finding => DescribeSubject(data, finding)).ToList();
+        if (findings.Count > MaxSubjectsNamed)
+        {
+            subjects.Add(FormattableString.Invariant($"{findings.Count - MaxSubjectsNamed} more"));
+        }
+
+        return $"{Prose.Capitalise(Name(data, findings[0].Cell!.Value))} passes {Prose.List(subjects)} only because of "
+            + "borrower behaviour that is not calibrated.";
+    }
+
+    /// <summary>Describes the lenders whose behaviour is not calibrated.</summary>
+    internal static string DescribeLenders(IReadOnlyList<Finding> findings) =>
+        $"The borrowers of {Prose.List(findings.Select(finding => finding.Subject!))} defend their positions as the "
+        + "defaults assume. Set responsiveShare, for example with scenariogrid calibrate, or use policy: passive.";
+
+    /// <summary>Describes the error of a simulation with passive borrowers.</summary>
+    internal static string DescribeError(ReportData data, Finding finding)
+    {
+        var error = data.Outcome.Passive.First(comparison => comparison.Assumed.Index == finding.Cell).Result.Error;
+        return $"With passive borrowers, {Name(data, finding.Cell!.Value)} could not be computed: {error}";
+    }
+
+    private static string Name(ReportData data, long cell)
+    {
+        var title = FormattableString.Invariant($"cell {cell}");
+        if (data.Campaign.Current == cell)
+        {
+            return $"{title} (current)";
+        }
+
+        return data.Recommendation?.Cell.Index == cell ? $"{title} ({data.ChoiceName})" : title;
+    }
+
+    private static string DescribeSubject(ReportData data, Finding finding)
+    {
+        if (finding.Code == FindingCode.StressCaseReliesOnBehaviour)
+        {
+            return $"the stress case {finding.Subject}";
+        }
+
+        var limit = data.Campaign.Limits.First(limit => limit.Text == finding.Subject);
+        var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
+        var value = DisplayUnit.Format(finding.GetFigure("value") ?? double.NaN, unit);
+        return $"the limit {limit.Text} ({value} with passive borrowers)";
+    }
+
+    private static IEnumerable<string[]> GetObjectiveRows(ReportData data, PassiveComparison comparison) =>
+        data.Campaign.Objectives.Select((objective, i) => new[]
+        {
+            objective.Text(data.Campaign),
+            data.ObjectiveText(i, comparison.Assumed.Objectives[i].Value),
+            data.ObjectiveText(i, comparison.Passive!.Objectives[i].Value),
+        });
+
+    private static IEnumerable<string[]> GetLimitRows(ReportData data, PassiveComparison comparison)
+    {
+        foreach (var (i, limit) in data.Campaign.Limits.Index())
+        {
+            var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
+            string Format(Estimate estimate, EvaluatedCell cell) =>
+                $"{DisplayUnit.Format(estimate.Value, unit)} {ReportData.FormatVerdict(cell.Limits[i].Verdict)}";
+
+            var assumed = data.GetEstimate(comparison.Assumed.Index, limit.Measure, limit.Statistic)!.Value;
+            var passive = comparison.GetEstimate(data.Campaign, limit);
+            yield return [limit.Text, Format(assumed, comparison.Assumed), Format(passive, comparison.Passive!)];
+        }
+    }
+}
