@@ -37,7 +37,8 @@ public sealed class BookExposure
         Shock = shock;
         AfterShock = shock?.Apply(book) ?? AtStart;
         Concentration = Concentration.Compute(Array.ConvertAll(byDebt, i => values[i].Debt));
-        LargestAccounts = [.. byDebt.Take(largestAccounts).Select(i => AccountExposure.Compute(book, book.Accounts[i]))];
+        LargestAccounts =
+            [.. byDebt.Take(largestAccounts).Select(i => AccountExposure.Compute(book, book.Accounts[i]))];
         Health = HealthBand.Compute(values);
 
         var debtors = new DebtorTable(book);

@@ -11,6 +11,8 @@ public readonly record struct DebtAtRisk(double LiquidatableDebt, double DebtAbo
     /// <summary>Returns the sum with one more account.</summary>
     internal DebtAtRisk Add(AccountValue account) => account.IsLiquidatable
         ? new DebtAtRisk(
-            LiquidatableDebt + account.Debt, DebtAboveCollateral + account.DebtAboveCollateral, LiquidatableAccounts + 1)
+            LiquidatableDebt + account.Debt,
+            DebtAboveCollateral + account.DebtAboveCollateral,
+            LiquidatableAccounts + 1)
         : this;
 }

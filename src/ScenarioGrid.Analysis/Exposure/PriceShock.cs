@@ -54,7 +54,8 @@ public sealed record PriceShock(IReadOnlyList<double> Moves)
     public DebtAtRisk Apply(PositionBook book)
     {
         double[] prices = [.. book.Assets.Zip(Moves, (asset, move) => asset.Price * (1 + move))];
-        return book.Accounts.Aggregate(default(DebtAtRisk), (risk, account) => risk.Add(book.Evaluate(account, prices)));
+        return book.Accounts.Aggregate(
+            default(DebtAtRisk), (risk, account) => risk.Add(book.Evaluate(account, prices)));
     }
 
     /// <summary>Returns the names that can move an asset, in order of precedence.</summary>

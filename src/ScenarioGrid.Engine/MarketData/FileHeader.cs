@@ -54,7 +54,8 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
 
     private static string List(IEnumerable<string> headers)
     {
-        var listed = headers.Take(MaxListed + 1).Select((header, i) => i < MaxListed ? Diagnostic.Quote(header) : "...");
+        var listed = headers.Take(MaxListed + 1)
+            .Select((header, i) => i < MaxListed ? Diagnostic.Quote(header) : "...");
         return string.Join(", ", listed);
     }
 

@@ -24,7 +24,13 @@ internal sealed class BookChecks(
     private const double MaxRatioToRest = 1000;
 
     /// <summary>The share of the debt that may be liquidatable at the start without an error.</summary>
-    private const double MaxLiquidatableShare = 0.2;
+    private const double MaxLiquidatableShare = 0.5;
+
+    /// <summary>The share of the debt that may have a health factor below <see cref="FarBelowOne"/>.</summary>
+    private const double MaxFarBelowShare = 0.2;
+
+    /// <summary>A health factor that a correct book rarely has, even in the middle of a crash.</summary>
+    private const double FarBelowOne = 0.9;
 
     /// <summary>The share of the debt that may be liquidatable at the start without a warning.</summary>
     private const double MaxUnremarkableShare = 0.01;
@@ -55,8 +61,8 @@ internal sealed class BookChecks(
         var worst = suspects.MaxBy(asset => sizes[asset].Largest);
         var names = string.Join(", ", suspects.Take(10).Select(asset => book.Assets[asset].Name));
         var advice = options.Units == AmountUnits.Unstated
-            ? $"Divide them by 10^decimals, or give the assets a column 'decimals' and set {options.FormatUnits("base")}"
-                + $". If they are right, set {options.FormatUnits("tokens")}"
+            ? "Divide them by 10^decimals, or give the assets a column 'decimals' and set "
+                + $"{options.FormatUnits("base")}. If they are right, set {options.FormatUnits("tokens")}"
             : "Check the amounts, the prices and any decimals";
         problems.Add(rows.File, rows.FindLine(sizes[worst].Owner!, worst), 1, "BASE_UNITS",
             $"this position in {book.Assets[worst].Name} is worth {Dollars(sizes[worst].Largest)}, so the amounts of "
@@ -89,16 +95,18 @@ internal sealed class BookChecks(
         var prices = book.GetPrices();
         var debt = 0.0;
         var liquidatable = 0.0;
-        var largest = default(AccountValue);
+        var farBelow = 0.0;
+        var largest = 0.0;
         BookAccount? owner = null;
         foreach (var account in book.Accounts)
         {
             var value = book.Evaluate(account, prices);
             debt += value.Debt;
             liquidatable += value.IsLiquidatable ? value.Debt : 0;
-            if (value.IsLiquidatable && value.Debt > largest.Debt)
+            farBelow += value.HealthFactor < FarBelowOne ? value.Debt : 0;
+            if (value.IsLiquidatable && value.Debt > largest)
             {
-                largest = value;
+                largest = value.Debt;
                 owner = account;
             }
         }
@@ -109,19 +117,21 @@ internal sealed class BookChecks(
         }
         else if (owner is not null && liquidatable > MaxUnremarkableShare * debt)
         {
-            ReportUnderwater(liquidatable, debt, owner, largest);
+            var isPlausible = liquidatable <= MaxLiquidatableShare * debt && farBelow <= MaxFarBelowShare * debt;
+            ReportUnderwater(liquidatable, debt, owner, isPlausible);
         }
     }
 
-    private void ReportUnderwater(double liquidatable, double debt, BookAccount account, AccountValue value)
+    private void ReportUnderwater(double liquidatable, double debt, BookAccount account, bool isPlausible)
     {
+        var value = book.Evaluate(account, book.GetPrices());
         var message = $"{QuantityFormat.Number(100 * liquidatable / debt)} % of the debt ({Dollars(liquidatable)}) is "
-            + $"under water at the start, with a health factor below 1. The largest such account is "
+            + "under water at the start, with a health factor below 1. The largest such account is "
             + $"{Diagnostic.Quote(account.Id)}, with a debt of {Dollars(value.Debt)} and a health factor of "
             + $"{QuantityFormat.Number(value.HealthFactor)}";
         const string Causes = ". Look for missing e-mode thresholds or collateral, and for wrong prices or units";
         var line = rows.FindLine(account);
-        if (options.AcceptUnderwater || liquidatable <= MaxLiquidatableShare * debt)
+        if (options.AcceptUnderwater || isPlausible)
         {
             problems.Warn(rows.File, line, 1, "UNDERWATER_BOOK", options.AcceptUnderwater ? message : message + Causes);
         }

@@ -30,7 +30,8 @@ public static class PositionFiles
         var errorsBefore = problems.Count;
         CheckNames(positionsName, options.Columns, PositionFileOptions.PositionColumnNames, problems);
         CheckNames(assetsName, options.AssetColumns, PositionFileOptions.AssetColumnNames, problems);
-        if (problems.Count > errorsBefore || AssetReader.Read(assetsPath, assetsName, options, problems) is not { } assets)
+        if (problems.Count > errorsBefore
+            || AssetReader.Read(assetsPath, assetsName, options, problems) is not { } assets)
         {
             return null;
         }

@@ -61,7 +61,7 @@ public sealed class ExposureText(BookExposure exposure)
     /// <summary>The liquidatable debt after moves of single assets.</summary>
     public FormattedTable Depegs => Tabulate(
         "Liquidatable debt in USD after a depeg: one asset moves and all other prices stay", "asset",
-        exposure.Depegs, [-0.2, -0.15, -0.1, -0.05, -0.03, -0.01, 0.01, 0.05], FormatMove);
+        exposure.Depegs, [-0.2, -0.1, -0.05, -0.03, -0.01, 0.01, 0.05, 0.1], FormatMove);
 
     /// <summary>The liquidatable debt after cuts of thresholds.</summary>
     public FormattedTable ThresholdCuts => Tabulate(

@@ -10,6 +10,7 @@ public sealed class PassiveBorrowerTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("")]
     [InlineData("sweep: {vaults.policy: [top-up, repay]}\ncurrent: {vaults.policy: repay}")]
     public async Task The_passive_result_equals_a_run_with_the_passive_policy(string sweep)
@@ -53,6 +54,7 @@ public sealed class PassiveBorrowerTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_stress_case_that_passive_borrowers_fail_is_a_finding()
     {
         var criteria = await CreateLimitBetweenAsync() + "\nuncertainties: {crash.size: [-35 %]}";
@@ -99,7 +101,7 @@ public sealed class PassiveBorrowerTests : IDisposable
             {{rest}}
             """);
         var ended = await ConsoleRun.RunAsync(
-            "run", _folder["c.yaml"], "--runs", _folder.Path, "--name", name, "-o", "json");
+            "run", _folder["c.yaml"], "--runs", _folder.Path, "--id", name, "-o", "json");
         return JsonNode.Parse(ended.Expect(ExitCode.Ok).Out)!;
     }
 }

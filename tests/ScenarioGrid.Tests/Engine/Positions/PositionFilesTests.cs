@@ -125,6 +125,7 @@ public sealed class PositionFilesTests : IDisposable
     [Theory]
     [InlineData(Positions + "b,WETH,0,0", "EMPTY_POSITION")]
     [InlineData(Positions + "b,USDC,0,500", "UNDERWATER_BOOK")]
+    [InlineData(Positions + "b,WETH,3,0\nb,USDC,0,5000", "UNDERWATER_BOOK")]
     [InlineData(Header + ",note\na,WETH,10,1,x", "UNKNOWN_COLUMN")]
     [InlineData(Header + ",threshold\na,WETH,10,0,\na,USDC,0,1,0.9", "UNUSED_VALUE")]
     public void Input_without_effect_gives_a_warning(string positions, string code)
