@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Parts.Credit;
@@ -7,8 +8,8 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Margin;
 
 /// <summary>
-/// Clearing house for leveraged perpetual futures, with margin calls, liquidations, an insurance fund,
-/// auto-deleveraging and socialised losses.
+/// Clearing house for leveraged perpetual futures, with margin calls, liquidations, an insurance fund, a backstop
+/// vault, auto-deleveraging and socialised losses.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -17,7 +18,7 @@ namespace ScenarioGrid.Models.Margin;
 /// of the standard normal distribution, one per cohort:
 /// </para>
 /// <code>
-/// initial leverage    clamp(leverage * exp(leverageSpread * Z), 1, 1 / initialMargin)
+/// initial leverage    clamp(leverage * exp(leverageSpread * Z), 1, 1 / bookInitialMargin), without a file
 /// equity              E = Q + s * (P - F)
 /// maintenance margin  M = f * |s| * P
 /// margin call if      E &lt; marginCallRatio * M
@@ -34,6 +35,10 @@ namespace ScenarioGrid.Models.Margin;
 /// that order.
 /// </para>
 /// <para>
+/// If the venue cannot absorb a liquidation, the backstop vault takes the position over once E is below
+/// backstopThreshold * M. It unwinds the position on the venue, and is itself deleveraged if its equity is exhausted.
+/// </para>
+/// <para>
 /// Bankrupt positions that the fund cannot cover are auto-deleveraged (ADL). They are closed at the bankruptcy price
 /// against profitable positions, in descending order of leverage * profit / entry value. The gain of the liquidation
 /// feedback loop is 2 * q / (w * x), where a relative price move of w makes q tokens liquidatable and x is the venue's
@@ -45,12 +50,13 @@ namespace ScenarioGrid.Models.Margin;
 /// fund and the vault sum to the money paid in less gas.
 /// </para>
 /// <para>
-/// The model assumes that all positions were opened at the initial mark price, that traders do not open or close
-/// positions voluntarily, and that orders fill at the tick's average price.
+/// The cohorts are the rows of a file of positions, or are generated at the initial mark price. They do not change with
+/// initialMargin unless tradersAdapt is true. The model assumes that traders do not open or close positions
+/// voluntarily, and that orders fill at the tick's average price.
 /// </para>
 /// <para>
 /// Source: dYdX v4 (liquidations, insurance fund, deleveraging, launch parameters), Hyperliquid (isolated margin,
-/// ranking), Derive (funding). Traders' leverage and behaviour are assumed.
+/// ranking, backstop vault), Derive (funding). Traders' leverage and behaviour are assumed.
 /// </para>
 /// </remarks>
 [Component("perpetual-margin", Family.Margin)]
@@ -65,7 +71,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>Lower bound of a liquidation order's limit price, as a share of the venue's spot price.</summary>
     private const double MinLimitRatio = 0.01;
 
-    private readonly int _cohorts = (int)p.Cohorts;
+    /// <summary>Share of a position below which the part that the venue did not absorb is a rounding error.</summary>
+    private const double NegligibleShare = 1e-9;
+
+    private readonly OpeningBook _book = new(p);
     private readonly double _maintenanceRate = p.InitialMargin * p.MaintenanceFraction;
     private double _reactionProbability;
 
@@ -80,8 +89,25 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     }
 
     /// <summary>Defaults follow a large dYdX v4 market where dYdX defines a value.</summary>
-    public sealed record Parameters
+    public sealed record Parameters : IDataDependentParameters
     {
+        /// <summary>
+        /// File of real positions that replace the generated cohorts, as in <c>{file: positions.csv, market: ETH}</c>.
+        /// </summary>
+        public PerpetualBook? Positions { get; init; }
+
+        /// <summary>
+        /// Whether traders have adapted to initialMargin before the start, so that every position meets it. If false,
+        /// the positions stay as they are when the margin parameters change.
+        /// </summary>
+        public bool TradersAdapt { get; init; }
+
+        /// <summary>
+        /// Initial margin under which the generated positions were opened. The default is the base case's
+        /// initialMargin.
+        /// </summary>
+        [Bounds(0.0005, 1)] public Quantity<Fraction> BookInitialMargin { get; init; } = new(0.05);
+
         /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
         public MarginMode MarginMode { get; init; }
 
@@ -135,11 +161,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         /// <summary>Initial balance of the insurance fund (assumed: 1 % of the open interest).</summary>
         [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
 
-        /// <summary>
-        /// Initial balance of a backstop vault that pays after the insurance fund, as at Hyperliquid (assumed to be
-        /// zero).
-        /// </summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> InitialBackstop { get; init; } = new(0);
+        /// <summary>The vault that takes over positions which the venue cannot absorb.</summary>
+        public BackstopVaultParameters Backstop { get; init; } = new();
 
         /// <summary>
         /// Funding rate that longs pay shorts when the contract trades at the mark price (1.25e-5 per hour).
@@ -157,6 +180,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
         /// <summary>
         /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path (assumed).
+        /// With a file of positions, it applies to every row and the default is 0.
         /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 
@@ -167,7 +191,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         [Bounds(0, 604_800)] public Quantity<Second> ReactionDelay { get; init; } = new(600);
 
         /// <summary>
-        /// Value of a single position. Each liquidated position costs one transaction's gas (assumed).
+        /// Value of a single position. Each liquidated position costs one transaction's gas (assumed). With a file of
+        /// positions, the default is their mean value.
         /// </summary>
         [Bounds(100, 1e9)] public Quantity<Usd> PositionSize { get; init; } = new(20_000);
 
@@ -176,11 +201,34 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
         public Keepers.Parameters Keepers { get; init; } =
             new() { KeeperLatency = new(2), LiquidationGas = new(500_000) };
+
+        /// <summary>Number of long cohorts.</summary>
+        internal int LongRows => Positions?.Positions.Count(position => position.Size > 0) ?? (int)Cohorts;
+
+        /// <summary>Number of long and short cohorts.</summary>
+        internal int Rows => Positions?.Positions.Count ?? 2 * (int)Cohorts;
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            string[] generated =
+                ["cohorts", "openInterest", "leverage", "leverageSpread", "marginMode", "bookInitialMargin"];
+            Array.ForEach(generated, name => changes.Exclude(name, "the positions and their margin come from a file"));
+            var longs = Positions!.GetOpenInterest(isLong: true);
+            var shorts = Positions.GetOpenInterest(isLong: false);
+            var meanValue = (longs + shorts) / Positions.Positions.Sum(position => (double)position.Count);
+            changes.SetDefault("positionSize", Math.Clamp(meanValue, 100, 1e9));
+            changes.SetDefault("initialInsuranceFund", Math.Min(0.01 * Math.Max(longs, shorts), 1e12));
+            changes.SetDefault("responsiveShare", 0);
+        }
     }
 
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.delay");
 
-    public Accounts Accounts { get; } = new((int)p.Cohorts);
+    public Accounts Accounts { get; } = new(p.LongRows, p.Rows - p.LongRows);
+
+    public BackstopVault Backstop { get; } = new(p.Backstop, p.InitialMargin * p.MaintenanceFraction);
 
     /// <summary>Sell orders that close long positions.</summary>
     [FeedbackLoop(nameof(Liquidated), nameof(Waterfall.BadDebt))]
@@ -193,7 +241,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
     public MarginCalls MarginCalls { get; } =
-        new(2 * (int)p.Cohorts, p.InitialMargin * p.MaintenanceFraction * p.MarginCallRatio, p.InitialMargin);
+        new(p.Rows, p.InitialMargin * p.MaintenanceFraction * p.MarginCallRatio, p.InitialMargin);
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -216,7 +264,15 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
-    /// <summary>Value of long and short positions liquidated on the venue, at their fill prices.</summary>
+    /// <summary>
+    /// Value of the positions that are below their maintenance margin at the start, before any price move.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Value of long and short positions that were liquidated on the venue, at their fill prices, or taken over by the
+    /// backstop vault, at the market price.
+    /// </summary>
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -236,27 +292,28 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var isCross = p.MarginMode == MarginMode.Cross;
-        var longMargin = 0.0;
-        for (var row = 0; row < 2 * _cohorts; row++)
+        for (var row = 0; row < Accounts.Rows; row++)
         {
-            var z = Gaussian.Inverse((_cohorts - row % _cohorts - 0.5) / _cohorts);
-            var targetLeverage = p.Leverage * LaneMath.Exp(p.LeverageSpread * z);
-            var value = p.OpenInterest / _cohorts;
-            var marginRate = Math.Clamp(1 / targetLeverage, p.InitialMargin, 1);
-            var margin = value * marginRate * (isCross ? 1 + p.FreeCollateralShare : 1);
-            longMargin += row < _cohorts ? margin : 0;
-            Accounts.Open(row, value, margin, i);
-            MarginCalls.CohortCash[row, i] = Vec.Where(
-                tick.PathUniform(row, i) < (isCross ? 0 : p.ResponsiveShare), margin * p.FreeCollateralShare);
+            var (value, equity, entryRatio) = _book[row];
+            Accounts.Open(row, value, equity, i, entryRatio);
+            var isResponsive = tick.PathUniform(row, i) < (isCross ? 0 : p.ResponsiveShare);
+            MarginCalls.CohortCash[row, i] = Vec.Where(isResponsive, Math.Max(equity, 0) * p.FreeCollateralShare);
         }
 
+        var excessLongs = _book.LongInterest - _book.ShortInterest;
+        Accounts.UnlistedSize[i] = -excessLongs / Accounts.OraclePrice[i];
+        Accounts.TakerBalance[i] = excessLongs;
         InsuranceFund[i] = p.InitialInsuranceFund;
-        Accounts.Waterfall.Fund[i] = p.InitialBackstop;
-        MarginPerNotional[i] = longMargin / p.OpenInterest;
+        Backstop.Start(Accounts, i);
+        MarginPerNotional[i] = _book.Margin / _book.Notional;
+        LiquidatableAtStart[i] = _book.Liquidatable;
     }
 
-    protected override void BeginTick(in Tick tick) =>
+    protected override void BeginTick(in Tick tick)
+    {
         _reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
+        Backstop.Begin(tick);
+    }
 
     protected override void Step(in Tick tick, int i)
     {
@@ -287,51 +344,62 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         ReserveLost[i] = lostShare;
 
         MarginCalls.MeetCalls(tick, Accounts, Keepers.IsOpen(i), _reactionProbability, i);
-        if (Accounts.HasLiquidatable(_maintenanceRate, i).Any)
+        if (Backstop.TakesPositions)
         {
-            Liquidate(tick, i);
+            Backstop.Deleverage(Accounts, PriceCheck.IsAccepted(i) & Keepers.IsOpen(i), i);
         }
 
-        Accounts.PublishMeasures(_maintenanceRate, p.OpenInterest, i);
-        // Longs and shorts each hold the open interest, so the value of all positions is twice as large.
-        MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (0.5 / p.OpenInterest);
+        PlaceOrders(tick, i);
+        PublishMeasures(tick, i);
+    }
+
+    private void PublishMeasures(in Tick tick, int i)
+    {
+        Accounts.PublishMeasures(_maintenanceRate, _book.LongInterest, _book.ShortInterest, i);
+        Liquidated[i] += Backstop.Takeovers[i];
+        MarginPerNotional[i] += MarginCalls.MarginAdded[i] * (1 / _book.Notional);
         CapitalPerNotional[i] = MarginPerNotional[i]
-            + (p.InitialInsuranceFund + p.InitialBackstop) * (0.5 / p.OpenInterest);
+            + (p.InitialInsuranceFund + p.Backstop.InitialBackstop) * (1 / _book.Notional);
         if (tick.IsLast)
         {
-            Accounts.MarkToMarket(Accounts.SaleValue(Sales, i) - Accounts.Funding[i], ref InsuranceFund[i], i);
+            var netPrice = Accounts.SaleValue(Sales, i) - Accounts.Funding[i];
+            Backstop.RealiseDeficit(Accounts, netPrice, share: 1, ref InsuranceFund[i], i);
+            Accounts.MarkToMarket(netPrice, ref InsuranceFund[i], i);
+            Backstop.PublishMeasures(Accounts, netPrice, i);
+        }
+        else if (p.Backstop.InitialBackstop > 0)
+        {
+            Backstop.PublishMeasures(Accounts, Accounts.MarketPrice(i) - Accounts.Funding[i], i);
         }
 
         FundEmptyTime[i] = Vec.Where(InsuranceFund[i] <= 0.01 * p.InitialInsuranceFund, tick.Seconds);
     }
 
-    /// <summary>
-    /// Settles the filled part of earlier liquidation orders. A venue cancels the unfilled part, whereas a router keeps
-    /// retrying it.
-    /// </summary>
+    /// <summary>Settles the filled part of earlier orders.</summary>
     private void Settle(int i)
     {
+        if (Backstop.TakesPositions)
+        {
+            Backstop.Settle(Accounts, Sales, Purchases, ref InsuranceFund[i], i);
+        }
+
         if ((InFlight[i] > 0).None)
         {
             return;
         }
 
-        var fillsNextTick = Sales.Latency[i] < 1.5;
         Vec loss = 0;
         Vec pending = 0;
-        for (var row = 0; row < 2 * _cohorts; row++)
+        for (var row = 0; row < Accounts.Rows; row++)
         {
-            ref var ordered = ref Accounts.Ordered[row, i];
-            ref var earlier = ref Accounts.OrderedEarlier[row, i];
-            var notYetDue = Vec.Where(!fillsNextTick, ordered);
-            var due = earlier + (ordered - notYetDue);
-            var tokens = due * (row < _cohorts ? Sales.Fill[i] : Purchases.Fill[i]);
-            earlier = notYetDue + Vec.Where(!fillsNextTick, due - tokens);
-            ordered = 0;
-            pending += earlier;
+            var isLong = Accounts.IsLong(row);
+            var fill = isLong ? Sales.Fill[i] : Purchases.Fill[i];
+            var tokens = PerpetualLiquidation.SettleOrders(
+                ref Accounts.Ordered[row, i], ref Accounts.OrderedEarlier[row, i], fill, Sales.Latency[i]);
+            pending += Accounts.OrderedEarlier[row, i];
             if ((tokens > 0).Any)
             {
-                loss += Fill(row, tokens, row < _cohorts ? Sales.AveragePrice[i] : Purchases.AveragePrice[i], i);
+                loss += Fill(row, tokens, isLong ? Sales.AveragePrice[i] : Purchases.AveragePrice[i], i);
             }
         }
 
@@ -359,83 +427,120 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         return Vec.Max(-fundChange, 0);
     }
 
+    /// <summary>Sends the liquidation orders and the backstop vault's orders to the venue.</summary>
+    private void PlaceOrders(in Tick tick, int i)
+    {
+        var tokensToBuy = Accounts.HasLiquidatable(_maintenanceRate, i).Any ? Liquidate(tick, i) : 0;
+        if (Backstop.TakesPositions)
+        {
+            Sales.Order[i] += UnwindBackstop(isLong: true, Sales.Order[i], i);
+            tokensToBuy += UnwindBackstop(isLong: false, tokensToBuy, i);
+        }
+
+        if ((tokensToBuy > 0).Any)
+        {
+            var quoteReserve = Purchases.EquivalentReserve(i, TwoPercentDepthIndex);
+            Purchases.Order[i] = Vec.Where(tokensToBuy > 0,
+                ConstantProduct.AmountIn(tokensToBuy, quoteReserve, quoteReserve / Sales.Spot[i], 1 - Sales.Fee[i]));
+        }
+    }
+
+    /// <summary>Returns the tokens that the backstop vault trades in the depth that liquidations leave.</summary>
+    private Vec UnwindBackstop(bool isLong, Vec liquidationOrders, int i)
+    {
+        var limitPrice = Backstop.LimitPrice(Accounts.MarketPrice(i), isSale: isLong);
+        var capacity = CapacityUntilPrice(limitPrice, isSale: isLong, i) - liquidationOrders;
+        return Backstop.Unwind(isLong, Vec.Where(Keepers.IsOpen(i) & Sales.IsUp[i], capacity), i);
+    }
+
     /// <summary>
     /// Places liquidation orders on the paths where the price is accepted, the chain and the venue are up, and the
-    /// liquidation fee covers the gas.
+    /// liquidation fee covers the gas. The backstop vault needs neither the venue nor the fee.
     /// </summary>
-    private void Liquidate(in Tick tick, int i)
+    /// <returns>The number of tokens to buy on the venue.</returns>
+    private Vec Liquidate(in Tick tick, int i)
     {
         var blocks = Keepers.Blocks[i];
         var inclusionProbability = Keepers.InclusionProbability(blocks, i);
         var actionProbability = Keepers.ReactionProbability(tick.Seconds, i) * inclusionProbability;
-        var canAct = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & Sales.IsUp[i]
-            & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize)
-            & (tick.Uniform(KeeperDraw, i) < actionProbability);
-        var maxShare = 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks);
+        var canAct = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (tick.Uniform(KeeperDraw, i) < actionProbability);
+        var canTrade = canAct & Sales.IsUp[i] & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize);
+        var maxShare = Vec.Where(canTrade, 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks));
 
         // Estimate the money in the fund and the vault that pending orders will not need.
         var freeFunds = InsuranceFund[i] + Accounts.Waterfall.Fund[i];
-        for (var row = 0; row < 2 * _cohorts && (InFlight[i] > 0).Any; row++)
+        for (var row = 0; row < Accounts.Rows && (InFlight[i] > 0).Any; row++)
         {
             var owed = Vec.Max(-Accounts.Equity(row, Accounts.NetPrice(i), i), 0);
             freeFunds -= Accounts.ShareOf(row, Accounts.OrderedEarlier[row, i], i) * owed;
         }
 
         freeFunds = Vec.Max(freeFunds, 0);
-        Sales.Order[i] = CloseSide(firstRow: 0, canAct, maxShare, ref freeFunds, i);
-        var tokensToBuy = CloseSide(firstRow: _cohorts, canAct, maxShare, ref freeFunds, i);
-        var quoteReserve = Purchases.EquivalentReserve(i, TwoPercentDepthIndex);
-        Purchases.Order[i] = Vec.Where(tokensToBuy > 0,
-            ConstantProduct.AmountIn(tokensToBuy, quoteReserve, quoteReserve / Sales.Spot[i], 1 - Sales.Fee[i]));
+        Sales.Order[i] = CloseSide(isLong: true, canAct, maxShare, ref freeFunds, i);
+        var tokensToBuy = CloseSide(isLong: false, canAct, maxShare, ref freeFunds, i);
         Keepers.GasUsed[i] = (Sales.Order[i] + tokensToBuy) * Accounts.MarketPrice(i)
             * (p.Keepers.LiquidationGas / p.PositionSize);
+        return tokensToBuy;
     }
 
     /// <summary>
-    /// Places the liquidation orders for one side, and auto-deleverages the part whose loss the fund cannot pay.
+    /// Places the liquidation orders for one side, offers the backstop vault what the venue cannot absorb, and
+    /// auto-deleverages the part whose loss the funds cannot pay.
     /// </summary>
     /// <returns>The number of tokens to trade on the venue.</returns>
-    private Vec CloseSide(int firstRow, Mask canAct, Vec maxShare, ref Vec freeFunds, int i)
+    private Vec CloseSide(bool isLong, Mask canAct, Vec maxShare, ref Vec freeFunds, int i)
     {
-        Span<Vec> adlSizes = stackalloc Vec[_cohorts];
+        Span<Vec> adlSizes = stackalloc Vec[Accounts.RowCount(isLong)];
         adlSizes.Clear();
         var price = Accounts.OraclePrice[i];
         var netPrice = Accounts.NetPrice(i);
         Vec orders = 0;
-        for (var k = 0; k < _cohorts; k++)
+        for (var k = 0; k < adlSizes.Length; k++)
         {
-            var size = Accounts.CohortSize[firstRow + k, i];
+            var row = Accounts.FirstRow(isLong) + k;
+            var size = Accounts.CohortSize[row, i];
             var held = Vec.Abs(size);
             var maintenance = held * price * _maintenanceRate;
-            var equity = Accounts.Equity(firstRow + k, netPrice, i);
+            var equity = Accounts.Equity(row, netPrice, i);
             var isLiquidatable = equity < maintenance;
             if (isLiquidatable.None)
             {
                 continue;
             }
 
-            var waiting = Accounts.OrderedEarlier[firstRow + k, i];
+            var waiting = Accounts.OrderedEarlier[row, i];
             var needed = held * Vec.Min(1 - equity / (maintenance * p.RestoredMargin), 1) - waiting;
-            var wanted = Vec.Where(isLiquidatable & canAct, Vec.Max(Vec.Min(needed, held * maxShare), 0));
+            var wanted = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(needed, held * maxShare), 0));
 
-            var loss = Vec.Where(isLiquidatable, wanted / held * Vec.Max(-equity, 0));
+            var loss = Vec.Where(wanted > 0, wanted / held * Vec.Max(-equity, 0));
             var uncovered = loss;
             freeFunds -= Waterfall.Pay(ref uncovered, freeFunds);
             adlSizes[k] = Vec.Where(uncovered > 0, wanted * (uncovered / loss));
 
             var limitPrice = PerpetualLiquidation.FillablePrice(
                 size, size * price, maintenance, equity, maintenance, spread: p.FillSpread);
-            var capacity = CapacityUntilPrice(limitPrice, isSale: firstRow == 0, i) - orders;
+            var capacity = CapacityUntilPrice(limitPrice, isSale: isLong, i) - orders;
             var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - adlSizes[k], capacity), 0));
-            Accounts.Ordered[firstRow + k, i] = ordered;
-            Accounts.RecordOrder(firstRow + k, ordered + adlSizes[k] > 0, _maintenanceRate, i);
+            Accounts.Ordered[row, i] = ordered;
+            Accounts.RecordOrder(row, ordered + adlSizes[k] > 0, _maintenanceRate, i);
             orders += ordered;
             var lateTokens = Vec.Max(held - waiting - ordered - adlSizes[k], 0);
+            var isUnabsorbed = isLiquidatable & canAct & (needed - ordered - adlSizes[k] > NegligibleShare * held);
+            if (Backstop.TakesPositions && isUnabsorbed.Any)
+            {
+                // The money set aside for tokens that were not ordered can pay for their takeover.
+                var setAside = Vec.Where(loss > 0, loss * ((wanted - ordered - adlSizes[k]) / wanted));
+                var budget = freeFunds + Vec.Max(setAside, 0);
+                var offered = Vec.Where(isUnabsorbed, lateTokens);
+                lateTokens -= Backstop.TakeOver(Accounts, row, offered, ref budget, ref InsuranceFund[i], i);
+                freeFunds = Vec.Min(freeFunds, budget);
+            }
+
             LateLiquidations[i] += Vec.Where(isLiquidatable, lateTokens * Accounts.MarketPrice(i));
         }
 
         InFlight[i] += orders;
-        Accounts.Deleverage(firstRow, adlSizes, i);
+        Accounts.Deleverage(isLong, adlSizes, i);
         return orders;
     }
 

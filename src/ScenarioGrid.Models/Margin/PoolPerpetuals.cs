@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -15,7 +16,7 @@ namespace ScenarioGrid.Models.Margin;
 /// <code>
 /// demand        = volume * exp(-tradeFee / feeTolerance) * dt * exp(burst * Z - burst^2 / 2)
 /// opened        = min(the side's share of demand, openInterestCap - C, reserveFactor * pool - q * P)
-/// share closed  = 1 - exp(-dt / holdingTime), or 1 once the side has lost its margin
+/// share closed  = 1 - exp(-dt / holdingTime), or 1 once its equity is at most maintenanceMargin * q * P
 /// long profit   = max(q * P - C, -C / leverage)
 /// short profit  = max(C - q * P, -C / leverage)
 /// arbitrage     = min(informedVolume * dt, openInterestCap) * max(|M / P - 1| - 2 * tradeFee, 0)
@@ -23,6 +24,11 @@ namespace ScenarioGrid.Models.Margin;
 /// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
 /// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
+/// <para>
+/// Positions from a file are simulated row by row, in addition to this flow. They count towards the caps, pay the
+/// borrowing fee from their collateral, and are held until they are liquidated. Their profit in excess of the pool
+/// counts as unpaid at the end.
+/// </para>
 /// <para>
 /// Demand is split equally between the sides, and shifts towards longs after M rises. Trading stops while the oracle
 /// price is rejected. The measures value open positions at M.
@@ -41,17 +47,32 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     private const int Long = 0;
     private const int Short = 1;
 
+    private readonly double _initialEquity = p.Pool - p.InitialProfit;
     private readonly double _volume = p.Volume * LaneMath.Exp(-p.TradeFee / p.FeeTolerance);
 
     private double _closedShare;
     private double _trendDecay;
 
-    public sealed record Parameters
+    public sealed record Parameters : IDataDependentParameters, IConstrainedParameters
     {
+        /// <summary>
+        /// File of real positions that are open at the start, as in <c>{file: positions.csv, market: ETH}</c>.
+        /// </summary>
+        public PerpetualBook? Positions { get; init; }
+
+        /// <summary>
+        /// Share of a position's value below which its equity is liquidated. The default of 0 liquidates when the
+        /// margin is exhausted (assumed). GMX v2 uses 0.5 to 1 % (unverified).
+        /// </summary>
+        [Bounds(0, 0.5)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0);
+
         /// <summary>Validity check of the oracle price.</summary>
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
-        /// <summary>Initial capital of the liquidity pool.</summary>
+        /// <summary>
+        /// Initial capital of the liquidity pool, before traders' unrealised profit. With a file of positions, the
+        /// default is the smallest pool that the default reserveFactor allows for them.
+        /// </summary>
         [Bounds(1e3, 1e12)] public Quantity<Usd> Pool { get; init; } = new(100e6);
 
         /// <summary>
@@ -63,7 +84,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         /// <summary>Maximum value of each side as a share of the pool.</summary>
         [Bounds(0, 5)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.95);
 
-        /// <summary>Mean value of the positions that traders would open if there were no fee.</summary>
+        /// <summary>
+        /// Mean value of the positions that traders would open if there were no fee. With a file of positions, the
+        /// default is 0.
+        /// </summary>
         [Bounds(0, 1e7)] public Quantity<UsdPerSecond> Volume { get; init; } = new(50e6 / 86_400);
 
         /// <summary>
@@ -94,6 +118,29 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
         /// <summary>Borrowing fee that open positions pay to the pool.</summary>
         [Bounds(0, 10)] public Quantity<PerYear> BorrowFee { get; init; } = new(0.15);
+
+        /// <summary>Net amount that the pool would pay if the positions from the file closed at the start.</summary>
+        internal double InitialProfit =>
+            Positions?.Positions.Sum(row => Math.Max(row.GetEquity(Positions.MarkPrice), 0) - row.Collateral) ?? 0;
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            var largerSide = Math.Max(Positions!.GetOpenInterest(isLong: true), Positions.GetOpenInterest(false));
+            changes.SetDefault("pool", Math.Clamp(largerSide / ReserveFactor, 1e3, 1e12));
+            changes.SetDefault("volume", 0);
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            if (InitialProfit >= Pool)
+            {
+                yield return ("pool", FormattableString.Invariant(
+                    $"is {Pool.Value:N0} USD, but must exceed the positions' profit of {InitialProfit:N0} USD"));
+            }
+        }
     }
 
     /// <summary>Oracle price at which positions open and close.</summary>
@@ -104,6 +151,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public Valuation Valuation { get; } = new("market.price");
 
     public ForcedClosures ForcedClosures { get; } = new();
+
+    public PoolPositions PoolPositions { get; } = new(p.Positions, p.MaintenanceMargin, p.TradeFee);
 
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
@@ -147,8 +196,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>
-    /// Share of the initial pool that is lost if all positions close at the market price. It is at most 1, and a
-    /// negative value is a gain.
+    /// Share of the pool's initial equity that is lost if all positions close at the market price. It is at most 1, and
+    /// a negative value is a gain.
     /// </summary>
     [DisplayName("liquidity providers' loss")]
     public Lane<Fraction> ProviderLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
@@ -182,6 +231,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Pool[i] = p.Pool;
+        PoolPositions.Start(OraclePrice[i], i);
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         OpenInterestLimit[i] = MaxOpenInterest(i);
     }
@@ -206,15 +256,17 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
         RequestedVolume[i] = Vec.Where(isOpen, demand);
-        Fees[i] = 0;
-        Vec traderProfit = 0;
+        var (traderProfit, closingFees) = PoolPositions.Liquidate(price, marketPrice, isOpen, ForcedClosures, i);
+        Fees[i] = closingFees + PoolPositions.ChargeFee(price, p.BorrowFee * tick.Years, i);
         Vec rejected = 0;
         for (var side = Long; side <= Short; side++)
         {
-            var hasLostMargin = isOpen & (UncappedProfit(i, side, price) <= Entry[side, i] / -p.Leverage);
+            var equity = UncappedProfit(i, side, price) + Entry[side, i] / p.Leverage;
+            var hasLostMargin = isOpen & (equity <= p.MaintenanceMargin * Size[side, i] * price);
             var marketEquity = UncappedProfit(i, side, marketPrice) + Entry[side, i] / p.Leverage;
             var liquidatedValue = Vec.Where(hasLostMargin, Size[side, i] * marketPrice);
-            ForcedClosures.Record(liquidatedValue, marketEquity, isHealthyAtMarket: marketEquity > 0, i);
+            var isHealthyAtMarket = marketEquity > p.MaintenanceMargin * liquidatedValue;
+            ForcedClosures.Record(liquidatedValue, marketEquity - Vec.Max(equity, 0), isHealthyAtMarket, i);
             traderProfit += Close(i, side, price, Vec.Select(hasLostMargin, 1, Vec.Where(isOpen, _closedShare)));
             var requested = RequestedVolume[i] * (side == Long ? longShare : 1 - longShare);
             var opened = Vec.Min(requested, RemainingCapacity(i, side));
@@ -229,7 +281,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
         Settle(i, traderProfit, arbitrageProfit);
-        Publish(i, marketPrice);
+        Publish(tick, i, marketPrice);
     }
 
     /// <summary>Closes a share of one side and returns the traders' profit, which the pool must pay.</summary>
@@ -266,23 +318,31 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         Earned[i] = -payout;
     }
 
-    private void Publish(int i, Vec price)
+    private void Publish(in Tick tick, int i, Vec price)
     {
-        var longs = Size[Long, i] * price;
-        var shorts = Size[Short, i] * price;
+        var longs = TotalSize(i, Long) * price;
+        var shorts = TotalSize(i, Short) * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
         OpenInterestLimit[i] = MaxOpenInterest(i);
+        var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price)
+            - PoolPositions.UnrealisedProfit(price, i);
+        if (tick.IsLast && p.Positions is not null)
+        {
+            Unpaid[i] += Vec.Max(-equity, 0);
+        }
+
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
-        var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price);
-        ProviderLoss[i] = 1 - Vec.Max(equity, 0) / p.Pool;
+        ProviderLoss[i] = 1 - Vec.Max(equity, 0) / _initialEquity;
     }
+
+    private Vec TotalSize(int i, int side) => Size[side, i] + PoolPositions.HeldSize[side, i];
 
     private Vec MaxOpenInterest(int i) => Vec.Min(p.OpenInterestCap * CapMultiple[i], p.ReserveFactor * Pool[i]);
 
     private Vec RemainingCapacity(int i, int side)
     {
-        var underCap = p.OpenInterestCap * CapMultiple[i] - Entry[side, i];
-        var underReserve = p.ReserveFactor * Pool[i] - Size[side, i] * OraclePrice[i];
+        var underCap = p.OpenInterestCap * CapMultiple[i] - Entry[side, i] - PoolPositions.HeldEntry[side, i];
+        var underReserve = p.ReserveFactor * Pool[i] - TotalSize(i, side) * OraclePrice[i];
         return Vec.Max(Vec.Min(underCap, underReserve), 0);
     }
 }

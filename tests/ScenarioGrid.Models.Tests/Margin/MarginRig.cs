@@ -61,6 +61,7 @@ internal sealed class MarginRig
 
     /// <summary>Returns the net signed size of all participants on one path.</summary>
     public double NetSize(int path) => ClearingHouse.Accounts.TakerSize.Span[path]
+        + ClearingHouse.Accounts.UnlistedSize.Span[path] + ClearingHouse.Backstop.Size.Span[path]
         + Enumerable.Range(0, ClearingHouse.Accounts.CohortSize.Rows)
         .Sum(row => ClearingHouse.Accounts.CohortSize.AllRows[row * _harness.Paths + path]);
 
@@ -87,7 +88,8 @@ internal sealed class MarginRig
             _purchases.Enqueue(ClearingHouse.Purchases.Order.Span.ToArray());
             Books.Check();
             Lane[] totalled = [ClearingHouse.Liquidated, ClearingHouse.Accounts.AdlNotional,
-                ClearingHouse.MarginCalls.MarginAdded];
+                ClearingHouse.MarginCalls.MarginAdded, ClearingHouse.Backstop.Takeovers,
+                ClearingHouse.Backstop.Deleveraged];
             foreach (var lane in totalled)
             {
                 Totals[lane] = Totals.GetValueOrDefault(lane) + lane.Span[0];

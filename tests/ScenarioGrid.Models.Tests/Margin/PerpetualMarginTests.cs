@@ -23,7 +23,7 @@ public partial class PerpetualMarginTests
                 var parameters = new PerpetualMargin.Parameters
                 {
                     Leverage = new(8), MaintenanceFraction = new(0.3), InitialInsuranceFund = new(fund),
-                    InitialBackstop = new(fund / 2),
+                    Backstop = new() { InitialBackstop = new(fund / 2) },
                 };
                 var rig = new MarginRig(parameters, depth: depth, slippage: slippage);
                 rig.Set(rig.ClearingHouse.Keepers.GasCost.GasPrice, 100);

@@ -56,6 +56,25 @@ internal static class PerpetualLiquidation
         return (notional - rating * spread * maintenance) / size;
     }
 
+    /// <summary>
+    /// Returns the tokens that a venue has filled, and updates the pending orders. A venue cancels the unfilled part,
+    /// whereas a router keeps retrying it.
+    /// </summary>
+    /// <param name="ordered">Order of the previous tick. It is set to 0.</param>
+    /// <param name="earlier">Earlier orders that are unfilled or not yet confirmed.</param>
+    /// <param name="fill">Share of the due orders that was filled.</param>
+    /// <param name="latency">Ticks until a result is known: 1 at a venue and 2 at a router.</param>
+    public static Vec SettleOrders(ref Vec ordered, ref Vec earlier, Vec fill, Vec latency)
+    {
+        var isRouter = latency >= 1.5;
+        var notYetDue = Vec.Where(isRouter, ordered);
+        var due = earlier + (ordered - notYetDue);
+        var tokens = due * fill;
+        earlier = notYetDue + Vec.Where(isRouter, due - tokens);
+        ordered = 0;
+        return tokens;
+    }
+
     /// <summary>Returns the change in the insurance fund, which is negative if the fund pays.</summary>
     /// <param name="fill">Signed quote proceeds of the closing trade.</param>
     /// <param name="bankruptcy">Bankruptcy value.</param>

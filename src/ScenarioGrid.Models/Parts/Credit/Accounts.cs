@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <remarks>
 /// <para>
 /// A cohort has signed size s and quote balance Q. P is the mark price less the cumulative funding paid per long token,
-/// and P0 is the entry price:
+/// and P0 is its entry price:
 /// </para>
 /// <code>
 /// equity   E = Q + s * P
@@ -25,9 +25,16 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// socialises at the mark price. Losses are valued at the market price.
 /// </para>
 /// </remarks>
-/// <param name="cohorts">Number of cohorts on each side, long and short.</param>
-public sealed class Accounts(int cohorts) : Part
+/// <param name="longRows">Number of cohorts of long positions.</param>
+/// <param name="shortRows">Number of cohorts of short positions.</param>
+public sealed class Accounts(int longRows, int shortRows) : Part
 {
+    /// <summary>Closed share of a side below which the difference is a rounding error.</summary>
+    private const double NegligibleShare = 1e-12;
+
+    /// <summary>Number of cohorts on both sides.</summary>
+    public int Rows => longRows + shortRows;
+
     /// <summary>Reserve and insurance fund, which absorb losses before profitable traders do.</summary>
     public Waterfall Waterfall { get; } = new();
 
@@ -39,38 +46,47 @@ public sealed class Accounts(int cohorts) : Part
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
     /// <summary>Signed size of each cohort. Longs come first, and each side is sorted by descending leverage.</summary>
-    public Lane<Token> CohortSize { get; } = Lane.State<Token>(0, 2 * cohorts);
+    public Lane<Token> CohortSize { get; } = Lane.State<Token>(0, longRows + shortRows);
 
     /// <summary>
     /// Quote balance of each cohort, excluding funding: margin minus entry value for longs, and margin plus entry value
     /// for shorts.
     /// </summary>
-    [Balance("usd")] public Lane<Usd> CohortBalance { get; } = Lane.State<Usd>(0, 2 * cohorts);
+    [Balance("usd")] public Lane<Usd> CohortBalance { get; } = Lane.State<Usd>(0, longRows + shortRows);
+
+    /// <summary>Mean price at which each cohort's positions were opened.</summary>
+    public Lane<UsdPerToken> EntryPrice { get; } = Lane.State<UsdPerToken>(1, longRows + shortRows);
 
     /// <summary>Size of each cohort's liquidation order in the previous tick.</summary>
-    public Lane<Token> Ordered { get; } = Lane.State<Token>(0, 2 * cohorts);
+    public Lane<Token> Ordered { get; } = Lane.State<Token>(0, longRows + shortRows);
 
     /// <summary>Size of each cohort's earlier liquidation orders that are unfilled or not yet confirmed.</summary>
-    public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, 2 * cohorts);
+    public Lane<Token> OrderedEarlier { get; } = Lane.State<Token>(0, longRows + shortRows);
 
     /// <summary>Market price at the time of each cohort's latest liquidation order.</summary>
-    public Lane<UsdPerToken> OrderMarketPrice { get; } = Lane.State<UsdPerToken>(0, 2 * cohorts);
+    public Lane<UsdPerToken> OrderMarketPrice { get; } = Lane.State<UsdPerToken>(0, longRows + shortRows);
 
     /// <summary>
     /// True if the cohort met its maintenance margin at the market price of its latest liquidation order.
     /// </summary>
-    public FlagLane OrderIsFalseLiquidation { get; } = FlagLane.State(false, 2 * cohorts);
+    public FlagLane OrderIsFalseLiquidation { get; } = FlagLane.State(false, longRows + shortRows);
 
     /// <summary>Net signed size of the takers, which took over liquidated positions on the venue.</summary>
     public Lane<Token> TakerSize { get; } = Lane.State<Token>();
 
-    /// <summary>Quote balance of the takers, excluding funding.</summary>
+    /// <summary>
+    /// Net signed size of the traders who are missing from a book whose sides differ. They are never liquidated, and
+    /// they are deleveraged last.
+    /// </summary>
+    public Lane<Token> UnlistedSize { get; } = Lane.State<Token>();
+
+    /// <summary>Quote balance of the takers and the unlisted traders, excluding funding.</summary>
     [Balance("usd")] public Lane<Usd> TakerBalance { get; } = Lane.State<Usd>();
 
     /// <summary>Cumulative funding paid per long token.</summary>
     public Lane<UsdPerToken> Funding { get; } = Lane.State<UsdPerToken>();
 
-    /// <summary>Initial mark price, which is the entry price of all positions.</summary>
+    /// <summary>Initial mark price.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
@@ -105,10 +121,25 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>Smallest relative price move that makes a position liquidatable, or 1 if there is none.</summary>
     [Bounds(0, 1)] public Lane<Fraction> NearestLiquidation { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
-    /// <summary>Opens the positions of a cohort at the mark price, with the given notional value and margin.</summary>
-    public void Open(int row, double value, double margin, int i)
+    /// <summary>Returns the first row of the long or the short cohorts.</summary>
+    public int FirstRow(bool isLong) => isLong ? 0 : longRows;
+
+    /// <summary>Returns the number of long or short cohorts.</summary>
+    public int RowCount(bool isLong) => isLong ? longRows : shortRows;
+
+    /// <summary>Returns true for a row of long positions.</summary>
+    public bool IsLong(int row) => row < longRows;
+
+    /// <summary>Sets the initial positions of a cohort.</summary>
+    /// <param name="row">The cohort.</param>
+    /// <param name="value">Unsigned value of the positions at the mark price.</param>
+    /// <param name="margin">Equity at the mark price.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="entryRatio">Entry price divided by the mark price.</param>
+    public void Open(int row, double value, double margin, int i, double entryRatio = 1)
     {
-        var signedValue = row < cohorts ? value : -value;
+        var signedValue = IsLong(row) ? value : -value;
+        EntryPrice[row, i] = OraclePrice[i] * entryRatio;
         InitialPrice[i] = OraclePrice[i];
         CohortSize[row, i] = signedValue / OraclePrice[i];
         CohortBalance[row, i] = margin - signedValue;
@@ -117,7 +148,7 @@ public sealed class Accounts(int cohorts) : Part
     /// <summary>
     /// Publishes the share of positions closed, the distance to the nearest liquidation and the haircut.
     /// </summary>
-    public void PublishMeasures(double maintenance, double openInterest, int i)
+    public void PublishMeasures(double maintenance, double longInterest, double shortInterest, int i)
     {
         var price = OraclePrice[i];
         var inversePrice = 1 / price;
@@ -126,8 +157,9 @@ public sealed class Accounts(int cohorts) : Part
         var marketPrice = MarketPrice(i);
         for (var side = 0; side < 2; side++)
         {
+            var isLong = side == 0;
             var openSize = Vec.Zero;
-            for (var row = side * cohorts; row < (side + 1) * cohorts; row++)
+            for (var row = FirstRow(isLong); row < FirstRow(isLong) + RowCount(isLong); row++)
             {
                 var size = CohortSize[row, i];
                 var held = Vec.Abs(size);
@@ -140,8 +172,10 @@ public sealed class Accounts(int cohorts) : Part
                 totalEquity += Vec.Max(quote + size * marketPrice, 0);
             }
 
-            var closedShare = side == 0 ? LongsClosed : ShortsClosed;
-            closedShare[i] = Vec.Max(1 - openSize / (openInterest / InitialPrice[i]), 0);
+            var openInterest = isLong ? longInterest : shortInterest;
+            var closedShare = openInterest > 0 ? 1 - openSize / (openInterest / InitialPrice[i]) : 0;
+            var measure = isLong ? LongsClosed : ShortsClosed;
+            measure[i] = Vec.Where(closedShare > NegligibleShare, closedShare);
         }
 
         NearestLiquidation[i] = minDistance;
@@ -167,7 +201,7 @@ public sealed class Accounts(int cohorts) : Part
         var price = OraclePrice[i];
         var netPrice = NetPrice(i);
         var found = default(Mask);
-        for (var row = 0; row < 2 * cohorts; row++)
+        for (var row = 0; row < Rows; row++)
         {
             found |= Equity(row, netPrice, i) < Vec.Abs(CohortSize[row, i]) * price * maintenance;
         }
@@ -182,10 +216,14 @@ public sealed class Accounts(int cohorts) : Part
     public void RecordOrder(int row, Mask isOrdered, double maintenance, int i)
     {
         var marketPrice = MarketPrice(i);
-        var isHealthy = MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * marketPrice * maintenance;
+        var isHealthy = IsHealthyAtMarket(row, maintenance, i);
         OrderMarketPrice[row, i] = Vec.Select(isOrdered, marketPrice, OrderMarketPrice[row, i]);
         OrderIsFalseLiquidation[row, i] = Mask.Select(isOrdered, isHealthy, OrderIsFalseLiquidation[row, i]);
     }
+
+    /// <summary>Returns the paths on which a cohort meets a maintenance margin at the market price.</summary>
+    public Mask IsHealthyAtMarket(int row, double maintenance, int i) =>
+        MarketEquity(row, i) >= Vec.Abs(CohortSize[row, i]) * MarketPrice(i) * maintenance;
 
     /// <summary>Returns the price per token that a forced seller can expect on a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, int i) => Valuation.SaleValue(venue, OraclePrice[i], i);
@@ -214,7 +252,7 @@ public sealed class Accounts(int cohorts) : Part
     public void AllocateLoss(Vec loss, ref Vec reserve, int i) => AllocateLoss(loss, NetPrice(i), ref reserve, i);
 
     /// <summary>Allocates a loss, valuing traders' profits at the given price net of funding.</summary>
-    private void AllocateLoss(Vec loss, Vec price, ref Vec reserve, int i)
+    public void AllocateLoss(Vec loss, Vec price, ref Vec reserve, int i)
     {
         if ((loss > 0).None)
         {
@@ -229,7 +267,7 @@ public sealed class Accounts(int cohorts) : Part
         }
 
         var profits = Vec.Zero;
-        for (var row = 0; row < 2 * cohorts; row++)
+        for (var row = 0; row < Rows; row++)
         {
             profits += Profit(row, price, i);
         }
@@ -237,7 +275,7 @@ public sealed class Accounts(int cohorts) : Part
         // All profitable traders lose the same share of their unrealised profits.
         var paid = Waterfall.Pay(ref loss, profits);
         var haircut = Vec.Where(profits > 0, paid / profits);
-        for (var row = 0; row < 2 * cohorts; row++)
+        for (var row = 0; row < Rows; row++)
         {
             CohortBalance[row, i] -= haircut * Profit(row, price, i);
         }
@@ -251,7 +289,7 @@ public sealed class Accounts(int cohorts) : Part
     public void MarkToMarket(Vec price, ref Vec reserve, int i)
     {
         var loss = Vec.Zero;
-        for (var row = 0; row < 2 * cohorts; row++)
+        for (var row = 0; row < Rows; row++)
         {
             var deficit = Vec.Max(-Equity(row, price, i), 0);
             CohortBalance[row, i] += deficit;
@@ -263,15 +301,16 @@ public sealed class Accounts(int cohorts) : Part
 
     /// <summary>Returns the unrealised profit of a cohort, capped at its equity.</summary>
     private Vec Profit(int row, Vec price, int i) =>
-        Vec.Max(Vec.Min(CohortSize[row, i] * (price - InitialPrice[i]), Equity(row, price, i)), 0);
+        Vec.Max(Vec.Min(CohortSize[row, i] * (price - EntryPrice[row, i]), Equity(row, price, i)), 0);
 
     /// <summary>
     /// Closes bankrupt positions against profitable positions on the other side, at the mean bankruptcy price.
-    /// <paramref name="firstRow"/> is the first row of the bankrupt side, and <paramref name="bankruptSizes"/> holds
+    /// <paramref name="isLong"/> names the bankrupt side, and <paramref name="bankruptSizes"/> holds
     /// the unsigned number of tokens to close in each of its cohorts.
     /// </summary>
-    public void Deleverage(int firstRow, ReadOnlySpan<Vec> bankruptSizes, int i)
+    public void Deleverage(bool isLong, ReadOnlySpan<Vec> bankruptSizes, int i)
     {
+        var firstRow = FirstRow(isLong);
         Vec amount = 0;
         Vec quote = 0;
         Vec loss = 0;
@@ -285,7 +324,7 @@ public sealed class Accounts(int cohorts) : Part
             return;
         }
 
-        for (var k = 0; k < cohorts; k++)
+        for (var k = 0; k < bankruptSizes.Length; k++)
         {
             var share = ShareOf(firstRow + k, bankruptSizes[k], i);
             quote -= share * CohortBalance[firstRow + k, i];
@@ -293,10 +332,10 @@ public sealed class Accounts(int cohorts) : Part
         }
 
         var marketPrice = MarketPrice(i);
-        var signedAmount = firstRow == 0 ? amount : -amount;
+        var signedAmount = isLong ? amount : -amount;
         var bankruptcyPrice = Vec.Where(amount > 0, quote / signedAmount);
-        var matchedShare = CloseProfitablePositions(cohorts - firstRow, amount, bankruptcyPrice, i);
-        for (var k = 0; k < cohorts; k++)
+        var matchedShare = CloseProfitablePositions(!isLong, amount, bankruptcyPrice, i);
+        for (var k = 0; k < bankruptSizes.Length; k++)
         {
             var share = ShareOf(firstRow + k, bankruptSizes[k], i) * matchedShare;
             var isFalseLiquidation = OrderIsFalseLiquidation[firstRow + k, i];
@@ -306,25 +345,33 @@ public sealed class Accounts(int cohorts) : Part
             CohortSize[firstRow + k, i] -= share * CohortSize[firstRow + k, i];
         }
 
-        AdlNotional[i] += amount * matchedShare * marketPrice;
-        AdlLoss[i] += loss * matchedShare;
-        Waterfall.BadDebt[i] += loss * matchedShare;
+        RecordDeleveraging(amount * matchedShare * marketPrice, loss * matchedShare, i);
+    }
+
+    /// <summary>Adds the market value of deleveraged positions and their negative equity to the measures.</summary>
+    public void RecordDeleveraging(Vec value, Vec loss, int i)
+    {
+        AdlNotional[i] += value;
+        AdlLoss[i] += loss;
+        Waterfall.BadDebt[i] += loss;
     }
 
     /// <summary>Returns a number of tokens as a share of a cohort's size.</summary>
     public Vec ShareOf(int row, Vec tokens, int i) => Vec.Where(tokens > 0, tokens / Vec.Abs(CohortSize[row, i]));
 
-    /// <summary>Closes profitable positions in descending order of their auto-deleveraging rank.</summary>
+    /// <summary>
+    /// Closes positions of one side at a price net of funding, in descending order of their auto-deleveraging rank.
+    /// </summary>
     /// <returns>The share of the amount that was matched.</returns>
-    private Vec CloseProfitablePositions(int firstRow, Vec amount, Vec price, int i)
+    public Vec CloseProfitablePositions(bool isLong, Vec amount, Vec price, int i)
     {
+        var firstRow = FirstRow(isLong);
+        var cohorts = RowCount(isLong);
         Span<Vec> closable = stackalloc Vec[cohorts];
         Span<Vec> remaining = stackalloc Vec[cohorts];
         Span<Vec> ranks = stackalloc Vec[cohorts];
-        var entry = InitialPrice[i];
         var mark = OraclePrice[i];
         var netPrice = NetPrice(i);
-        var gain = firstRow == 0 ? mark / entry : entry / mark;
         for (var k = 0; k < cohorts; k++)
         {
             var held = Vec.Abs(CohortSize[firstRow + k, i]);
@@ -332,6 +379,7 @@ public sealed class Accounts(int cohorts) : Part
             closable[k] = Vec.Where((amount > 0) & (equityAfter > 0),
                 Vec.Max(held - Ordered[firstRow + k, i] - OrderedEarlier[firstRow + k, i], 0));
             var leverage = held * mark / Vec.Max(Equity(firstRow + k, netPrice, i), equityAfter);
+            var gain = isLong ? mark / EntryPrice[firstRow + k, i] : EntryPrice[firstRow + k, i] / mark;
             ranks[k] = Vec.Where(closable[k] > 0, PerpetualLiquidation.Rank(gain, leverage));
         }
 
@@ -339,11 +387,15 @@ public sealed class Accounts(int cohorts) : Part
         var unmatched = PerpetualLiquidation.Deleverage(amount, remaining, ranks);
         for (var k = 0; k < cohorts; k++)
         {
-            var closed = firstRow == 0 ? closable[k] - remaining[k] : remaining[k] - closable[k];
+            var closed = isLong ? closable[k] - remaining[k] : remaining[k] - closable[k];
             CohortBalance[firstRow + k, i] += closed * price;
             CohortSize[firstRow + k, i] -= closed;
         }
 
+        var sign = isLong ? 1 : -1;
+        var unlisted = Waterfall.Pay(ref unmatched, Vec.Max(sign * UnlistedSize[i], 0));
+        UnlistedSize[i] -= sign * unlisted;
+        TakerBalance[i] += sign * unlisted * price;
         return Vec.Where(amount > 0, 1 - unmatched / amount);
     }
 }

@@ -50,7 +50,10 @@ public class AccountsTests
     public void The_vault_pays_after_the_fund_and_the_remaining_slippage_loss_is_socialised()
     {
         // The position is solvent at the mark price, but 8 % slippage on 94M exceeds its margin of 4M.
-        var parameters = Plain with { InitialInsuranceFund = new(1e6), InitialBackstop = new(0.5e6) };
+        var parameters = Plain with
+        {
+            InitialInsuranceFund = new(1e6), Backstop = new() { InitialBackstop = new(0.5e6) },
+        };
         var rig = new MarginRig(parameters, slippage: 0.08).Step(94, ticks: 10);
         var owed = 90e6 - 94e6 * 0.92;
         Assert.Equal(1.5e6, rig.ClearingHouse.Accounts.Waterfall.InsuranceDraw.Span[0], tolerance: 1);
@@ -92,7 +95,7 @@ public class AccountsTests
     public void The_nearest_liquidation_is_the_closer_of_the_two_sides()
     {
         var accounts = Open(price: 100, values: [1000]);
-        accounts.PublishMeasures(maintenance: 0.05, openInterest: 1000, i: 0);
+        accounts.PublishMeasures(maintenance: 0.05, longInterest: 1000, shortInterest: 1000, i: 0);
         Assert.Equal(110 / 1.05 / 100 - 1, accounts.NearestLiquidation.Span[0], 1e-12);
         Assert.Equal((0, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
@@ -104,7 +107,7 @@ public class AccountsTests
         accounts.TransferToTakers(row: 0, closed: 5, quote: 450, fee: 2, i: 0);
         Assert.Equal((5, -452), (accounts.CohortSize.Row(0)[0], accounts.CohortBalance.Row(0)[0]));
         Assert.Equal((5, -450), (accounts.TakerSize.Span[0], accounts.TakerBalance.Span[0]));
-        accounts.PublishMeasures(maintenance: 0.05, openInterest: 1000, i: 0);
+        accounts.PublishMeasures(maintenance: 0.05, longInterest: 1000, shortInterest: 1000, i: 0);
         Assert.Equal((0.5, 0), (accounts.LongsClosed.Span[0], accounts.ShortsClosed.Span[0]));
     }
 
@@ -141,7 +144,7 @@ public class AccountsTests
     {
         var accounts = Open(price: 85, values: [1000]);
         accounts.Ordered.Row(1).Fill(ordered);
-        accounts.Deleverage(firstRow: 0, bankruptSizes: [10], i: 0);
+        accounts.Deleverage(isLong: true, bankruptSizes: [10], i: 0);
         Assert.Equal(10 * (1 - share), accounts.CohortSize.Row(0)[0], 1e-12);
         Assert.Equal(-10 * (1 - share), accounts.CohortSize.Row(1)[0], 1e-12);
         Assert.Equal(-50 * (1 - share), Equity(accounts, 0), 1e-9);
@@ -164,7 +167,7 @@ public class AccountsTests
     /// <summary>Opens longs and shorts of the given values at 100 with 10 % margin, then moves the price.</summary>
     private static Accounts Open(double price, double[] values)
     {
-        var accounts = new Accounts(values.Length);
+        var accounts = new Accounts(values.Length, values.Length);
         var harness = accounts.CreateHarness().Set(accounts.OraclePrice, 100);
         for (var row = 0; row < 2 * values.Length; row++)
         {
