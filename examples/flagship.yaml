@@ -42,8 +42,9 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16,
              borrowersAdapt: true}
     loans: {kind: cdp-lending, chain: validity, oracle: wrapped-feed, router: wrapped-pool, debt: 60M USD, cohorts: 16}
+    # A question about the long run: traders open their positions under each initial margin.
     perps: {kind: perpetual-margin, chain: optimistic, oracle: perps-feed, router: perps-book, openInterest: 150M USD,
-            marginMode: cross, leverage: 3}
+            marginMode: cross, leverage: 3, tradersAdapt: true}
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
   correlations:
     - {between: [eth, btc], correlation: 0.84}

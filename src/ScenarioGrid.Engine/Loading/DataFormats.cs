@@ -7,6 +7,7 @@ internal static class DataFormats
 {
     private static readonly IDataFormat[] All =
     [
+        new PerpetualBookFormat(),
         new PositionBookFormat(),
     ];
 

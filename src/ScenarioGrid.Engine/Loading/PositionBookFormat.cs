@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Engine.Loading.FileKeys;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -87,38 +88,8 @@ internal sealed class PositionBookFormat : IDataFormat
             },
             ["acceptUnderwater"] = CreateValue("boolean", "whether much of the debt may be liquidatable at the start"),
         };
-        var files = new JsonObject
-        {
-            ["type"] = "object",
-            ["properties"] = properties,
-            ["additionalProperties"] = false,
-            ["required"] = new JsonArray("file", "assets"),
-        };
-        var reference = new JsonObject { ["type"] = "string", ["pattern"] = $"^{Table.ReferencePrefix}" };
-        return new JsonObject { ["anyOf"] = new JsonArray(files, reference) };
+        return CreateFileSchema(properties, "file", "assets");
     }
-
-    private static JsonObject CreateValue(string type, string description) =>
-        new() { ["type"] = type, ["description"] = description };
-
-    private static JsonObject CreateColumnSchema(string file, IEnumerable<string> names)
-    {
-        var properties = new JsonObject();
-        foreach (var name in names)
-        {
-            properties[name] = CreateValue("string", $"the header of the column {name}");
-        }
-
-        var schema = CreateValue("object", $"the headers in the file of {file}, where they are not the standard ones");
-        schema["properties"] = properties;
-        schema["additionalProperties"] = false;
-        return schema;
-    }
-
-    private static NamedFile? ResolveFile(SpecMap map, string key, InputFolders folders, KeyReader keys) =>
-        keys.Text(map, key) is { } name && folders.Resolve(name, keys.Problems) is { } path
-            ? new NamedFile(name.Text, path)
-            : null;
 
     private static int ReadRows(SpecMap map, DiagnosticBag problems)
     {
@@ -157,21 +128,15 @@ internal sealed class PositionBookFormat : IDataFormat
 
     private static PositionFileOptions ReadOptions(SpecMap map, KeyReader keys)
     {
-        var ignored = keys.OptionalList(map, "ignoreColumns")?.Items ?? [];
-        var headers = ignored.Select(item => keys.As<SpecScalar>(item, "ignoreColumns", "headers")?.Text);
         return new PositionFileOptions
         {
             Columns = ReadHeaders(map, "columns", PositionFileOptions.PositionColumnNames, keys),
             AssetColumns = ReadHeaders(map, "assetColumns", PositionFileOptions.AssetColumnNames, keys),
-            IgnoreColumns = [.. headers.OfType<string>()],
+            IgnoreColumns = ReadIgnoredColumns(map, keys),
             Units = ReadUnits(map, keys),
             AcceptUnderwater = ReadSwitch(map, "acceptUnderwater", keys),
         };
     }
-
-    private static bool ReadSwitch(SpecMap map, string key, KeyReader keys) =>
-        map.TryGet(key, out _) && keys.Text(map, key) is { } value
-        && NumberText.ParseBoolean(value.Text).TryGet(value, keys.Problems, out var isOn) && isOn;
 
     private static AmountUnits ReadUnits(SpecMap map, KeyReader keys)
     {
@@ -187,15 +152,4 @@ internal sealed class PositionBookFormat : IDataFormat
 
         return value.Text == "base" ? AmountUnits.Base : AmountUnits.Tokens;
     }
-
-    private static Dictionary<string, string> ReadHeaders(
-        SpecMap map, string key, IReadOnlyList<string> names, KeyReader keys)
-    {
-        var columns = keys.OptionalMap(map, key);
-        keys.CheckKnown(columns, names);
-        return (columns?.Entries ?? []).ToDictionary(
-            entry => entry.Key, entry => keys.Text(columns!, entry.Key)?.Text ?? "", StringComparer.Ordinal);
-    }
-
-    private sealed record NamedFile(string Name, string Path);
 }

@@ -65,7 +65,8 @@ public readonly record struct ReductionError(double LiquidatableDebt, double Deb
         return (liquidatable, aboveCollateral);
     }
 
-    private static double Compare(double[] exact, double[] merged, double floor)
+    /// <summary>Returns the mean absolute error over the larger of the mean exact value and a floor.</summary>
+    internal static double Compare(double[] exact, double[] merged, double floor)
     {
         var total = 0.0;
         var deviation = 0.0;

@@ -47,7 +47,7 @@ internal sealed class OpeningBook
     private static Row[] Generate(PerpetualMargin.Parameters p)
     {
         var rows = new Row[(int)p.Cohorts];
-        var minMargin = p.TradersAdapt ? p.InitialMargin : p.BookInitialMargin;
+        var minMargin = p.TradersAdapt || p.BookInitialMargin.IsNone ? p.InitialMargin : p.BookInitialMargin;
         var marginMultiple = p.MarginMode == PerpetualMargin.MarginMode.Cross ? 1 + p.FreeCollateralShare : 1;
         var value = p.OpenInterest / rows.Length;
         for (var row = 0; row < rows.Length; row++)

@@ -89,7 +89,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     }
 
     /// <summary>Defaults follow a large dYdX v4 market where dYdX defines a value.</summary>
-    public sealed record Parameters : IDataDependentParameters
+    public sealed record Parameters : IDataDependentParameters, IConstrainedParameters
     {
         /// <summary>
         /// File of real positions that replace the generated cohorts, as in <c>{file: positions.csv, market: ETH}</c>.
@@ -103,10 +103,11 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         public bool TradersAdapt { get; init; }
 
         /// <summary>
-        /// Initial margin under which the generated positions were opened. The default is the base case's
-        /// initialMargin.
+        /// Initial margin under which the generated positions were opened. It defaults to initialMargin under current,
+        /// or else in the scenario. It is not used if tradersAdapt is true.
         /// </summary>
-        [Bounds(0.0005, 1)] public Quantity<Fraction> BookInitialMargin { get; init; } = new(0.05);
+        [Bounds(0.0005, 1, AllowsNone = true), DefaultsToBaseValue("initialMargin")]
+        public Quantity<Fraction> BookInitialMargin { get; init; } = new(Quantity.None);
 
         /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
         public MarginMode MarginMode { get; init; }
@@ -209,6 +210,20 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         internal int Rows => Positions?.Positions.Count ?? 2 * (int)Cohorts;
 
         /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings()
+        {
+            if (!TradersAdapt && !BookInitialMargin.IsNone && InitialMargin < BookInitialMargin)
+            {
+                yield return ("initialMargin", "initialMargin allows more leverage than when the positions were "
+                    + "opened, but new positions are not simulated, so the change looks safer than it is in the long "
+                    + "run; set 'tradersAdapt: true' to let traders use that leverage");
+            }
+        }
+
+        /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
@@ -288,6 +303,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     /// <summary>Funding rate that longs pay shorts.</summary>
     public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => StartingPrices.Check(Accounts.OraclePrice.Span[0], p.Positions);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -228,6 +228,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <summary>Unpaid profits divided by the sum of the initial pool and the unpaid profits.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => StartingPrices.Check(OraclePrice.Span[0], p.Positions);
+
     protected override void Start(in Tick tick, int i)
     {
         Pool[i] = p.Pool;

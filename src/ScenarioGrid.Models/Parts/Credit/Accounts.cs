@@ -356,8 +356,12 @@ public sealed class Accounts(int longRows, int shortRows) : Part
         Waterfall.BadDebt[i] += loss;
     }
 
-    /// <summary>Returns a number of tokens as a share of a cohort's size.</summary>
-    public Vec ShareOf(int row, Vec tokens, int i) => Vec.Where(tokens > 0, tokens / Vec.Abs(CohortSize[row, i]));
+    /// <summary>Returns a number of tokens as a share of a cohort's size, or 0 if the cohort is closed.</summary>
+    public Vec ShareOf(int row, Vec tokens, int i)
+    {
+        var held = Vec.Abs(CohortSize[row, i]);
+        return Vec.Where((tokens > 0) & (held > 0), tokens / held);
+    }
 
     /// <summary>
     /// Closes positions of one side at a price net of funding, in descending order of their auto-deleveraging rank.

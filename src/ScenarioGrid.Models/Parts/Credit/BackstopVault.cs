@@ -40,7 +40,7 @@ public sealed record BackstopVaultParameters : PartParameters
 /// taken over if   equity of the position &lt; backstopThreshold * its maintenance margin
 /// long tokens     at most (L * V - x * P) / (P + L * d), and with + x * P for short tokens
 /// unwound         |x| * (1 - exp(-h / backstopUnwindTime)), within backstopMaxSlippage of the market price
-/// deleveraged if  V &lt; 0, at the price where V is 0
+/// deleveraged if  V &lt;= 0, at the price where V is 0
 /// </code>
 /// <para>
 /// The vault receives a position together with its equity, which the trader loses. Negative equity is bad debt, which
@@ -56,6 +56,12 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
 {
     private const int Sell = 0;
     private const int Buy = 1;
+
+    /// <summary>Size below which the rest of a position is closed at once, instead of decaying for ever.</summary>
+    private const double DustSize = 1e-15;
+
+    /// <summary>Equity that counts as exhausted, so that rounding errors do not decide about deleveraging.</summary>
+    private readonly double _minEquity = 1e-9 * p.InitialBackstop;
 
     private double _unwoundShare;
 
@@ -131,11 +137,12 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
         RealiseDeficit(accounts, accounts.NetPrice(i), closedShare, ref insuranceFund, i);
     }
 
-    /// <summary>Auto-deleverages the vault on the given paths if its equity is negative at the mark price.</summary>
+    /// <summary>Auto-deleverages the vault on the given paths if its equity is exhausted at the mark price.</summary>
     public void Deleverage(Accounts accounts, Mask isOpen, int i)
     {
         Deleveraged[i] = 0;
-        var isBankrupt = isOpen & (SettleProfit(accounts, accounts.NetPrice(i), i) > 0);
+        SettleProfit(accounts, accounts.NetPrice(i), i);
+        var isBankrupt = isOpen & (accounts.Waterfall.Fund[i] <= _minEquity);
         if (isBankrupt.Any)
         {
             DeleverageSide(accounts, isLong: true, isBankrupt, i);
@@ -164,7 +171,7 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
             / (price + p.BackstopMaxLeverage * deficit / held);
         var affordable = Vec.Select(deficit > 0, held * freeFunds / deficit, held);
         var isBelowThreshold = equity < p.BackstopThreshold * maintenanceRate * held * price;
-        var isEligible = (offered > 0) & isBelowThreshold & (vaultEquity > 0);
+        var isEligible = (offered > 0) & isBelowThreshold & (vaultEquity > _minEquity);
         var tokens = Vec.Where(isEligible, Vec.Clamp(Vec.Min(room, affordable), 0, offered));
 
         var share = accounts.ShareOf(row, tokens, i);
@@ -194,7 +201,8 @@ public sealed class BackstopVault(BackstopVaultParameters p, double maintenanceR
     /// <param name="i">Index of the vector of paths.</param>
     public Vec Unwind(bool isLong, Vec capacity, int i)
     {
-        var tokens = Vec.Clamp(capacity, 0, UnorderedSize(isLong, i) * _unwoundShare);
+        var size = UnorderedSize(isLong, i);
+        var tokens = Vec.Clamp(capacity, 0, Vec.Select(size < DustSize, size, size * _unwoundShare));
         Ordered[isLong ? Sell : Buy, i] = tokens;
         return tokens;
     }

@@ -13,7 +13,6 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// liquidated if  E &lt; maintenanceMargin * |s| * P
 /// pool pays      max(E, 0) - (C - |s| * B), and receives min(tradeFee * |s| * P, max(E, 0))
 /// </code>
-/// <para>The book's prices are scaled so that its mark price is the initial oracle price.</para>
 /// <para>Source: GMX v2, PositionUtils.isPositionLiquidatable, without price impact and funding.</para>
 /// </remarks>
 /// <param name="book">The positions, or null if there are none.</param>

@@ -18,16 +18,24 @@ internal static class StartingPrices
     /// <param name="price">The starting price in dollars per token.</param>
     /// <param name="asset">The asset whose price it should be.</param>
     /// <param name="tolerance">The largest relative difference that is accepted.</param>
-    public static IEnumerable<string> Check(string source, double price, BookAsset asset, double tolerance)
+    public static IEnumerable<string> Check(string source, double price, BookAsset asset, double tolerance) =>
+        Check(source, price, asset.Name, asset.Price, tolerance);
+
+    /// <summary>Returns an error if the oracle does not start at the mark price of a perpetual book.</summary>
+    public static IEnumerable<string> Check(double oraclePrice, PerpetualBook? book) =>
+        book is null ? [] : Check("the oracle", oraclePrice, "the token", book.MarkPrice, OracleTolerance);
+
+    private static IEnumerable<string> Check(
+        string source, double price, string name, double bookPrice, double tolerance)
     {
-        if (Math.Abs(price / asset.Price - 1) <= tolerance)
+        if (Math.Abs(price / bookPrice - 1) <= tolerance)
         {
             yield break;
         }
 
         yield return string.Create(CultureInfo.InvariantCulture,
-            $"{source} starts at {price:G9} USD, but the positions were recorded with {asset.Name} at "
-            + $"{asset.Price:G9} USD; set 'spot: {asset.Price:G9} USD' on the market of {asset.Name}, and use a "
+            $"{source} starts at {price:G9} USD, but the positions were recorded with {name} at "
+            + $"{bookPrice:G9} USD; set 'spot: {bookPrice:G9} USD' on the market of {name}, and use a "
             + $"shock to change the price");
     }
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -6,9 +7,11 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 internal static class CampaignRun
 {
     /// <summary>Runs the cell and returns a lookup from measure name to mean.</summary>
-    public static Func<string, double> Means(string text, long cell = 0)
+    public static Func<string, double> Means(string text, long cell = 0) => Means(TestCampaigns.Parse(text), cell);
+
+    /// <inheritdoc cref="Means(string, long)"/>
+    public static Func<string, double> Means(Campaign campaign, long cell = 0)
     {
-        var campaign = TestCampaigns.Parse(text);
         var plan = new ScenarioPlan(campaign);
         var result = CellRunner.Run(plan, [cell]).Single();
         Assert.Null(result.Error);
