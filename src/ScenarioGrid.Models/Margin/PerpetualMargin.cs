@@ -318,9 +318,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
             MarginCalls.CohortCash[row, i] = Vec.Where(isResponsive, Math.Max(equity, 0) * p.FreeCollateralShare);
         }
 
-        var excessLongs = _book.LongInterest - _book.ShortInterest;
-        Accounts.UnlistedSize[i] = -excessLongs / Accounts.OraclePrice[i];
-        Accounts.TakerBalance[i] = excessLongs;
+        var unlistedValue = _book.ShortInterest - _book.LongInterest;
+        Accounts.UnlistedSize[i] = unlistedValue / Accounts.OraclePrice[i];
+        Accounts.TakerBalance[i] = _book.LongInterest - _book.ShortInterest;
         InsuranceFund[i] = p.InitialInsuranceFund;
         Backstop.Start(Accounts, i);
         MarginPerNotional[i] = _book.Margin / _book.Notional;
