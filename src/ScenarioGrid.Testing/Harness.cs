@@ -137,6 +137,7 @@ public sealed class Harness
             Lane lane => [(lane, false)],
             LaneList list => Resized(list, lists),
             Part part => GetLanes(part, lists),
+            PartMap map => map.Keys.SelectMany((_, index) => GetLanes(map.At(index), lists)),
             _ => [],
         });
 

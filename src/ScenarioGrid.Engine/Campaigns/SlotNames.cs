@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Positions;
+
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The instance that a configuration or stress case puts in a slot of another instance.</summary>
@@ -65,11 +67,20 @@ internal static class SlotNames
             return depth > MaxDepth ? null : instances.FirstOrDefault(i => i.Name == name);
         }
 
-        return Find(instances, name[..dot], depth + 1) is { } owner
-            && owner.Slots.GetValueOrDefault(name[(dot + 1)..]) is [var target]
+        // The slot of a price factor has a dot in its own name, as in "aave.oracles.ETH".
+        var factorSlot = Math.Max(
+            name.LastIndexOf($".{FactorPricing.OraclesKey}.", StringComparison.Ordinal),
+            name.LastIndexOf($".{FactorPricing.RoutersKey}.", StringComparison.Ordinal));
+        return FindInSlot(instances, name, dot, depth)
+            ?? (factorSlot > 0 ? FindInSlot(instances, name, factorSlot, depth) : null);
+    }
+
+    /// <summary>Resolves a reference whose owner ends at the given dot.</summary>
+    private static InstanceSpec? FindInSlot(IReadOnlyList<InstanceSpec> instances, string name, int dot, int depth) =>
+        Find(instances, name[..dot], depth + 1) is { } owner
+        && owner.Slots.GetValueOrDefault(name[(dot + 1)..]) is [var target]
             ? Find(instances, target, depth + 1)
             : null;
-    }
 
     private static string? DescribeAmbiguity(IReadOnlyList<InstanceSpec> instances, string name, int depth)
     {

@@ -226,7 +226,8 @@ public static class CampaignFile
         foreach (var scaled in scalings)
         {
             var (source, target) = scaled.Key;
-            var parameters = target.Kind.Parameters.Index().Where(p => scaled.Contains(p.Item.Name)).ToArray();
+            var parameters = target.Kind.Parameters.Index()
+                .Where(p => scaled.Contains(p.Item.Name.Split('.')[^1])).ToArray();
             if (parameters.All(p => target.Values[p.Index] is 0 or Quantity.None
                 && !axes.Any(a => a.Owner == target.Name && a.Setting == p.Item)))
             {

@@ -39,8 +39,8 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         var names = kind.Parameters.Select(p => p.Name).ToList();
         keys.CheckKnown(map,
         [
-            .. otherKeys, .. names.Select(name => name.Split('.')[0]).Distinct(), .. kind.Slots.Select(s => s.Name),
-            .. kind.DataInputs.Select(input => input.Name),
+            .. otherKeys, .. names.Select(name => name.Split('.')[0]).Distinct(),
+            .. kind.Slots.Select(slot => slot.Name.Split('.')[0]).Distinct(), .. kind.DataInputs.Select(input => input.Name),
         ]);
         var errorsBefore = keys.Problems.Count;
         var written = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
@@ -122,7 +122,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         var slots = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var slot in kind.Slots)
         {
-            if (!map.TryGet(slot.Name, out var node))
+            if (!map.TryGetNested(slot.Name, out var node))
             {
                 if (slot.Required)
                 {

@@ -16,6 +16,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     private readonly KindReader _kinds = new(keys, values);
     private readonly SeriesBinder _series = new(keys, tables);
     private readonly DataBinder _data = new(keys.Problems, tables);
+    private readonly FactorBinder _factors = new(keys);
     private readonly List<InstanceSpec> _instances = [];
     private readonly Dictionary<string, SpecMap> _locations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
@@ -102,14 +103,16 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         _unbound[name] = "";
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
         if (_kinds.ReadKind(map, "kind", catalog.Components, components) is not { IsAttack: false } declared
-            || _data.Bind(map, declared) is not { } kind)
+            || _data.Bind(map, declared) is not { } withData || _factors.Bind(map, withData) is not { } kind)
         {
             return;
         }
 
-        var parameterValues = _kinds.ReadValues(map, kind, kind.ReadsSeries ? ["kind", SeriesKey] : ["kind"]);
+        string[] otherKeys = kind.ReadsSeries ? ["kind", SeriesKey] : ["kind", .. FactorBinder.GetKeys(kind)];
+        var parameterValues = _kinds.ReadValues(map, kind, otherKeys);
+        var slots = FactorBinder.AddAttackSlots(name, kind, _kinds.ReadSlots(map, kind));
         var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
-        _instances.Add(new InstanceSpec(name, kind, parameterValues, _kinds.ReadSlots(map, kind), null)
+        _instances.Add(new InstanceSpec(name, kind, parameterValues, slots, null)
         {
             Series = series?.Series,
             SeriesStart = series?.Start,

@@ -36,6 +36,7 @@ internal sealed class WiringChecks(
             var wiring = new Wiring(instances);
             CheckPorts(wiring, inCycles);
             CheckDuplicates(instances);
+            CheckAttackAssets(instances);
             CheckSameInstance(instances);
             CheckExclusiveReaders(instances, wiring);
             CheckSources(instances, wiring);
@@ -81,6 +82,22 @@ internal sealed class WiringChecks(
             var error = errors.First();
             var message = error.Message + DescribeAcceptedKinds(wiring, error);
             problems.Add(FindLocation(error.Instance, error.Slot, error.Target), error.Code, message);
+        }
+    }
+
+    /// <summary>Reports attackers that borrow from a lender which does not name the asset that they pledge.</summary>
+    private void CheckAttackAssets(IReadOnlyList<InstanceSpec> instances)
+    {
+        var errors =
+            from instance in instances
+            from slot in instance.Kind.Slots
+            from target in instance.Slots.GetValueOrDefault(slot.Name, [])
+            let message = FactorBinder.FindMissingAttackAsset(slot, instances.First(other => other.Name == target))
+            where message is not null
+            select (Location: FindLocation(instance.Name, slot.Name, target), Message: message);
+        foreach (var (location, message) in errors)
+        {
+            problems.Add(location, "MISSING_KEY", message);
         }
     }
 
@@ -257,7 +274,7 @@ internal sealed class WiringChecks(
     private SpecNode FindLocation(string instance, string slot, string? name)
     {
         var map = locations[instance];
-        if (!map.TryGet(slot, out var node))
+        if (!map.TryGetNested(slot, out var node))
         {
             return map;
         }

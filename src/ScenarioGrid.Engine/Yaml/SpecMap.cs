@@ -32,6 +32,11 @@ public sealed class SpecMap : SpecNode
     /// <summary>Returns the name of the file that contains the key of an entry.</summary>
     internal string GetFile(SpecEntry entry) => entry.File ?? File;
 
+    /// <summary>Finds the value of a key, or of a key in a nested map if the name is such as "oracles.ETH".</summary>
+    internal bool TryGetNested(string name, [NotNullWhen(true)] out SpecNode? value) => TryGet(name, out value)
+        || (name.Split('.', 2) is [var outer, var inner] && _byKey.GetValueOrDefault(outer)?.Value is SpecMap map
+            && map.TryGet(inner, out value));
+
     internal void Append(SpecEntry entry)
     {
         _entries.Add(entry);

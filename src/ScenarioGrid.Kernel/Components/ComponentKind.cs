@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Components;
@@ -7,7 +9,9 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>Metadata of a component, shock or attack class, with factory methods for its instances.</summary>
 public sealed class ComponentKind
 {
-    private readonly ParameterRecords _records;
+    private static readonly ConcurrentDictionary<Type, ParameterRecords> MultiAssetRecords = new();
+
+    private ParameterRecords _records;
     private IInputData?[] _data;
     private Dictionary<string, int> _addedIndices = [];
 
@@ -43,7 +47,7 @@ public sealed class ComponentKind
     public Family Family { get; }
 
     /// <summary>Class that implements the kind.</summary>
-    public Type Type { get; }
+    public Type Type { get; private set; }
 
     /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
     public Stage Stage => Type.IsDefined(typeof(DerivedOracleAttribute), inherit: false)
@@ -65,14 +69,18 @@ public sealed class ComponentKind
     public IReadOnlyList<IInputData?> Data => _data;
 
     /// <summary>Ports, sorted by name.</summary>
-    public IReadOnlyList<PortInfo> Ports { get; } = [];
+    public IReadOnlyList<PortInfo> Ports { get; private set; } = [];
 
     /// <summary>Slots, sorted by name.</summary>
-    public IReadOnlyList<SlotInfo> Slots { get; }
+    public IReadOnlyList<SlotInfo> Slots { get; private set; }
 
     /// <summary>Types of the parts that the component contains.</summary>
     public IEnumerable<Type> Parts =>
-        Ports.SelectMany(p => p.PropertyChain.SkipLast(1)).Select(p => p.PropertyType).Distinct();
+        Ports.SelectMany(p => p.PropertyChain.SkipLast(1))
+            .Select(p => PortInfo.IsPartMap(p) ? p.PropertyType.GenericTypeArguments[0] : p.PropertyType).Distinct();
+
+    /// <summary>True if the kind accepts a book with an oracle and a venue for each price factor.</summary>
+    public bool AcceptsFactorPricing => Type.IsDefined(typeof(MultiAssetAttribute));
 
     /// <summary>Groups of slots. At least one slot of each group must be set.</summary>
     public IReadOnlyList<IReadOnlyList<string>> RequiredSlotGroups { get; }
@@ -138,7 +146,31 @@ public sealed class ComponentKind
         copy.Parameters = [.. changes.Parameters];
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
+        if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset
+            && data.Any(item => item is PositionBook { Pricing: not null }))
+        {
+            copy.UseImplementation(multiAsset.Implementation);
+        }
+
         return copy;
+    }
+
+    /// <summary>
+    /// Returns the kind with <see cref="FactorPricing.Placeholder"/> as its book, or null if it cannot price several
+    /// factors.
+    /// </summary>
+    public ComponentKind? WithPlaceholderBook() => AcceptsFactorPricing
+        ? WithData([.. DataInputs.Select(input =>
+            input.Property.PropertyType == typeof(PositionBook) ? FactorPricing.Placeholder : null)])
+        : null;
+
+    /// <summary>Replaces the class with one that has the same parameters, and whose ports depend on the data.</summary>
+    private void UseImplementation(Type type)
+    {
+        Type = type;
+        _records = MultiAssetRecords.GetOrAdd(type, key => new ParameterRecords(key));
+        Ports = ReadPorts(Create([.. Parameters.Select(parameter => parameter.Default)]));
+        Slots = ReadSlots(Ports, RequiredSlotGroups);
     }
 
     internal static ComponentKind FromType(Type type, ComponentAttribute attribute) =>
@@ -182,6 +214,9 @@ public sealed class ComponentKind
         {
             case Part part:
                 return ReadPorts(part, chain);
+            case PartMap map:
+                return map.Keys.SelectMany((key, index) =>
+                    ReadPorts(map.At(index), chain).Select(keyed => keyed.WithKey(key, index)));
             case Lane lane:
                 var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Fallback);
                 port = port with { Aggregation = lane.Aggregation, Initial = lane.Initial, IsTable = lane.IsTable };

@@ -31,7 +31,12 @@ public sealed record PortInfo(
     Route? Route, double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset,
     string? InflowAsset, string? OutflowAsset)
 {
-    private readonly Lazy<Func<Component, object>> _read = new(() => CompileGetter(PropertyChain));
+    private readonly Lazy<Func<Component, int, object>> _read = new(() => CompileGetter(PropertyChain));
+
+    /// <summary>Key of the part that has the port, or null if the part is not in a <see cref="PartMap"/>.</summary>
+    public string? Key { get; private init; }
+
+    private int KeyIndex { get; init; }
 
     /// <summary>
     /// Value before the first step. For a stress input, and for a push to one, this is the neutral value.
@@ -128,13 +133,33 @@ public sealed record PortInfo(
             : null;
 
     /// <summary>Returns the lane or lane list of this port on the given component.</summary>
-    public object Read(Component component) => _read.Value(component);
+    public object Read(Component component) => _read.Value(component, KeyIndex);
+
+    /// <summary>Returns the port of one part of a <see cref="PartMap"/>.</summary>
+    internal PortInfo WithKey(string key, int index)
+    {
+        string? Qualify(string? name) => name is null ? null : $"{name}.{key}";
+        return this with
+        {
+            Name = $"{Name}.{key}",
+            DisplayName = $"{DisplayName} ({key})",
+            Key = key,
+            KeyIndex = index,
+            BalanceAsset = Qualify(BalanceAsset),
+            InflowAsset = Qualify(InflowAsset),
+            OutflowAsset = Qualify(OutflowAsset),
+        };
+    }
+
+    /// <summary>Returns true if a property holds a <see cref="PartMap"/>.</summary>
+    internal static bool IsPartMap(PropertyInfo property) => property.PropertyType.IsSubclassOf(typeof(PartMap));
 
     /// <summary>Returns the name of the port at the end of a property chain.</summary>
     internal static string GetName(IReadOnlyList<PropertyInfo> chain)
     {
         // The name of a generic class ends in a backtick and the number of its type parameters.
-        var prefixes = chain.SkipLast(1).Where(part => part.Name != part.PropertyType.Name.Split('`')[0]);
+        var prefixes = chain.SkipLast(1)
+            .Where(part => !IsPartMap(part) && part.Name != part.PropertyType.Name.Split('`')[0]);
         return ComponentKind.ToCamelCase(string.Concat(prefixes.Append(chain[^1]).Select(p => p.Name)));
     }
 
@@ -153,12 +178,19 @@ public sealed record PortInfo(
         return GetName([.. chain.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
     }
 
-    private static Func<Component, object> CompileGetter(IReadOnlyList<PropertyInfo> chain)
+    private static Func<Component, int, object> CompileGetter(IReadOnlyList<PropertyInfo> chain)
     {
         var component = Expression.Parameter(typeof(Component));
-        var lane = chain.Aggregate((Expression)component, (owner, property) =>
-            Expression.Property(Expression.Convert(owner, property.DeclaringType!), property));
-        return Expression.Lambda<Func<Component, object>>(Expression.Convert(lane, typeof(object)), component)
-            .Compile();
+        var keyIndex = Expression.Parameter(typeof(int));
+        Expression ReadProperty(Expression owner, PropertyInfo property)
+        {
+            var value = Expression.Property(Expression.Convert(owner, property.DeclaringType!), property);
+            return IsPartMap(property)
+                ? Expression.Call(value, typeof(PartMap).GetMethod(nameof(PartMap.At))!, keyIndex)
+                : value;
+        }
+
+        var lane = Expression.Convert(chain.Aggregate((Expression)component, ReadProperty), typeof(object));
+        return Expression.Lambda<Func<Component, int, object>>(lane, component, keyIndex).Compile();
     }
 }

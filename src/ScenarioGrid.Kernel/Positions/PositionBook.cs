@@ -7,6 +7,9 @@ namespace ScenarioGrid.Kernel.Positions;
 /// <param name="Accounts">The rows. In a reduced book, a row may be the sum of several accounts.</param>
 public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList<BookAccount> Accounts) : IInputData
 {
+    /// <summary>The factors that have their own oracle and venue, or null if the lender has one of each.</summary>
+    public FactorPricing? Pricing { get; init; }
+
     /// <summary>Returns the assets' prices at the time of the book, in dollars per token.</summary>
     public double[] GetPrices() => [.. Assets.Select(asset => asset.Price)];
 

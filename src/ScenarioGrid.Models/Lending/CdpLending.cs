@@ -57,11 +57,23 @@ public enum ToxicRule
 /// </para>
 /// </remarks>
 [Component("cdp-lending", Family.Lending)]
-public sealed class CdpLending(CdpLending.Parameters p) : Component
+[MultiAsset(typeof(MultiAssetCdpLending))]
+public sealed class CdpLending : Component
 {
+    private readonly Parameters _p;
+
+    public CdpLending(Parameters p)
+    {
+        _p = p.WithAssetTerms();
+        Loans = new Loans(_p.Loans, _p.Rules);
+        Depositors = new Depositors(_p.Depositors);
+    }
+
     /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
+        private const double DefaultBorrowGap = 0.025;
+
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
         /// </summary>
@@ -77,7 +89,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         /// <summary>
         /// Liquidation threshold minus the maximum loan-to-value ratio (Aave v3 WETH: 83 % minus 80.5 %).
         /// </summary>
-        [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(0.025);
+        [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(DefaultBorrowGap);
 
         /// <summary>
         /// Collateral value that a liquidator receives on top of the debt repaid, as a share of that debt (Aave v3
@@ -146,6 +158,70 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
+            if (Loans.PricedBook is { } book)
+            {
+                return AssetParameters.Check(book, Loans.AssetSettings).Concat(Loans.Check(Rules));
+            }
+
+            if (Loans.Pair?.Collateral is not { } asset)
+            {
+                return CheckTerms();
+            }
+
+            var changedBonus = LiquidationBonus == asset.Bonus ? null : "liquidationBonus";
+            var defaultGap = asset.Threshold - asset.LoanToValue ?? DefaultBorrowGap;
+            var changedGap = BorrowGap == defaultGap ? null : "borrowGap";
+            return PairTerms.Find(Loans)!.Check(LiquidationThreshold, changedBonus, changedGap)
+                .Concat(WithAssetTerms().CheckTerms());
+        }
+
+        /// <summary>Returns the parameters with the terms that are set under assets for a book with one pair.</summary>
+        internal Parameters WithAssetTerms()
+        {
+            if (PairTerms.Find(Loans) is not { } terms)
+            {
+                return this;
+            }
+
+            var threshold = terms.GetThreshold(LiquidationThreshold);
+            return this with
+            {
+                LiquidationThreshold = new(threshold),
+                LiquidationBonus = new(terms.Bonus ?? LiquidationBonus),
+                BorrowGap = new(terms.LoanToValue is { } limit ? Math.Max(threshold - limit, 0) : BorrowGap),
+                Loans = terms.LoansWithCaps,
+            };
+        }
+
+        /// <summary>Returns the grace period that remains after a tick.</summary>
+        internal Vec GetGrace(in Tick tick, Vec grace, Mask isUp) =>
+            Vec.Select(isUp, Vec.Max(grace - tick.Seconds, 0), SentinelGrace);
+
+        /// <summary>Applies the protocol's rules to a liquidatable position, whose values are at oracle prices.</summary>
+        /// <param name="value">Value of the collateral.</param>
+        /// <param name="limit">Debt above which the position is liquidatable.</param>
+        /// <param name="debt">Debt.</param>
+        /// <param name="bonusFactor">1 plus the position's liquidation bonus.</param>
+        /// <param name="grace">Remaining grace period.</param>
+        internal LiquidationTerms GetTerms(Vec value, Vec limit, Vec debt, Vec bonusFactor, Vec grace)
+        {
+            var allowsFullClose = limit <= FullCloseHealth * debt;
+            var isAllowed = allowsFullClose | (grace <= 0);
+            if (ToxicStop == ToxicRule.DynamicBonus)
+            {
+                bonusFactor = FixedSpread.DynamicBonus(value / debt, bonusFactor, BonusSlope);
+            }
+            else if (ToxicStop == ToxicRule.Stop)
+            {
+                isAllowed &= value >= bonusFactor * debt;
+            }
+
+            var closeFactor = Vec.Select(allowsFullClose, CloseFactorFull, CloseFactor);
+            return new LiquidationTerms(isAllowed, bonusFactor, closeFactor, 1 - ProtocolFee * (1 - 1 / bonusFactor));
+        }
+
+        private IEnumerable<(string Parameter, string Message)> CheckTerms()
+        {
             var threshold = LiquidationThreshold.Value;
             var thresholdWithBonus = LiquidationThreshold * (1 + LiquidationBonus);
             if (thresholdWithBonus < 1)
@@ -162,13 +238,20 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
-            Loans.GetWarnings(Rules, "liquidationThreshold");
+            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold").Concat(AssetParameters.GetWarnings(Loans));
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
             LoanChecks.ExcludeBookThreshold(changes, "bookThreshold");
+            if (Loans.PricedBook is { } priced)
+            {
+                AssetParameters.Adapt(
+                    priced, changes, ("liquidationThreshold", "liquidationThreshold"),
+                    ("liquidationBonus", "liquidationBonus"));
+            }
+
             if (Loans.Pair is not { } book)
             {
                 return;
@@ -176,6 +259,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
 
             var collateral = book.Collateral;
             book.SetDefaults(changes, Rules);
+            AssetParameters.Adapt(book, changes);
             changes.SetDefault("liquidationThreshold", collateral.Threshold);
             changes.SetDefault("liquidationBonus", collateral.Bonus);
             if (collateral.LoanToValue is { } loanToValue)
@@ -185,9 +269,9 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         }
     }
 
-    public Loans Loans { get; } = new(p.Loans, p.Rules);
+    public Loans Loans { get; }
 
-    public Depositors Depositors { get; } = new(p.Depositors);
+    public Depositors Depositors { get; }
 
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
@@ -207,8 +291,7 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         Depositors.ProcessFlows(tick, Loans, inventoryLoss: 0, i);
-        var isUp = Loans.Liquidators.Keepers.IsOpen(i);
-        Grace[i] = Vec.Select(isUp, Vec.Max(Grace[i] - tick.Seconds, 0), p.SentinelGrace);
+        Grace[i] = _p.GetGrace(tick, Grace[i], Loans.IsUp(i));
         if (Loans.Begin(tick, i))
         {
             var context = Loans.BeginLiquidations(tick, i);
@@ -234,25 +317,16 @@ public sealed class CdpLending(CdpLending.Parameters p) : Component
         ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) reserves, int i)
     {
         var value = position.Collateral * context.Price;
-        var allowsFullClose = value * p.LiquidationThreshold <= p.FullCloseHealth * position.Debt;
-        var mayLiquidate = position.IsLiquidatable & context.CanAct & (allowsFullClose | (Grace[i] <= 0));
-        Vec bonusFactor = 1 + p.LiquidationBonus;
-        if (p.ToxicStop == ToxicRule.DynamicBonus)
-        {
-            bonusFactor = FixedSpread.DynamicBonus(value / position.Debt, 1 + p.LiquidationBonus, p.BonusSlope);
-        }
-        else if (p.ToxicStop == ToxicRule.Stop)
-        {
-            mayLiquidate &= value >= bonusFactor * position.Debt;
-        }
-
-        var closeFactor = Vec.Select(allowsFullClose, p.CloseFactorFull, p.CloseFactor);
+        var terms = _p.GetTerms(value, value * _p.LiquidationThreshold, position.Debt, 1 + _p.LiquidationBonus, Grace[i]);
+        var mayLiquidate = position.IsLiquidatable & context.CanAct & terms.IsAllowed;
+        var bonusFactor = terms.BonusFactor;
+        var closeFactor = terms.CloseFactor;
         var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
             position.Collateral, context.Price, position.Debt, closeFactor, bonusFactor);
 
         // Keepers liquidate only what is profitable and fits their capital and the block space.
-        var keeperShare = 1 - p.ProtocolFee * (1 - 1 / bonusFactor);
-        var costPerDollar = 1 + p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee
+        var keeperShare = terms.KeeperShare;
+        var costPerDollar = 1 + _p.Loans.Liquidators.KeeperMargin + _p.Loans.Liquidators.FlashFee
             + context.GasCost * position.Debt / (position.Size * maxRepayment);
         var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
         var sellable = FixedSpread.SellableAtProfit(

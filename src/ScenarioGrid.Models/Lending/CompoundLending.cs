@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Credit;
 
@@ -41,8 +42,18 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// </remarks>
 [Component("compound-lending", Family.Lending)]
-public sealed class CompoundLending(CompoundLending.Parameters p) : Component
+[MultiAsset(typeof(MultiAssetCompoundLending))]
+public sealed class CompoundLending : Component
 {
+    private readonly Parameters _p;
+
+    public CompoundLending(Parameters p)
+    {
+        _p = p.WithAssetTerms();
+        Loans = new Loans(_p.Loans, _p.Rules);
+        Depositors = new Depositors(_p.Depositors);
+    }
+
     /// <summary>Defaults are Compound v3 USDC on mainnet with WETH.</summary>
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
@@ -109,6 +120,61 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
         {
+            if (Loans.PricedBook is { } book)
+            {
+                var errors = CheckSingleDebt(book).Concat(AssetParameters.Check(book, Loans.AssetSettings));
+                return errors.Concat(Loans.Check(Rules));
+            }
+
+            if (Loans.Pair?.Collateral is not { } asset)
+            {
+                return CheckTerms();
+            }
+
+            var changedBonus = LiquidationFactor == 1 / (1 + asset.Bonus) ? null : "liquidationFactor";
+            var changedLimit = BorrowFactor == GetDefaultBorrowFactor(asset) ? null : "borrowFactor";
+            return PairTerms.Find(Loans)!.Check(LiquidationThreshold, changedBonus, changedLimit)
+                .Concat(WithAssetTerms().CheckTerms());
+        }
+
+        /// <summary>Returns the parameters with the terms that are set under assets for a book with one pair.</summary>
+        internal Parameters WithAssetTerms()
+        {
+            if (PairTerms.Find(Loans) is not { } terms)
+            {
+                return this;
+            }
+
+            var threshold = terms.GetThreshold(LiquidationThreshold);
+            var limit = terms.LoanToValue ?? BorrowFactor;
+            return this with
+            {
+                LiquidationThreshold = new(threshold),
+                LiquidationFactor = new(1 / (1 + terms.Bonus) ?? LiquidationFactor),
+                BorrowFactor = new(threshold == LiquidationThreshold ? limit : Math.Min(limit, threshold)),
+                Loans = terms.LoansWithCaps,
+            };
+        }
+
+        private static double GetDefaultBorrowFactor(BookAsset asset)
+        {
+            var usual = new Parameters();
+            return asset.LoanToValue ?? asset.Threshold * (usual.BorrowFactor / usual.LiquidationThreshold);
+        }
+
+        private static IEnumerable<(string Parameter, string Message)> CheckSingleDebt(PositionBook book)
+        {
+            var debts = book.Accounts.SelectMany(account => account.Holdings).Where(holding => holding.Borrowed > 0)
+                .Select(holding => book.Assets[holding.Asset].Name).Distinct().ToList();
+            if (debts.Count > 1)
+            {
+                yield return ("positions", $"a Compound v3 market lends one asset, but accounts owe {debts.Count}, such "
+                    + $"as {debts[0]} and {debts[1]}; use one instance for each, or cdp-lending for Compound v2");
+            }
+        }
+
+        private IEnumerable<(string Parameter, string Message)> CheckTerms()
+        {
             var problems = Loans.Check(Rules);
             if (BorrowFactor <= LiquidationThreshold)
             {
@@ -122,13 +188,20 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
-            Loans.GetWarnings(Rules, "liquidationThreshold");
+            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold").Concat(AssetParameters.GetWarnings(Loans));
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
         {
             ArgumentNullException.ThrowIfNull(changes);
             LoanChecks.ExcludeBookThreshold(changes, "bookThreshold");
+            if (Loans.PricedBook is { } priced)
+            {
+                AssetParameters.Adapt(
+                    priced, changes, ("liquidationThreshold", "liquidationThreshold"), ("borrowFactor", "ltv"),
+                    ("liquidationFactor", "liquidationBonus"));
+            }
+
             if (Loans.Pair is not { } book)
             {
                 return;
@@ -136,18 +209,18 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
 
             var collateral = book.Collateral;
             book.SetDefaults(changes, Rules);
-            var usualLimit = collateral.Threshold * (BorrowFactor / LiquidationThreshold);
+            AssetParameters.Adapt(book, changes);
             changes.SetDefault("liquidationThreshold", collateral.Threshold);
-            changes.SetDefault("borrowFactor", collateral.LoanToValue ?? usualLimit);
+            changes.SetDefault("borrowFactor", GetDefaultBorrowFactor(collateral));
 
             // The owner then gives up collateral worth 1 + bonus for each unit of debt.
             changes.SetDefault("liquidationFactor", 1 / (1 + collateral.Bonus));
         }
     }
 
-    public Loans Loans { get; } = new(p.Loans, p.Rules);
+    public Loans Loans { get; }
 
-    public Depositors Depositors { get; } = new(p.Depositors);
+    public Depositors Depositors { get; }
 
     /// <summary>Collateral seized and not sold yet.</summary>
     [Balance("base")] [Bounds(0)] public Lane<Token> Inventory { get; } = Lane.Output<Token>(0, Aggregation.Max);
@@ -202,7 +275,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
             var oracleValue = position.Collateral * context.Price;
 
             // The keeper's margin on buying one position from the store front must pay for the gas.
-            var marginPerToken = context.MarketPrice - AskPrice(context.Price, p.LiquidationFactor, p.StoreFront);
+            var marginPerToken = context.MarketPrice - AskPrice(context.Price, _p.LiquidationFactor, _p.StoreFront);
             var resaleProfit = position.Collateral / position.Debt * position.Size * marginPerToken;
             var allowed = position.IsLiquidatable & context.CanAct & (resaleProfit >= context.GasCost);
             var share = Vec.Where(allowed, context.ShareWithinBlockCapacity(position));
@@ -210,7 +283,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
             var badDebt = Vec.Max(closedDebt - seized * context.MarketPrice, 0);
             context.Absorbed += closedDebt - badDebt;
             context.BadDebt += badDebt;
-            credits += Vec.Max(share * oracleValue * p.LiquidationFactor - closedDebt, 0);
+            credits += Vec.Max(share * oracleValue * _p.LiquidationFactor - closedDebt, 0);
         }
 
         Inventory[i] += context.Seized;
@@ -228,7 +301,7 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var pool = Loans.LoanPool;
         var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i] - InventoryCost[i];
         var canSell = (Inventory[i] > 0) & Loans.IsOpen(i) & keepers.Sales.IsUp[i]
-            & (reserves * Loans.DebtUnitPrice(i) < p.TargetReserves);
+            & (reserves * Loans.DebtUnitPrice(i) < _p.TargetReserves);
         if (canSell.None)
         {
             return;
@@ -238,11 +311,11 @@ public sealed class CompoundLending(CompoundLending.Parameters p) : Component
         var (baseReserve, quoteReserve) = keepers.GetExpectedReserves(i);
         var feeFactor = 1 - keepers.Sales.Fee[i];
         var alreadySold = keepers.Sales.Order[i];
-        var ask = AskPrice(Loans.Price(i), p.LiquidationFactor, p.StoreFront);
-        var costPerToken = ask * (1 + p.Loans.Liquidators.FlashFee);
-        var breakEven = ask * (1 + p.Loans.Liquidators.FlashFee + p.Loans.Liquidators.KeeperMargin);
+        var ask = AskPrice(Loans.Price(i), _p.LiquidationFactor, _p.StoreFront);
+        var costPerToken = ask * (1 + _p.Loans.Liquidators.FlashFee);
+        var breakEven = ask * (1 + _p.Loans.Liquidators.FlashFee + _p.Loans.Liquidators.KeeperMargin);
         var sellable = FixedSpread.SellableAtProfit(breakEven, 1, baseReserve, quoteReserve, feeFactor) - alreadySold;
-        var capital = Vec.Max(p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0);
+        var capital = Vec.Max(_p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0);
         var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital / ask), Inventory[i]), 0);
         var proceeds = ConstantProduct.AmountOut(alreadySold + tokens, baseReserve, quoteReserve, feeFactor)
             - ConstantProduct.AmountOut(alreadySold, baseReserve, quoteReserve, feeFactor);

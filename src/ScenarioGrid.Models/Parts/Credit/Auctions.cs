@@ -430,8 +430,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     private Vec ComputeMeanBidders(in Tick tick, Liquidators liquidators, double window, int i)
     {
         var blocks = Vec.Max(liquidators.Keepers.Blocks[i], 0) * Math.Max(window / tick.Seconds, 1);
-        return p.Bidders * liquidators.SufficientBidShare(i) * liquidators.InclusionProbability(blocks, i)
-            * liquidators.Keepers.ReactionProbability(window, i) * liquidators.GatewayPassShare(i);
+        var bidding = liquidators.KeeperBidding;
+        return p.Bidders * bidding.SufficientBidShare(i) * bidding.InclusionProbability(blocks, i)
+            * bidding.Keepers.ReactionProbability(window, i) * bidding.GatewayPassShare(i);
     }
 
     /// <summary>Draws the number of bidders for the lots of a batch, and sells the lots that have a bidder.</summary>

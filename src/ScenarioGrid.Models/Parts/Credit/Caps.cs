@@ -58,6 +58,11 @@ public sealed class Caps(Caps.Parameters p) : Part
         ? cash
         : Vec.Min(cash, Vec.Max(p.BorrowCap * BorrowCapMultiple[i] - debt, 0));
 
+    /// <summary>Returns the tokens that can be pledged in addition, given their market price at the start.</summary>
+    public Vec GetSupplyRoom(Vec pledgedTokens, Vec startPrice, int i) => p.SupplyCap.IsNone
+        ? Unlimited
+        : Vec.Clamp(p.SupplyCap * SupplyCapMultiple[i] / startPrice - pledgedTokens, 0, Unlimited);
+
     /// <summary>Publishes the remaining capacity under both caps.</summary>
     /// <param name="pledgedTokens">All collateral, in tokens.</param>
     /// <param name="startPrice">Market price of the collateral at the start, in dollars.</param>
@@ -65,9 +70,7 @@ public sealed class Caps(Caps.Parameters p) : Part
     /// <param name="i">Index of the vector of paths.</param>
     public void Publish(Vec pledgedTokens, Vec startPrice, Vec lendable, int i)
     {
-        SupplyRoom[i] = p.SupplyCap.IsNone
-            ? Unlimited
-            : Vec.Clamp(p.SupplyCap * SupplyCapMultiple[i] / startPrice - pledgedTokens, 0, Unlimited);
+        SupplyRoom[i] = GetSupplyRoom(pledgedTokens, startPrice, i);
         Lendable[i] = lendable;
     }
 }

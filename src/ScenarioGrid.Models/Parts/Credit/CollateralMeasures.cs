@@ -41,10 +41,14 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     /// Publishes <see cref="OraclePremiumRatio"/>. <paramref name="purchasePrice"/> is the lowest price at which the
     /// token can be bought.
     /// </summary>
-    public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
+    public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i) =>
+        OraclePremiumRatio[i] = GetPremiumRatio(oraclePrice, purchasePrice, loanToValue);
+
+    /// <summary>Returns the value of <see cref="OraclePremiumRatio"/> for one token.</summary>
+    public static Vec GetPremiumRatio(Vec oraclePrice, Vec purchasePrice, Vec loanToValue)
     {
         var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);
         var haircut = Vec.Max(1 - loanToValue, MinHaircut);
-        OraclePremiumRatio[i] = Vec.Where(loanToValue > 0, premium * loanToValue / haircut);
+        return Vec.Where(loanToValue > 0, premium * loanToValue / haircut);
     }
 }

@@ -67,14 +67,14 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     /// <summary>Net share of the initial deposits that has been withdrawn.</summary>
     [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
-    public void Start(Loans loans, int i) =>
+    public void Start(LoanMarket loans, int i) =>
         loans.LoanPool.SupplyRate[i] = _isEnabled ? loans.LoanPool.InitialSupplyRate : 0;
 
     /// <summary>Processes the deposits and withdrawals of one tick.</summary>
     /// <remarks>
     /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds.
     /// </remarks>
-    public void ProcessFlows(in Tick tick, Loans loans, Vec inventoryLoss, int i)
+    public void ProcessFlows(in Tick tick, LoanMarket loans, Vec inventoryLoss, int i)
     {
         if (!_isEnabled)
         {
@@ -85,7 +85,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var deposits = pool.Deposits[i];
         Vec lockInStart = p.LockInUtilisation;
         var initialRate = pool.InitialSupplyRate;
-        var unrealisedLoss = loans.Shortfall(loans.MarketPrice(i) / loans.DebtUnitPrice(i), i) + inventoryLoss;
+        var unrealisedLoss = loans.ShortfallAtMarket(i) + inventoryLoss;
         var insuredDollars = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
         var insured = insuredDollars / loans.DebtUnitPrice(i);
         var uninsuredLoss = Vec.Max(pool.Uncovered[i] - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
@@ -96,7 +96,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * -LaneMath.Expm1(speed * -tick.Years);
         var relativeYield = Vec.Select(
             initialRate > 0, Vec.Max(pool.SupplyRate[i] - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
-        var isUp = loans.Liquidators.Keepers.IsOpen(i);
+        var isUp = loans.IsUp(i);
         Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
         var requested = pool.QueuedWithdrawals[i] + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - pool.Uncovered[i]), 0);

@@ -6,6 +6,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="Exhausts">Paths on which all the collateral is seized.</param>
 internal readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask Exhausts);
 
+/// <summary>The terms on which a liquidatable position can be liquidated.</summary>
+/// <param name="IsAllowed">Paths on which the protocol allows the liquidation.</param>
+/// <param name="BonusFactor">Collateral value seized per unit of debt repaid.</param>
+/// <param name="CloseFactor">Largest share of the debt that may be repaid.</param>
+/// <param name="KeeperShare">Share of the seized collateral that the keeper receives.</param>
+internal readonly record struct LiquidationTerms(Mask IsAllowed, Vec BonusFactor, Vec CloseFactor, Vec KeeperShare);
+
 /// <summary>Closed-form expressions for over-collateralised debt and for liquidations that pay a fixed bonus.</summary>
 /// <remarks>
 /// <para>
@@ -33,7 +40,7 @@ internal static class FixedSpread
     /// <paramref name="slope"/> times the equity per unit of debt, and the factor is at most
     /// <paramref name="bonusFactor"/>.
     /// </summary>
-    public static Vec DynamicBonus(Vec ratio, double bonusFactor, double slope) =>
+    public static Vec DynamicBonus(Vec ratio, Vec bonusFactor, double slope) =>
         Vec.Clamp(1 + slope * (ratio - 1), 1, bonusFactor);
 
     /// <summary>

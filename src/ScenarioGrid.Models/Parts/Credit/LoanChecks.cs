@@ -66,8 +66,9 @@ internal static class LoanChecks
     /// </summary>
     public static void SetDefaults(this PairBook book, ParameterChanges changes, LoanRules rules)
     {
-        changes.SetDefault("initialInsuranceFund", 0);
-        changes.SetDefault("mintCapacity", 0);
+        // Smaller deposits show that the file lists only some of the depositors.
+        var isComplete = !rules.MintsBorrowedToken && book.Deposits >= book.TotalDebt;
+        SetPoolDefaults(changes, isComplete ? book.TotalDebt / book.Deposits : null);
         if (book.Collateral.SupplyCap is { } supplyCap)
         {
             changes.SetDefault("supplyCap", supplyCap * book.Collateral.Price);
@@ -77,12 +78,17 @@ internal static class LoanChecks
         {
             changes.SetDefault("borrowCap", borrowCap * book.Debt.Price);
         }
+    }
 
-        // Smaller deposits show that the file lists only some of the depositors.
-        if (!rules.MintsBorrowedToken && book.Deposits >= book.TotalDebt)
+    /// <summary>Removes the default funds that cover losses, and sets the utilisation if the book shows it.</summary>
+    public static void SetPoolDefaults(ParameterChanges changes, double? utilisation)
+    {
+        changes.SetDefault("initialInsuranceFund", 0);
+        changes.SetDefault("mintCapacity", 0);
+        if (utilisation is { } known)
         {
             var lowest = changes.Parameters.First(parameter => parameter.Name == "initialUtilisation").Low;
-            changes.SetDefault("initialUtilisation", Math.Max(book.TotalDebt / book.Deposits, lowest));
+            changes.SetDefault("initialUtilisation", Math.Max(known, lowest));
         }
     }
 
@@ -92,10 +98,19 @@ internal static class LoanChecks
 
     private static IEnumerable<(string Parameter, string Message)> CheckBook(PositionBook positions, LoanRules rules)
     {
+        if (positions.Pricing is not null)
+        {
+            yield break;
+        }
+
         if (PairBook.Find(positions) is not { } book)
         {
+            var alternative = rules.MintsBorrowedToken
+                ? ""
+                : ". For several assets, replace oracle and router with 'oracles: {FACTOR: NAME, ...}' and "
+                    + "'routers: {FACTOR: NAME, ...}'";
             yield return ("positions", "this lender needs a book with one collateral and one debt asset, but "
-                + PairBook.FindObstacle(positions));
+                + PairBook.FindObstacle(positions) + alternative);
         }
         else if (rules.MintsBorrowedToken && Math.Abs(book.Debt.Price - 1) > StartingPrices.OracleTolerance)
         {

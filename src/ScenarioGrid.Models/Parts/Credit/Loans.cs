@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// price.
 /// </para>
 /// </remarks>
-public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
+public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>
     public const int FirstProtocolDraw = 1000;
@@ -28,6 +28,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     // Values of Position.Number.
     private const int AttackerNumber = 1;
     private const int FirstCohortNumber = 2;
+
+    private readonly Parameters _p = p;
+    private readonly LoanRules _rules = rules;
 
     public sealed record Parameters : PartParameters
     {
@@ -51,6 +54,12 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
         public PriceCheckParameters PriceCheck { get; init; } = new();
 
+        /// <summary>The values of the parameters of the book's assets.</summary>
+        public AddedParameters AssetSettings { get; init; } = AddedParameters.None;
+
+        /// <summary>The book of positions if each of its factors has an oracle and a venue, and otherwise null.</summary>
+        internal PositionBook? PricedBook => Borrowers.Positions is { Pricing: not null } book ? book : null;
+
         /// <summary>The book of positions, or null if there is none or it has several pairs.</summary>
         internal PairBook? Pair => PairBook.Find(Borrowers.Positions);
     }
@@ -59,29 +68,15 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     public Liquidators Liquidators { get; } = new(p.Liquidators);
 
-    public LoanPool LoanPool { get; } = new(p.LoanPool, rules, p.Borrowers.Debt);
-
-    public Caps Caps { get; } = new(p.Caps);
-
     public Valuation Valuation { get; } = new();
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
-
-    public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
 
     /// <summary>Price at which the protocol values collateral.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
 
     /// <summary>Price that the oracle will publish next, or 0 if it does not announce its prices.</summary>
     public Lane<UsdPerToken> NextOraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.nextPrice?", fallback: 0);
-
-    /// <summary>Collateral pledged by attackers in this tick.</summary>
-    public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
-
-    /// <summary>
-    /// Loan requested by attackers. It is granted up to the loan-to-value limit and the available cash.
-    /// </summary>
-    public Lane<Usd> AttackDebt { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Amount that borrowers' bots spend on collateral in this tick.</summary>
     public Lane<Usd> Buy { get; } = Lane.Push<Usd>("router.buy");
@@ -105,81 +100,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     [Outflow("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
 
     /// <summary>
-    /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
-    /// at the end of the run.
-    /// </summary>
-    [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
-
-    /// <summary>
-    /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
-    /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
-    /// </summary>
-    [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
-
-    /// <summary>Bad debt as a share of the initial debt.</summary>
-    [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
-
-    /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
-    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
-    /// <summary>
-    /// Debt of the accounts that are liquidatable before any price moves, for example because the threshold is lower
-    /// than the one under which they borrowed.
-    /// </summary>
-    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
-
-    /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
-    [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
-
-    /// <summary>
-    /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
-    /// </summary>
-    [Loss(CountsAsLoss = false)] [Bounds(0)]
-    public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
-    /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
-    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
-
-    /// <summary>Number of consecutive ticks with liquidations.</summary>
-    [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Aggregation.Max);
-
-    /// <summary>
-    /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
-    /// Written-off debt is not subtracted, so if collateral is sold below the market price, the write-off appears in
-    /// both this measure and badDebt. Their sum is only an upper bound on the total loss.
-    /// </summary>
-    /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
-    /// the end counts as sold at the market price.</remarks>
-    [DisplayName("collateral lost to liquidators")]
-    public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
-    /// <summary>Total debt, including interest.</summary>
-    [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
-
-    /// <summary>
-    /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
-    /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
-
-    /// <summary>
-    /// Loan-to-value ratio currently offered. It is 0 while the oracle price is rejected, the chain is down or lending
-    /// is paused.
-    /// </summary>
-    [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
-
-    /// <summary>Loan granted to attackers this tick.</summary>
-    [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
-    /// <summary>
-    /// Total loans requested by attackers in this tick. The granted amount is shared in proportion to the requests.
-    /// </summary>
-    [Bounds(0)] public Lane<Usd> AttackRequested { get; } = Lane.Output<Usd>();
-
-    /// <summary>
     /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
     /// </summary>
-    public Vec DebtUnitPrice(int i) => rules.MintsBorrowedToken ? 1 : Liquidators.DebtCost(i);
+    public override Vec DebtUnitPrice(int i) => _rules.MintsBorrowedToken ? 1 : Liquidators.DebtCost(i);
 
     /// <summary>Returns the oracle price of the collateral in units of debt.</summary>
     public Vec Price(int i) => OraclePrice[i] / DebtUnitPrice(i);
@@ -201,7 +124,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     public void Start(in Tick tick, int i)
     {
-        if (!rules.MintsBorrowedToken)
+        if (!_rules.MintsBorrowedToken)
         {
             Liquidators.InitialDebtPrice[i] = Liquidators.DebtPrice[i];
         }
@@ -210,10 +133,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         LiquidatableAtStart[i] = Borrowers.GetLiquidatableDebt(Price(i), recoveryRatio: 0, i);
         LoanPool.Start(i);
         InitialPrice[i] = MarketPrice(i);
-        Liquidators.GasMean[i] = Liquidators.Keepers.GasCost.GasPrice[i];
-        Debt[i] = p.Borrowers.Debt;
+        Liquidators.KeeperBidding.Start(i);
+        Debt[i] = _p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
-        BorrowLimit[i] = rules.LoanToValue / (1 + LoanFee[i]);
+        BorrowLimit[i] = _rules.LoanToValue / (1 + LoanFee[i]);
         CapitalEfficiency[i] = BorrowLimit[i];
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
@@ -221,8 +144,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Returns the initial inputs that contradict the book of positions or the borrowers' behaviour.</summary>
     public IEnumerable<string> CheckStart()
     {
-        var errors = p.Pair is { } book ? CheckStartingPrices(book) : [];
-        return p.Borrowers.AnticipatesOracle && NextOraclePrice.Span[0] <= 0
+        var errors = _p.Pair is { } book ? CheckStartingPrices(book) : [];
+        return _p.Borrowers.AnticipatesOracle && NextOraclePrice.Span[0] <= 0
             ? errors.Append("anticipatesOracle is true, but the oracle does not announce its next price; use a "
                 + "push-feed with osmDelay, or remove anticipatesOracle")
             : errors;
@@ -239,7 +162,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var debtPrice = Liquidators.DebtPrice.Span[0];
         var isDollarDebt = debtPrice == 1 && book.Debt.Factor == BookAsset.DollarFactor;
         var source = $"the slot 'borrowed', which must name the market of {book.Debt.Name},";
-        var debt = rules.MintsBorrowedToken || isDollarDebt
+        var debt = _rules.MintsBorrowedToken || isDollarDebt
             ? []
             : StartingPrices.Check(source, debtPrice, book.Debt, Tolerance);
         return oracle.Concat(market).Concat(debt);
@@ -247,7 +170,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>Returns the price, in units of debt, at which borrowers judge their health.</summary>
     private Vec MonitoredPrice(int i) =>
-        p.Borrowers.AnticipatesOracle ? Vec.Min(OraclePrice[i], NextOraclePrice[i]) / DebtUnitPrice(i) : Price(i);
+        _p.Borrowers.AnticipatesOracle ? Vec.Min(OraclePrice[i], NextOraclePrice[i]) / DebtUnitPrice(i) : Price(i);
 
     /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
     /// <returns>True if, on any path, a borrower has reason to act or a loan may be liquidatable.</returns>
@@ -257,22 +180,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         Liquidators.Settle(i);
         BaseIn[i] = 0;
         BaseOut[i] = 0;
-        AttackBorrowed[i] = 0;
-        AttackRequested[i] = AttackDebt[i];
         Buy[i] = 0;
-        Liquidated[i] = 0;
-        BonusPaid[i] = 0;
-        LateLiquidations[i] = 0;
-        FalseLiquidations[i] = 0;
+        ResetMeasures(i);
         Borrowers.Defended[i] = 0;
 
         // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
-        var isUp = Liquidators.Keepers.IsOpen(i);
         var borrowed = Borrowers.BorrowersDebt[i];
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
-        var excessRate = LoanPool.BorrowRate[i] - p.ExternalRate;
-        var change = Vec.Max(-p.RateElasticity * tick.Years * excessRate * borrowed, -borrowed);
-        change = Vec.Where(isUp & (!(change > 0) | PriceCheck.IsAccepted(i)), Vec.Min(change, Lendable(i)));
+        var change = Vec.Where(IsUp(i), GetRateResponse(tick, borrowed, Lendable(i), PriceCheck.IsAccepted(i), i));
         var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
         Borrowers.DebtIndex[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
         Borrowers.BorrowersDebt[i] = newDebt;
@@ -287,7 +202,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
         var scaledPrice = MonitoredPrice(i) / Borrowers.DebtIndex[i];
         var isTriggered = (scaledPrice < Borrowers.Trigger[i]) | (scaledPrice > Borrowers.ReleverageTrigger[i]);
-        var isAttackerLiquidatable = AttackerCollateral[i] * price * rules.Threshold < AttackerDebt[i];
+        var isAttackerLiquidatable = AttackerCollateral[i] * price * _rules.Threshold < AttackerDebt[i];
         return (isTriggered | isAttackerLiquidatable).Any;
     }
 
@@ -300,13 +215,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         BaseIn[i] = Vec.Max(AttackCollateral[i], 0);
         AttackerCollateral[i] += BaseIn[i];
         var debtPerUnitLent = 1 + LoanFee[i];
-        var maxLoan = (AttackerCollateral[i] * price * rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
+        var maxLoan = (AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
         var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, Lendable(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;
-        AttackBorrowed[i] = lent * DebtUnitPrice(i);
-        LoanPool.Cash[i] -= lent;
-        LoanPool.UsdOut[i] += lent;
+        PayAttackers(lent, DebtUnitPrice(i), i);
     }
 
     /// <summary>Lets borrowers defend their positions before liquidations start.</summary>
@@ -319,7 +232,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
             SupplyCapacity = Caps.SupplyRoom[i] * price, MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
         };
-        if (p.Borrowers.Policy == BorrowerPolicy.Sell)
+        if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
         {
             var reserves = Liquidators.GetExpectedReserves(i);
             actions.BaseReserve = reserves.Base;
@@ -344,7 +257,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     public LiquidationContext BeginLiquidations(in Tick tick, int i)
     {
-        if (p.Borrowers.Policy != BorrowerPolicy.Passive)
+        if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
         {
             Defend(tick, i);
         }
@@ -357,7 +270,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             Price = Price(i),
             MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             GasCost = Liquidators.GasCost(i),
-            RemainingBlockCapacity = Liquidators.Keepers.Blocks[i] * p.Liquidators.LiquidationsPerBlock,
+            RemainingBlockCapacity = Liquidators.Keepers.Blocks[i] * _p.Liquidators.LiquidationsPerBlock,
         };
     }
 
@@ -382,7 +295,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             ref var debt = ref Borrowers.CohortDebt[position.Number - FirstCohortNumber, i];
             var owed = debt * Borrowers.DebtIndex[i];
             var isFalseLiquidation =
-                position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, rules.Threshold);
+                position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, _rules.Threshold);
             FalseLiquidations[i] += Vec.Where(isFalseLiquidation, owed - position.Debt) * DebtUnitPrice(i);
             var isUnchanged = Vec.Equal(position.Collateral, collateral);
             debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
@@ -402,7 +315,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
             position.Size = balances.Size;
             position.ClosedShare = 0;
             var value = position.Collateral * context.Price;
-            var isUnhealthy = (value * rules.Threshold < position.Debt)
+            var isUnhealthy = (value * _rules.Threshold < position.Debt)
                 | (value < position.Debt * context.RecoveryRatio);
             position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
         }
@@ -421,20 +334,20 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>Returns the debt of one of the attacker's positions. Among real accounts, the loan is one.</summary>
     private Vec AttackerPositionSize(int i) =>
-        Borrowers.HasBook ? Vec.Select(AttackerDebt[i] > 0, AttackerDebt[i], 1) : p.Borrowers.PositionSize;
+        Borrowers.HasBook ? Vec.Select(AttackerDebt[i] > 0, AttackerDebt[i], 1) : _p.Borrowers.PositionSize;
 
     /// <summary>Records the results of this tick's liquidations: cash, collateral, losses and the sell order.</summary>
     public void EndLiquidations(in LiquidationContext context, int i)
     {
         Borrowers.Sort(context.ChangedRows, i);
         Borrowers.UpdateTriggerPrices(i);
-        var keeperCost = context.Repaid * (1 + p.Liquidators.FlashFee) + context.Gas;
+        var keeperCost = context.Repaid * (1 + _p.Liquidators.FlashFee) + context.Gas;
         RecordKeeperPurchase(context.Sold, context.Sold, context.Repaid, keeperCost, i);
-        Liquidators.Keepers.GasUsed[i] = context.Positions * p.Liquidators.Keepers.LiquidationGas;
+        Liquidators.Keepers.GasUsed[i] = context.Positions * _p.Liquidators.Keepers.LiquidationGas;
         var debtRepaid = context.Repaid + context.Absorbed;
         var debtUnitPrice = DebtUnitPrice(i);
         Liquidated[i] = context.ClosedDebt * debtUnitPrice;
-        LiquidatedShare[i] += context.ClosedDebt / p.Borrowers.Debt;
+        LiquidatedShare[i] += context.ClosedDebt / _p.Borrowers.Debt;
         BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
         LateLiquidations[i] = context.UnliquidatedDebt * debtUnitPrice;
         RealiseLoss(context.BadDebt, i);
@@ -458,12 +371,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public Vec Shortfall(Vec price, int i) =>
         Borrowers.AddShortfall(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
 
-    /// <summary>Realises a loss.</summary>
-    public void RealiseLoss(Vec loss, int i)
-    {
-        LoanPool.BadDebtRealised[i] += loss * DebtUnitPrice(i);
-        LoanPool.AllocateLoss(loss, DebtUnitPrice(i), MarketPrice(i) / InitialPrice[i], i);
-    }
+    public override Vec ShortfallAtMarket(int i) => Shortfall(MarketPrice(i) / DebtUnitPrice(i), i);
+
+    public override Mask IsUp(int i) => Liquidators.Keepers.IsOpen(i);
+
+    protected override Vec CollateralPriceRatio(int i) => MarketPrice(i) / InitialPrice[i];
 
     /// <summary>Ends a tick and publishes the market's measures.</summary>
     /// <remarks>
@@ -473,22 +385,16 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {
         Liquidators.EndTick(tick, i);
-        CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
-        BorrowLimit[i] = Vec.Where(IsOpen(i), rules.LoanToValue / (1 + LoanFee[i]));
+        BorrowLimit[i] = Vec.Where(IsOpen(i), _rules.LoanToValue / (1 + LoanFee[i]));
         CapitalEfficiency[i] = BorrowLimit[i];
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
-
-        // A borrower who gains from an oracle that is too high does not compensate those who lose at other times.
-        BonusPaid[i] = Vec.Max(BonusPaid[i], 0);
-        LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
-        ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / p.Borrowers.Debt);
-        LoanPool.PublishUtilisation(debt, i);
+        PublishLosses(debt, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
         if (tick.IsLast)
         {
@@ -505,11 +411,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : Part
         var value = SaleValue(i);
         var salePrice = value / debtUnitPrice;
         AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
-        var unrealisedLoss = Shortfall(salePrice, i) + inventoryLoss;
-        UnrealisedBadDebt[i] = unrealisedLoss * debtUnitPrice;
-        LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
-        ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / p.Borrowers.Debt;
-        LoanPool.AllocateLoss(unrealisedLoss, debtUnitPrice, MarketPrice(i) / InitialPrice[i], i);
+        RecordUnrealisedLoss(Shortfall(salePrice, i) + inventoryLoss, i);
         Liquidators.MarkToMarket(value, i);
     }
 }

@@ -68,7 +68,8 @@ internal sealed class PairBook
     public double Deposits { get; }
 
     /// <summary>Returns the book as one pair, or null if there is no book or it is not such a book.</summary>
-    public static PairBook? Find(PositionBook? book) => book is null ? null : Conversions.GetValue(book, Convert).Book;
+    public static PairBook? Find(PositionBook? book) =>
+        book is { Pricing: null } ? Conversions.GetValue(book, Convert).Book : null;
 
     /// <summary>Returns the reason why a book is not one pair, with the remedy, or null if it is one.</summary>
     public static string? FindObstacle(PositionBook book) => Conversions.GetValue(book, Convert).Obstacle;

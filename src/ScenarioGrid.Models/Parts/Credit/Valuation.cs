@@ -16,11 +16,13 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// tracks, because an oracle may track the wrong asset.
 /// </param>
 /// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
-public sealed class Valuation(string marketRoute = "router/market.price", bool acceptsMarket = false) : Part
+/// <param name="oracleSlot">Slot that names the oracle.</param>
+public sealed class Valuation(
+    string marketRoute = "router/market.price", bool acceptsMarket = false, string oracleSlot = "oracle") : Part
 {
     /// <summary>Natural logarithm of the oracle price divided by the market price.</summary>
     public Lane<Number> OracleError { get; } =
-        Lane.Input<Number>(acceptsMarket ? "oracle.error?" : "oracle.error", fallback: 0);
+        Lane.Input<Number>(oracleSlot + (acceptsMarket ? ".error?" : ".error"), fallback: 0);
 
     /// <summary>Price on the token's market, or 0 if no market is connected.</summary>
     public Lane<UsdPerToken> NamedMarketPrice { get; } = Lane.Input<UsdPerToken>(marketRoute, fallback: 0);

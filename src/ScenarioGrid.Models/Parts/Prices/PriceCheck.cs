@@ -27,7 +27,8 @@ public sealed record PriceCheckParameters : PartParameters
 /// </remarks>
 /// <param name="p">Parameters.</param>
 /// <param name="acceptsMarket">True if the oracle slot may also name a market, which acts as a perfect oracle.</param>
-public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = false) : Part
+/// <param name="slot">Slot that names the oracle.</param>
+public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = false, string slot = "oracle") : Part
 {
     /// <summary>Age that the price of a healthy simulated feed can reach, in ticks.</summary>
     internal const double MinResolvedAgeInTicks = 2;
@@ -35,11 +36,11 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
     /// <summary>True while the oracle returns a price, and false while a call to it reverts.</summary>
     // The suffix "?" makes an input optional, because a market has no such output.
     public FlagLane OracleIsValid { get; } =
-        FlagLane.Input(acceptsMarket ? "oracle.isValid?" : "oracle.isValid", fallback: true);
+        FlagLane.Input(slot + (acceptsMarket ? ".isValid?" : ".isValid"), fallback: true);
 
     /// <summary>Age of the oracle price.</summary>
     public Lane<Second> OracleAge { get; } =
-        Lane.Input<Second>(acceptsMarket ? "oracle.age?" : "oracle.age", fallback: 0);
+        Lane.Input<Second>(slot + (acceptsMarket ? ".age?" : ".age"), fallback: 0);
 
     /// <summary>True while the contract accepts the oracle price. As a measure, the share of time.</summary>
     [DisplayName("share of time with an accepted price")]

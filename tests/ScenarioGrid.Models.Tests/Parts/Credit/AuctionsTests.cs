@@ -126,14 +126,14 @@ public class AuctionsTests
         }
 
         rig.Set(rig.Lending.Liquidators.Sales.IsUp, 1);
-        rig.Set(rig.Lending.Liquidators.GatewayRejects, 1);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.GatewayRejects, 1);
         for (var tick = 0; tick < 36; tick++)
         {
             rig.Step(_ => 190);
         }
 
         Assert.Equal(0, lending.Recovered.Span[0]);
-        rig.Set(rig.Lending.Liquidators.GatewayRejects, 0);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.GatewayRejects, 0);
         for (var tick = 0; tick < 8; tick++)
         {
             rig.Step(_ => 190);

@@ -34,7 +34,7 @@ public class LiquidatorsTests
         var p = Unconstrained.With(
             new { GasPolicy = KeeperGasPolicy.ChainRule, Cohorts = 2, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
-        rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.3);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.StaticInclusion, 0.3);
         rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 5);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
@@ -46,8 +46,8 @@ public class LiquidatorsTests
     {
         var p = Unconstrained.With(new { GasPolicy = KeeperGasPolicy.ChainRule, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, seconds: 12);
-        rig.Set(rig.Lending.Liquidators.StaticInclusion, 0.5);
-        rig.Set(rig.Lending.Liquidators.FeeResponse, 0.8);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.StaticInclusion, 0.5);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.FeeResponse, 0.8);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         for (var path = 0; path < 8; path++)
@@ -59,7 +59,7 @@ public class LiquidatorsTests
         // It is the fee response of 0.8 times the elasticity of that share to the gas price. Half of the bids are
         // included, so the elasticity is the normal density 0.3989 divided by 0.5 and by the spread of the bids.
         Assert.Equal(0.8 * 0.3989422804014327 / 0.5 / p.Loans.Liquidators.BidSpread,
-            rig.Lending.Liquidators.GasLoopGain.Span[0], 1e-9);
+            rig.Lending.Liquidators.KeeperBidding.GasLoopGain.Span[0], 1e-9);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public class LiquidatorsTests
             Unconstrained.With(new { Cohorts = 2, MinInitialHealthFactor = 1.001 }), paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.Keepers.Inclusion, 1);
         rig.Set(rig.Lending.Liquidators.Keepers.GatewayDelay, 30);
-        rig.Set(rig.Lending.Liquidators.GatewayRejects, 0.4);
+        rig.Set(rig.Lending.Liquidators.KeeperBidding.GatewayRejects, 0.4);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 

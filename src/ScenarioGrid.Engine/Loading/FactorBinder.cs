@@ -1,0 +1,192 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of the keys that connect the price factors of a lender's book to oracles and venues.</summary>
+/// <param name="keys">The reader of keys, with the collector of errors.</param>
+internal sealed class FactorBinder(KeyReader keys)
+{
+    private const string Oracles = FactorPricing.OraclesKey;
+    private const string Routers = FactorPricing.RoutersKey;
+    private const string AttackAsset = FactorPricing.AttackAssetKey;
+
+    /// <summary>The slots through which attackers find the oracle and the venue of the token that they pledge.</summary>
+    private static readonly (string Slot, string Map)[] AttackSlots = [("oracle", Oracles), ("router", Routers)];
+
+    private DiagnosticBag Problems => keys.Problems;
+
+    /// <summary>Returns the keys of an instance that this binder reads, if its kind has factor pricing.</summary>
+    public static IReadOnlyList<string> GetKeys(ComponentKind kind) =>
+        FindBook(kind)?.Pricing is null ? [] : [Oracles, Routers, AttackAsset];
+
+    /// <summary>Returns the slots of a lender with those added that refer to the factor of its attack asset.</summary>
+    public static IReadOnlyDictionary<string, IReadOnlyList<string>> AddAttackSlots(
+        string name, ComponentKind kind, IReadOnlyDictionary<string, IReadOnlyList<string>> slots)
+    {
+        if (FindBook(kind) is not { Pricing.AttackAsset: { } asset } book)
+        {
+            return slots;
+        }
+
+        var factor = book.Assets.First(candidate => candidate.Name == asset).Factor;
+        var all = new Dictionary<string, IReadOnlyList<string>>(slots, StringComparer.Ordinal);
+        foreach (var (slot, map) in AttackSlots)
+        {
+            all[slot] = [$"{name}.{map}.{factor}"];
+        }
+
+        return all;
+    }
+
+    /// <summary>Returns the error for an attacker that borrows from a lender without an attack asset, or null.</summary>
+    public static string? FindMissingAttackAsset(SlotInfo slot, InstanceSpec lender) =>
+        FindBook(lender.Kind) is { Pricing.AttackAsset: null }
+        && slot.Ports.Any(port => port.Route!.Port == "attackCollateral")
+            ? $"{lender.Name} has several assets; name the one that attackers pledge, as '{AttackAsset}: NAME' "
+                + $"in {lender.Name}"
+            : null;
+
+    /// <summary>Returns the kind for the factors that an instance names, or null after reporting a problem.</summary>
+    /// <param name="instance">The instance.</param>
+    /// <param name="kind">Its kind, with its data.</param>
+    public ComponentKind? Bind(SpecMap instance, ComponentKind kind)
+    {
+        if (!kind.AcceptsFactorPricing || !(instance.TryGet(Oracles, out var at) || instance.TryGet(Routers, out at)))
+        {
+            return kind;
+        }
+
+        if (FindBook(kind) is not { } book)
+        {
+            Problems.Add(at, "MISSING_KEY", $"{Oracles} and {Routers} refer to the price factors of a book; "
+                + "add positions, or write oracle and router for synthetic borrowers");
+            return null;
+        }
+
+        var oracles = keys.Map(instance, Oracles);
+        var routers = keys.Map(instance, Routers);
+        if (oracles is null || routers is null || !CheckKeys(oracles, book))
+        {
+            return null;
+        }
+
+        var factors = oracles.Entries.Select(entry => entry.Key).Order(StringComparer.Ordinal).ToList();
+        book = SeparateNamedAssets(book, factors);
+        var errorsBefore = Problems.Count;
+        var pricing = new FactorPricing(factors, ReadAttackAsset(instance, book));
+        var needed = GetNeededAssets(book, pricing.AttackAsset).ToLookup(asset => asset.Factor, asset => asset.Name);
+        CheckCoverage(oracles, routers, needed);
+        if (Problems.Count > errorsBefore)
+        {
+            return null;
+        }
+
+        foreach (var unused in oracles.Entries.Where(entry => !needed.Contains(entry.Key)))
+        {
+            Problems.Warn(unused.Value, "NO_EFFECT",
+                $"{Oracles}.{unused.Key} has no effect, because no asset that an account holds follows {unused.Key}");
+        }
+
+        return kind.WithData([.. kind.Data.Select(data => data is PositionBook ? book with { Pricing = pricing } : data)]);
+    }
+
+    private static PositionBook? FindBook(ComponentKind kind) => kind.Data.OfType<PositionBook>().FirstOrDefault();
+
+    /// <summary>Makes each asset that a key names its own factor. A key that names a factor refers to that.</summary>
+    private static PositionBook SeparateNamedAssets(PositionBook book, List<string> names)
+    {
+        var separated = names.Except(book.Assets.Select(asset => asset.Factor)).ToHashSet(StringComparer.Ordinal);
+        var assets = book.Assets.Select(a => separated.Contains(a.Name) ? a with { Factor = a.Name } : a);
+        return book with { Assets = [.. assets] };
+    }
+
+    private static IEnumerable<BookAsset> GetNeededAssets(PositionBook book, string? attackAsset)
+    {
+        var held = book.Accounts.SelectMany(account => account.Holdings)
+            .Where(holding => holding.Supplied + holding.Borrowed > 0).Select(holding => holding.Asset).ToHashSet();
+        return book.Assets.Where((asset, index) => held.Contains(index) || asset.Name == attackAsset)
+            .Where(asset => asset.Factor != BookAsset.DollarFactor);
+    }
+
+    /// <summary>Checks that each key names a factor or an asset, and can be part of the name of a measure.</summary>
+    private bool CheckKeys(SpecMap oracles, PositionBook book)
+    {
+        var errorsBefore = Problems.Count;
+        var known = book.Assets.Select(asset => asset.Factor).Concat(book.Assets.Select(asset => asset.Name))
+            .Where(name => name != BookAsset.DollarFactor).Distinct().ToList();
+        List<string> earlier = [BookAsset.DollarFactor];
+        foreach (var entry in oracles.Entries)
+        {
+            if (entry.Key == BookAsset.DollarFactor)
+            {
+                Problems.Add(entry.Value, "NO_EFFECT", $"the factor {entry.Key} is constant and takes no oracle; to "
+                    + "give a stablecoin its own price, use the name of the asset as the key");
+            }
+            else if (!known.Contains(entry.Key))
+            {
+                keys.ReportUnknown(oracles, entry, known);
+            }
+            else if (!SafeName.IsValid(entry.Key))
+            {
+                Problems.Add(entry.Value, "NAME", $"{Diagnostic.Quote(entry.Key)} cannot be the name of a price "
+                    + $"factor; rename it in the file of assets, and {SafeName.Rule}");
+            }
+            else if (earlier.Find(name => SafeName.HaveSameColumn(name, entry.Key)) is { } other)
+            {
+                Problems.Add(entry.Value, "DUPLICATE", $"{entry.Key} and {other} would have the same column names in "
+                    + "the results; rename one of them in the file of assets");
+            }
+
+            earlier.Add(entry.Key);
+        }
+
+        return Problems.Count == errorsBefore;
+    }
+
+    private string? ReadAttackAsset(SpecMap instance, PositionBook book)
+    {
+        if (!instance.TryGet(AttackAsset, out _) || keys.Text(instance, AttackAsset) is not { } name)
+        {
+            return null;
+        }
+
+        var asset = book.Assets.FirstOrDefault(candidate => candidate.Name == name.Text);
+        if (asset is null)
+        {
+            Problems.Add(name, "UNKNOWN_REF", $"{AttackAsset} {Diagnostic.Quote(name.Text)} is not an asset of the book"
+                + Suggestion.Text(name.Text, book.Assets.Select(candidate => candidate.Name)));
+        }
+        else if (asset.Factor == BookAsset.DollarFactor)
+        {
+            Problems.Add(name, "NO_EFFECT", $"{AttackAsset} {asset.Name} has a constant price, which cannot be "
+                + $"manipulated; add the key {asset.Name} to {Oracles} and {Routers}");
+        }
+
+        return asset?.Name;
+    }
+
+    private void CheckCoverage(SpecMap oracles, SpecMap routers, ILookup<string, string> needed)
+    {
+        foreach (var factor in needed.Where(factor => !oracles.TryGet(factor.Key, out _)))
+        {
+            Problems.Add(oracles, "MISSING_KEY", $"the price factor {factor.Key} of {string.Join(", ", factor.Take(8))} "
+                + $"has no oracle; add '{factor.Key}: NAME' to {Oracles}");
+        }
+
+        foreach (var entry in oracles.Entries.Where(entry => !routers.TryGet(entry.Key, out _)))
+        {
+            Problems.Add(routers, "MISSING_KEY", $"the price factor {entry.Key} has no venue at which keepers can trade "
+                + $"it; add '{entry.Key}: NAME' to {Routers}. To assume ample liquidity, name a very deep pool");
+        }
+
+        keys.CheckKnown(routers, [.. oracles.Entries.Select(entry => entry.Key).Union(needed.Select(f => f.Key))]);
+        foreach (var entry in oracles.Entries.Concat(routers.Entries))
+        {
+            keys.As<SpecScalar>(entry.Value, entry.Key, "the name of one instance");
+        }
+    }
+}

@@ -1,0 +1,211 @@
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Lending;
+
+/// <summary>
+/// Compound v3 (Comet) lending of one asset against several collaterals. Each price factor has an oracle and a venue.
+/// </summary>
+/// <remarks>
+/// <para>
+/// In factor f, an account has collateral worth V_f at the oracle price and M_f at the market price. Its liquidation
+/// factor k_f is 1 / (1 + bonus). L is its liquidation limit and D its debt:
+/// </para>
+/// <code>
+/// absorbed if      L &lt; D
+/// owner's credit   max(sum(V_f * k_f) - D, 0)
+/// bad debt         max(D - sum(M_f), 0)
+/// cost basis       D + owner's credit - bad debt, divided among the factors in proportion to M_f
+/// ask value        V_f * (1 - storeFront * (1 - k_f))
+/// </code>
+/// <para>
+/// The store front sells the collateral of each factor separately. The other rules are those for one pair of assets.
+/// </para>
+/// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral).</para>
+/// </remarks>
+internal sealed class MultiAssetCompoundLending : Component
+{
+    private readonly CompoundLending.Parameters _p;
+    private readonly int _debtFactor;
+
+    /// <summary>For each factor, the exchange of one unit of its collateral for one unit of the borrowed asset.</summary>
+    private readonly FactorLeg[][] _purchases;
+
+    public MultiAssetCompoundLending(CompoundLending.Parameters p)
+    {
+        var book = new FactorBook(p.Loans, borrowGap: p.LiquidationThreshold - p.BorrowFactor);
+        _p = p;
+        _debtFactor = book.MainDebtFactor;
+        _purchases = [.. book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]))];
+        MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Rules, book);
+        Depositors = new Depositors(p.Depositors);
+        InventoryCost = Lane.State<Usd>(0, _purchases.Length);
+        InventoryAsk = Lane.State<Usd>(0, _purchases.Length);
+    }
+
+    public MultiAssetLoans MultiAssetLoans { get; }
+
+    public Depositors Depositors { get; }
+
+    /// <summary>Amount that the protocol paid for the seized collateral of each factor, in units of debt.</summary>
+    public Lane<Usd> InventoryCost { get; }
+
+    /// <summary>Amount that the protocol asks for the seized collateral of each factor, at the book's prices.</summary>
+    public Lane<Usd> InventoryAsk { get; }
+
+    /// <summary>Market value of the collateral that is seized and not sold yet.</summary>
+    [Bounds(0)] public Lane<Usd> InventoryValue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Cumulative proceeds from store front sales.</summary>
+    [Bounds(0)] public Lane<Usd> Recovered { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Cumulative collateral value in excess of debt that was credited to absorbed accounts.</summary>
+    [Bounds(0)] public Lane<Usd> Credited { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    private PriceFactors Factors => MultiAssetLoans.PriceFactors;
+
+    public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
+
+    protected override void Start(in Tick tick, int i)
+    {
+        MultiAssetLoans.Start(tick, i);
+        Depositors.Start(MultiAssetLoans, i);
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var loans = MultiAssetLoans;
+        loans.ReadPrices(tick, i);
+        Depositors.ProcessFlows(tick, loans, GetInventoryLoss(attributes: false, i), i);
+        loans.Begin(tick, i);
+        var scan = default(RowScan);
+        while (loans.MoveToNextLiquidatable(tick, ref scan, i))
+        {
+            Absorb(ref scan, i);
+        }
+
+        InventoryValue[i] = 0;
+        for (var factor = 0; factor < _purchases.Length; factor++)
+        {
+            if ((Factors.Balances[factor].Held[i] > 0).Any)
+            {
+                loans.Prepare(tick, ref scan, i);
+                Sell(ref scan, factor, i);
+                InventoryValue[i] += Factors.Balances[factor].Held[i] * Factors.MarketRatio[factor, i];
+            }
+        }
+
+        loans.End(tick, tick.IsLast ? GetInventoryLoss(attributes: true, i) : 0, i);
+    }
+
+    /// <summary>Returns the unrealised loss on the unsold collateral, in units of debt.</summary>
+    /// <param name="attributes">True to add the loss to the bad debt of each factor.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    private Vec GetInventoryLoss(bool attributes, int i)
+    {
+        var debtPrice = MultiAssetLoans.DebtUnitPrice(i);
+        var total = Vec.Zero;
+        for (var factor = 0; factor < _purchases.Length; factor++)
+        {
+            if ((InventoryCost[factor, i] > 0).Any)
+            {
+                var value = Factors.Balances[factor].Held[i] * Factors.GetSaleRatio(factor, i);
+                var loss = Vec.Max(InventoryCost[factor, i] - value / debtPrice, 0);
+                Factors.Balances[factor].BadDebt[i] += attributes ? loss * debtPrice : 0;
+                total += loss;
+            }
+        }
+
+        return total;
+    }
+
+    /// <summary>Returns the share of its oracle value that the store front asks for collateral.</summary>
+    private double GetAskShare(in FactorLeg leg) => 1 - _p.StoreFront * (1 - 1 / (1 + leg.BonusRate));
+
+    /// <summary>Absorbs a row's accounts and credits them any value in excess of the debt and the penalty.</summary>
+    private void Absorb(ref RowScan scan, int i)
+    {
+        var loans = MultiAssetLoans;
+        ref var position = ref scan.Position;
+        var legs = position.Row.Legs;
+        var unitAsk = Vec.Zero;
+        var unitCredit = Vec.Zero;
+        foreach (var leg in legs)
+        {
+            unitAsk += Factors.OracleRatio[leg.Factor, i] * (leg.Collateral * GetAskShare(leg));
+            unitCredit += Factors.OracleRatio[leg.Factor, i] * (leg.Collateral / (1 + leg.BonusRate));
+        }
+
+        // The keeper's margin on buying the collateral from the store front must pay for the gas.
+        var (unitValue, unitDebt) = Factors.GetMarketValues(legs, i);
+        var debtPrice = loans.DebtUnitPrice(i);
+        var debtOracle = Factors.OracleRatio[_debtFactor, i];
+        var accounts = loans.BookRows.RowAccounts[position.Index, i];
+        var resaleProfit = position.CollateralShare * (unitValue - unitAsk / debtOracle * debtPrice);
+        var isAllowed = position.IsLiquidatable & scan.CanLiquidate & (resaleProfit >= accounts * scan.GasCost);
+        var share = Vec.Where(isAllowed, Vec.Min(scan.BlockCapacity / accounts, 1));
+        loans.LateLiquidations[i] += Vec.Where(position.IsLiquidatable, (1 - share) * position.DebtShare * unitDebt);
+        if ((share > 0).None)
+        {
+            return;
+        }
+
+        var closed = new Exchange(legs, position.CollateralShare, position.DebtShare).Take(share);
+        var closedDebt = closed.Debt * position.Row.Total.Debt;
+        var badDebt = Vec.Max(closedDebt - closed.Collateral * unitValue / debtPrice, 0);
+        var credit = Vec.Max(closed.Collateral * unitCredit / debtOracle - closedDebt, 0);
+        var costPerValue = (closedDebt + credit - badDebt) / unitValue;
+        foreach (var leg in legs)
+        {
+            Factors.Balances[leg.Factor].Held[i] += closed.Collateral * leg.Collateral;
+            InventoryAsk[leg.Factor, i] += closed.Collateral * (leg.Collateral * GetAskShare(leg));
+            InventoryCost[leg.Factor, i] += costPerValue * Factors.MarketRatio[leg.Factor, i] * leg.Collateral;
+        }
+
+        loans.LoanPool.Deposits[i] += credit;
+        Credited[i] += credit * debtPrice;
+        loans.BonusPaid[i] -= credit * debtPrice;
+        Factors.KeeperProfit[i] -= share * accounts * scan.GasCost;
+        loans.RecordLiquidation(ref scan, share, closed, badDebt * debtPrice, i);
+    }
+
+    /// <summary>Sells the seized collateral of a factor to keepers that can resell it at a profit.</summary>
+    private void Sell(ref RowScan scan, int factor, int i)
+    {
+        var loans = MultiAssetLoans;
+        var pool = loans.LoanPool;
+        var keepers = _p.Loans.Liquidators;
+        var debtPrice = loans.DebtUnitPrice(i);
+        var reserves = pool.Waterfall.Fund[i] + pool.Reserve[i];
+        for (var other = 0; other < _purchases.Length; other++)
+        {
+            reserves -= InventoryCost[other, i];
+        }
+
+        ref var held = ref Factors.Balances[factor].Held[i];
+        var ask = InventoryAsk[factor, i] * Factors.OracleRatio[factor, i] / Factors.OracleRatio[_debtFactor, i];
+        var offer = new Exchange(_purchases[factor], held, ask);
+        var payment = ask * debtPrice;
+        var canSell = (held > 0) & scan.KeepersAct & Factors.AreAccepted(offer.Legs, i)
+            & (reserves * debtPrice < _p.TargetReserves);
+        var byProfit = Factors.FindProfitableShare(offer, payment * (keepers.KeeperMargin + keepers.FlashFee), canSell, i);
+        var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, scan.Capital / payment));
+        var profit = share * (Factors.GetMarginalProceeds(offer, 0.5 * share, i) - payment * keepers.FlashFee);
+        share = Vec.Where(profit > scan.GasCost, share);
+
+        var sold = offer.Take(share);
+        var costBasis = InventoryCost[factor, i] * share;
+        held -= sold.Collateral;
+        InventoryAsk[factor, i] *= 1 - share;
+        InventoryCost[factor, i] -= costBasis;
+        Recovered[i] += sold.Debt * debtPrice;
+        loans.SettleWithKeepers(ref scan, sold, Vec.Where(share > 0, scan.GasCost), i);
+        pool.Reserve[i] += Vec.Max(sold.Debt - costBasis, 0);
+        var loss = Vec.Max(costBasis - sold.Debt, 0);
+        loans.RealiseLoss(loss, i);
+        Factors.Balances[factor].BadDebt[i] += loss * debtPrice;
+
+        // Absorb counted the whole cost basis as repaid debt. A sale below the market price repays less.
+        var repayableAtMarket = Vec.Min(costBasis * debtPrice, sold.Collateral * Factors.MarketRatio[factor, i]);
+        loans.BonusPaid[i] += Vec.Max(repayableAtMarket - sold.Debt * debtPrice, 0);
+    }
+}

@@ -1,0 +1,146 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>A book of positions under one configuration's terms, as constant vectors over the price factors.</summary>
+internal sealed class FactorBook
+{
+    private readonly PositionBook _book;
+    private readonly int[] _factorOfAsset;
+    private readonly double _borrowGap;
+    private readonly double _scale;
+
+    /// <summary>Applies a campaign's terms to a book that has <see cref="PositionBook.Pricing"/>.</summary>
+    /// <param name="p">The lender's parameters, with the book.</param>
+    /// <param name="borrowGap">The lender's usual distance between a threshold and the loan-to-value limit.</param>
+    public FactorBook(Loans.Parameters p, double borrowGap)
+    {
+        _book = p.Borrowers.Positions!;
+        _borrowGap = borrowGap;
+        var prices = _book.GetPrices();
+        var debt = _book.Accounts.Sum(account => _book.Evaluate(account, prices).Debt);
+        _scale = debt > 0 ? p.Borrowers.Debt / debt : 1;
+        Factors = _book.Pricing!.Factors;
+        List<string> all = [.. Factors, BookAsset.DollarFactor];
+        AllFactors = all;
+        _factorOfAsset = [.. _book.Assets.Select(asset => all.IndexOf(asset.Factor))];
+        Terms = [.. _book.Assets.Select(asset => AssetTerms.Read(asset, p.AssetSettings))];
+        var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
+            .OrderByDescending(row => row.Total.Debt).ToArray();
+        var byAsset = accounts.SelectMany(row => row.Assets).ToLookup(leg => leg.Asset);
+        Sum = new BookRow(
+            FactorLeg.Merge(accounts.SelectMany(row => row.Legs)),
+            [.. _book.Assets.Select((_, asset) => AddAssetLegs(asset, byAsset[asset]))], accounts.Length);
+        MainDebtFactor = Sum.Legs.MaxBy(leg => leg.Debt).Factor;
+        AttackAsset = _book.Assets.ToList().FindIndex(asset => asset.Name == _book.Pricing.AttackAsset);
+        var rows = p.Borrowers.Policy == BorrowerPolicy.Passive ? accounts : accounts.SelectMany(DivideByResponse);
+        Rows = [.. AttackAsset < 0 ? rows : rows.Prepend(CreateAttackerRow())];
+        LiquidatableDebt = accounts.Where(row => row.Total.Limit < row.Total.Debt)
+            .Aggregate(0.0, (sum, row) => sum + row.Total.Debt);
+        CapitalEfficiency = ComputeCapitalEfficiency();
+    }
+
+    /// <summary>The names of the factors that have an oracle and a venue.</summary>
+    public IReadOnlyList<string> Factors { get; }
+
+    /// <summary>The names of <see cref="Factors"/>, followed by that of the dollar.</summary>
+    public IReadOnlyList<string> AllFactors { get; }
+
+    /// <summary>The terms of each asset of the book.</summary>
+    public AssetTerms[] Terms { get; }
+
+    /// <summary>The attackers' loan, if there is an attack asset, and then the accounts by descending debt.</summary>
+    public BookRow[] Rows { get; }
+
+    /// <summary>The sum of all accounts. It has one asset leg for each asset of the book.</summary>
+    public BookRow Sum { get; }
+
+    /// <summary>The index of the asset that attackers pledge, or -1.</summary>
+    public int AttackAsset { get; }
+
+    /// <summary>The index of the factor with the most debt.</summary>
+    public int MainDebtFactor { get; }
+
+    /// <summary>The debt of the rows whose health factor is below 1 at the book's prices.</summary>
+    public double LiquidatableDebt { get; }
+
+    /// <summary>The amount that can be borrowed per dollar of the book's collateral, within the assets' caps.</summary>
+    public double CapitalEfficiency { get; }
+
+    /// <summary>Returns the factor of an asset.</summary>
+    public int GetFactor(int asset) => _factorOfAsset[asset];
+
+    /// <summary>Returns the highest loan-to-value limit of any row's collateral in a factor.</summary>
+    public double GetMaxLoanToValue(int factor) => Rows.SelectMany(row => row.Legs)
+        .Where(leg => leg.Factor == factor && leg.Collateral > 0)
+        .Aggregate(0.0, (max, leg) => Math.Max(max, leg.BorrowLimit / leg.Collateral));
+
+    private static AssetLeg AddAssetLegs(int asset, IEnumerable<AssetLeg> legs) => legs.Aggregate(
+        new AssetLeg(asset, 0, 0), (sum, leg) => new(asset, sum.Supplied + leg.Supplied, sum.Borrowed + leg.Borrowed));
+
+    private static BookRow[] DivideByResponse(BookRow row) => row.Decisions > 1 && row.Total.Debt > 0
+        ? [row with { Group = RowGroup.Unresponsive }, row with { Group = RowGroup.Responsive }]
+        : [row];
+
+    private double GetValue(Holding holding) => holding.Supplied * _book.Assets[holding.Asset].Price * _scale;
+
+    private double GetDebt(Holding holding) => holding.Borrowed * _book.Assets[holding.Asset].Price * _scale;
+
+    private BookRow CreateRow(BookAccount account, int source, bool hasAdapted)
+    {
+        var held = account.Holdings.Where(holding => holding.Supplied + holding.Borrowed > 0).ToArray();
+        var ownLimit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * _book.GetThreshold(h));
+        var limit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * Terms[h.Asset].GetThreshold(h.Threshold));
+        var debt = held.Aggregate(0.0, (sum, h) => sum + GetDebt(h));
+
+        // A borrower who has adapted has the same debt, and the collateral that gives the same health factor.
+        var scale = hasAdapted && debt > 0 && limit > 0 && ownLimit > 0 ? ownLimit / limit : 1;
+        var legs = held.Select(holding => CreateLeg(holding, GetValue(holding) * scale, GetDebt(holding)));
+        var assets = held.GroupBy(h => h.Asset, h => new AssetLeg(h.Asset, GetValue(h) * scale, GetDebt(h)))
+            .OrderBy(same => same.Key).Select(same => AddAssetLegs(same.Key, same));
+        return new BookRow(FactorLeg.Merge(legs), [.. assets], account.Count)
+        {
+            ChosenHealth = debt > 0 ? ownLimit / debt : 0,
+            Source = source,
+            Decisions = Math.Clamp(Math.Round(account.EffectiveCount), 1, account.Count),
+        };
+    }
+
+    private FactorLeg CreateLeg(Holding holding, double collateral, double debt)
+    {
+        var terms = Terms[holding.Asset];
+        return new FactorLeg(_factorOfAsset[holding.Asset], collateral, debt)
+        {
+            Limit = collateral * terms.GetThreshold(holding.Threshold),
+            BorrowLimit = collateral * terms.GetLoanToValue(holding.Threshold, _borrowGap),
+            Bonus = collateral * (holding.Bonus ?? terms.LiquidationBonus),
+        };
+    }
+
+    /// <summary>Creates a row of one dollar of collateral and of debt, so that its shares are amounts.</summary>
+    private BookRow CreateAttackerRow()
+    {
+        var collateral = CreateLeg(new Holding(AttackAsset, 0, 0, null, null), collateral: 1, debt: 0);
+        var legs = FactorLeg.Merge([collateral, new FactorLeg(MainDebtFactor, Collateral: 0, Debt: 1)]);
+        return new BookRow(legs, [new AssetLeg(AttackAsset, Supplied: 1, Borrowed: 0)], Accounts: 1);
+    }
+
+    /// <summary>Computes the mean loan-to-value limit of the collateral, counting only what fits the caps.</summary>
+    private double ComputeCapitalEfficiency()
+    {
+        var limit = 0.0;
+        var collateral = 0.0;
+        foreach (var holding in _book.Accounts.SelectMany(account => account.Holdings).Where(h => h.Supplied > 0))
+        {
+            var terms = Terms[holding.Asset];
+            var value = GetValue(holding);
+            var shareWithinCap = Math.Min(terms.SupplyCap / Sum.Assets[holding.Asset].Supplied, 1);
+            limit += value * terms.GetLoanToValue(holding.Threshold, _borrowGap) * shareWithinCap;
+            collateral += value;
+        }
+
+        var debt = Sum.Assets.Aggregate(0.0, (sum, leg) => sum + leg.Borrowed);
+        var withinCaps = Sum.Assets.Aggregate(0.0, (sum, leg) => sum + Math.Min(leg.Borrowed, Terms[leg.Asset].BorrowCap));
+        return collateral > 0 && debt > 0 ? limit / collateral * (withinCaps / debt) : 0;
+    }
+}

@@ -1,0 +1,400 @@
+namespace ScenarioGrid.Models.Parts.Credit;
+
+/// <summary>
+/// Loans with several collaterals and debts: interest, borrowers, keepers and loss allocation. Each protocol supplies
+/// its own liquidation mechanism.
+/// </summary>
+/// <remarks>
+/// <para>
+/// All borrowed assets share one pool, with one utilisation and one interest rate. The pool's unit is the basket of the
+/// initial debts that was worth one dollar at the start. Dollar outputs use current market prices.
+/// </para>
+/// <para>
+/// Liquidation is pro rata: it takes the same share of each collateral and repays the same share of each debt. Keepers
+/// start with the largest account. An account is frozen while the contract rejects the price of any of its assets.
+/// Attackers pledge the asset under attackAsset, and their loan follows the factor that has the most debt.
+/// </para>
+/// </remarks>
+internal sealed class MultiAssetLoans : LoanMarket
+{
+    private const int KeeperDraw = 0;
+
+    private readonly Loans.Parameters _p;
+    private readonly double[] _maxLoanToValue;
+    private readonly Vec[] _collateralRatios;
+
+    /// <summary>Creates the loans of a book.</summary>
+    /// <param name="p">Parameters.</param>
+    /// <param name="rules">The protocol's interest rates.</param>
+    /// <param name="book">The book under the protocol's terms.</param>
+    public MultiAssetLoans(Loans.Parameters p, LoanRules rules, FactorBook book)
+        : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
+    {
+        _p = p;
+        _maxLoanToValue = [.. book.Factors.Select((_, factor) => book.GetMaxLoanToValue(factor))];
+        _collateralRatios = new Vec[book.AllFactors.Count];
+        Book = book;
+        KeeperBidding = new KeeperBidding(p.Liquidators);
+        PriceFactors = new PriceFactors(book, p.PriceCheck);
+        AssetCaps = new AssetCaps(book, Caps);
+        BookRows = new BookRows(book, PriceFactors, AssetCaps);
+        RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
+    }
+
+    /// <summary>The book under the protocol's terms.</summary>
+    public FactorBook Book { get; }
+
+    public KeeperBidding KeeperBidding { get; }
+
+    public PriceFactors PriceFactors { get; }
+
+    public AssetCaps AssetCaps { get; }
+
+    public BookRows BookRows { get; }
+
+    public RowBorrowers RowBorrowers { get; }
+
+    /// <summary>Market price of the basket of initial debts that was worth one dollar at the start.</summary>
+    public Lane<Number> DebtBasketPrice { get; } = Lane.State<Number>(1);
+
+    /// <summary>Market price of the basket of initial collateral that was worth one dollar at the start.</summary>
+    public Lane<Number> CollateralBasketPrice { get; } = Lane.State<Number>(1);
+
+    public override Vec DebtUnitPrice(int i) => DebtBasketPrice[i];
+
+    public override Mask IsUp(int i) => KeeperBidding.Keepers.IsOpen(i);
+
+    public override Vec ShortfallAtMarket(int i)
+    {
+        for (var factor = 0; factor < _collateralRatios.Length; factor++)
+        {
+            _collateralRatios[factor] = PriceFactors.MarketRatio[factor, i];
+        }
+
+        var shortfall = Vec.Zero;
+        for (var row = 0; row < Book.Rows.Length; row++)
+        {
+            shortfall += BookRows.GetShortfall(row, _collateralRatios, i);
+        }
+
+        return shortfall / DebtBasketPrice[i];
+    }
+
+    public void Start(in Tick tick, int i)
+    {
+        PriceFactors.Start(i);
+        BookRows.Start(i);
+        RowBorrowers.Start(tick, i);
+        AssetCaps.Start(i);
+        LoanPool.Start(i);
+        KeeperBidding.Start(i);
+        LiquidatableAtStart[i] = Book.LiquidatableDebt;
+        UpdateBasketPrices(i);
+        PublishBalances(isOpen: true, i);
+    }
+
+    /// <summary>Returns the factors whose starting prices contradict each other.</summary>
+    public IEnumerable<string> CheckStart() =>
+        from factor in Book.Factors.Index()
+        let ratio = PriceFactors.MarketRatio.Row(factor.Index)[0]
+        let oracle = PriceFactors.Markets[factor.Index].OraclePrice.Span[0]
+        where !(oracle > 0 && ratio >= 1 - StartingPrices.MarketTolerance)
+        select FormattableString.Invariant($"the oracle of {factor.Item} starts at {oracle:G9} USD, but the market of ")
+            + FormattableString.Invariant($"its venue at {oracle * ratio:G9} USD; connect both to the same token, and ")
+            + "use a shock to change its price";
+
+    /// <summary>Reads the prices of a tick and settles earlier orders. Call it first in each tick.</summary>
+    public void ReadPrices(in Tick tick, int i)
+    {
+        BookRows.Movement[i] += PriceFactors.Begin(tick, i);
+        UpdateBasketPrices(i);
+    }
+
+    /// <summary>Accrues interest and lends to attackers.</summary>
+    public void Begin(in Tick tick, int i)
+    {
+        ResetMeasures(i);
+        KeeperBidding.Keepers.GasUsed[i] = 0;
+        RowBorrowers.Defended[i] = 0;
+
+        var debt = GetTotalDebt(i);
+        var growth = LoanPool.Accrue(debt, tick.Seconds, i);
+        var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
+        var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
+        BookRows.GrowDebts(1 + growth + Vec.Where(debt > 0, change / debt), i);
+        LoanPool.BeginTick(change, DebtBasketPrice[i], i);
+        if (Book.AttackAsset >= 0 && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
+        {
+            LendToAttacker(i);
+        }
+    }
+
+    /// <summary>
+    /// Finishes the current row and moves to the next liquidatable one. Borrowers defend their positions on the way.
+    /// </summary>
+    /// <returns>False if no liquidatable row remains.</returns>
+    public bool MoveToNextLiquidatable(in Tick tick, ref RowScan scan, int i)
+    {
+        ref var position = ref scan.Position;
+        var next = 0;
+        if (position.Row is not null)
+        {
+            BookRows.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            next = position.Index + 1;
+        }
+
+        for (var row = BookRows.FindDue(next, i); row >= 0; row = BookRows.FindDue(row + 1, i))
+        {
+            BookRows.Load(ref position, row, i);
+            if (RowBorrowers.WantsToAct(position, i) is { Any: true } wantsToAct)
+            {
+                LetBorrowersAct(tick, ref scan, wantsToAct, i);
+            }
+
+            if (position.IsLiquidatable.Any)
+            {
+                Prepare(tick, ref scan, i);
+                scan.CanLiquidate = scan.KeepersAct & PriceFactors.AreAccepted(position.Row.Legs, i);
+                return true;
+            }
+
+            BookRows.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+        }
+
+        return false;
+    }
+
+    /// <summary>Determines, once per tick, whether keepers act and what capital and block space they have.</summary>
+    public void Prepare(in Tick tick, ref RowScan scan, int i)
+    {
+        if (scan.IsPrepared)
+        {
+            return;
+        }
+
+        var keepers = KeeperBidding.Keepers;
+        scan.IsPrepared = true;
+        scan.KeepersAct = IsUp(i) & (tick.Uniform(KeeperDraw, i) < KeeperBidding.ActionProbability(tick, i));
+        scan.Capital = Vec.Max(_p.Liquidators.KeeperCapital - PriceFactors.ReadVenues(i), 0);
+        scan.BlockCapacity = keepers.Blocks[i] * _p.Liquidators.LiquidationsPerBlock;
+        scan.GasCost = keepers.Cost(i);
+    }
+
+    /// <summary>Liquidates a share of the accounts of the current row, and records the measures and the loss.</summary>
+    /// <param name="scan">The scan.</param>
+    /// <param name="share">The share of the accounts.</param>
+    /// <param name="closed">The collateral that is seized and the debt that is closed.</param>
+    /// <param name="badDebt">The part of the closed debt that is lost, in dollars.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void RecordLiquidation(ref RowScan scan, Vec share, in Exchange closed, Vec badDebt, int i)
+    {
+        ref var position = ref scan.Position;
+        var (unitValue, unitDebt) = PriceFactors.GetMarketValues(closed.Legs, i);
+        var closedDebt = closed.Debt * unitDebt;
+        var isAttacker = position.Index == 0 && Book.AttackAsset >= 0;
+        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(closed.Legs, i)
+            >= position.DebtShare * unitDebt;
+        Liquidated[i] += closedDebt;
+        LiquidatedShare[i] += closed.Debt * (position.Row.Total.Debt / _p.Borrowers.Debt);
+        FalseLiquidations[i] += Vec.Where(isHealthyAtMarket & !isAttacker, closedDebt);
+        BonusPaid[i] += closed.Collateral * unitValue - (closedDebt - badDebt);
+        PriceFactors.Attribute(closed.Legs, closedDebt, badDebt, i);
+        if (isAttacker)
+        {
+            AttackBadDebt[i] += Vec.Max(badDebt, closedDebt - closed.Collateral * unitValue);
+        }
+
+        ref var accounts = ref BookRows.RowAccounts[position.Index, i];
+        var transactions = share * accounts;
+        scan.BlockCapacity = Vec.Max(scan.BlockCapacity - transactions, 0);
+        KeeperBidding.Keepers.GasUsed[i] += transactions * _p.Liquidators.Keepers.LiquidationGas;
+        var closesAccounts = closed.Debt >= share * position.DebtShare;
+        accounts = Vec.Max(accounts - Vec.Where(closesAccounts, transactions), 1);
+        BookRows.Change(ref position, -closed.Collateral, -closed.Debt, i);
+        RealiseLoss(badDebt / DebtBasketPrice[i], i);
+    }
+
+    /// <summary>Lets keepers carry out an exchange, and credits the pool with their payment.</summary>
+    /// <param name="scan">The scan, with keepers' capital.</param>
+    /// <param name="exchange">The collateral that keepers receive and the borrowed tokens that they pay.</param>
+    /// <param name="gas">Their gas cost in dollars.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void SettleWithKeepers(ref RowScan scan, in Exchange exchange, Vec gas, int i)
+    {
+        var paid = exchange.Debt * PriceFactors.GetMarketValues(exchange.Legs, i).Debt;
+        scan.Capital = Vec.Max(scan.Capital - paid, 0);
+        PriceFactors.TradeForKeepers(exchange, paid * _p.Liquidators.FlashFee + gas, i);
+        foreach (var leg in exchange.Legs)
+        {
+            LoanPool.Receive(exchange.Debt * leg.Debt, i);
+        }
+    }
+
+    /// <summary>Ends a tick, sends its orders and publishes the market's measures.</summary>
+    /// <remarks>
+    /// <paramref name="inventoryLoss"/> is the unrealised loss, in units of debt, on seized collateral that the protocol
+    /// holds. It counts as bad debt in the last tick.
+    /// </remarks>
+    public void End(in Tick tick, Vec inventoryLoss, int i)
+    {
+        PriceFactors.End(tick, i);
+        KeeperBidding.EndTick(tick, i);
+        PublishLosses(PublishBalances(IsUp(i), i), i);
+        if (tick.IsLast)
+        {
+            MarkToMarket(inventoryLoss, i);
+        }
+
+        LoanPool.PublishCover(DebtBasketPrice[i], CollateralBasketPrice[i], i);
+    }
+
+    protected override Vec CollateralPriceRatio(int i) => CollateralBasketPrice[i];
+
+    private void UpdateBasketPrices(int i)
+    {
+        var (collateral, debt) = PriceFactors.GetMarketValues(Book.Sum.Legs, i);
+        var total = Book.Sum.Total;
+        CollateralBasketPrice[i] = total.Collateral > 0 ? collateral * (1 / total.Collateral) : 1;
+        DebtBasketPrice[i] = debt * (1 / total.Debt);
+    }
+
+    /// <summary>Returns the debt of accounts and attackers at the book's prices.</summary>
+    private Vec GetTotalDebt(int i)
+    {
+        var debt = Vec.Zero;
+        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
+        {
+            debt += PriceFactors.Balances[factor].ScaledDebt[i];
+        }
+
+        return Vec.Max(debt, 0) * BookRows.DebtIndex[i];
+    }
+
+    private Vec GetLendable(Vec debt, int i) => AssetCaps.GetLendable(LoanPool.Cash[i], debt, BookRows.DebtIndex[i], i);
+
+    /// <summary>Returns the multiple of a row's initial collateral that the supply caps allow it to add.</summary>
+    private Vec GetMaxDeposit(BookRow row, int i)
+    {
+        var pledged = Vec.Zero;
+        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
+        {
+            pledged += PriceFactors.Balances[factor].Pledged[i];
+        }
+
+        return AssetCaps.LimitSupply(row, Caps.GetSupplyRoom(pledged, startPrice: 1, i) / row.Total.Collateral, i);
+    }
+
+    private void LetBorrowersAct(in Tick tick, ref RowScan scan, Mask wantsToAct, int i)
+    {
+        ref var position = ref scan.Position;
+        var row = position.Row;
+        var keepers = KeeperBidding.Keepers;
+        var acts = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(row.Legs, i)
+            & RowBorrowers.Reacts(tick, position.Index, keepers.InclusionProbability(keepers.Blocks[i], i), i);
+        if (acts.None)
+        {
+            return;
+        }
+
+        Prepare(tick, ref scan, i);
+        var maxDeposit = GetMaxDeposit(row, i);
+        var maxLoan = GetLendable(GetTotalDebt(i), i) / row.Total.Debt;
+        maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
+        var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * row.Total.Debt;
+        LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * row.Total.Debt, i);
+
+        // Loans that use all the cash can exceed it by a rounding error.
+        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - borrowed, 0);
+        LoanPool.UsdOut[i] += borrowed;
+    }
+
+    /// <summary>Accepts attackers' collateral and lends as much as it supports at the oracle prices.</summary>
+    private void LendToAttacker(int i)
+    {
+        var position = default(RowPosition);
+        BookRows.Load(ref position, 0, i);
+        var row = position.Row;
+        var factor = Book.GetFactor(Book.AttackAsset);
+        var pledged = Vec.Max(AttackCollateral[i], 0) / PriceFactors.Markets[factor].TokensPerUnit[i];
+        var limit = (position.CollateralShare + pledged) * position.UnitValue * row.Total.BorrowLimit;
+        var debtPrice = PriceFactors.MarketRatio[Book.MainDebtFactor, i];
+        var maxLoan = Vec.Min((limit - position.Debt) / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
+        var isOpen = IsUp(i) & PriceFactors.AreAccepted(row.Legs, i);
+        var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
+        BookRows.Change(ref position, pledged, lent, i);
+        BookRows.MakeDue(0, (pledged > 0) | (lent > 0), i);
+        PriceFactors.RecordDeposit(row.Legs, pledged, i);
+        PayAttackers(lent, debtPrice, i);
+    }
+
+    /// <summary>Publishes the debt, the collateral and the terms on offer, and returns the debt in units.</summary>
+    private Vec PublishBalances(Mask isOpen, int i)
+    {
+        var factors = PriceFactors;
+        var pledged = Vec.Zero;
+        var collateralValue = Vec.Zero;
+        var debtValue = Vec.Zero;
+        for (var factor = 0; factor < factors.Balances.Count; factor++)
+        {
+            pledged += factors.Balances[factor].Pledged[i];
+            collateralValue += factors.Balances[factor].Pledged[i] * factors.MarketRatio[factor, i];
+            debtValue += factors.Balances[factor].ScaledDebt[i] * factors.MarketRatio[factor, i];
+        }
+
+        var debt = GetTotalDebt(i);
+        Debt[i] = Vec.Max(debtValue, 0) * BookRows.DebtIndex[i];
+        CollateralMeasures.PublishValue(Vec.Max(collateralValue, 0), Debt[i], i);
+        CapitalEfficiency[i] = Vec.Where(isOpen & factors.PriceAccepted[i], Book.CapitalEfficiency);
+        Caps.Publish(pledged, startPrice: 1, GetLendable(debt, i) * DebtBasketPrice[i], i);
+        PublishMispricing(isOpen, i);
+        BorrowLimit[i] = CapitalEfficiency[i];
+        if (Book.AttackAsset >= 0)
+        {
+            var row = Book.Rows[0];
+            var tokensPerUnit = factors.Markets[Book.GetFactor(Book.AttackAsset)].TokensPerUnit[i];
+            BorrowLimit[i] = Vec.Where(isOpen & factors.AreAccepted(row.Legs, i), row.Total.BorrowLimit);
+            Caps.SupplyRoom[i] = GetMaxDeposit(row, i) * tokensPerUnit;
+        }
+
+        return debt;
+    }
+
+    /// <summary>Publishes the largest oracle premium ratio of any factor.</summary>
+    private void PublishMispricing(Mask isOpen, int i)
+    {
+        var highest = Vec.Zero;
+        for (var factor = 0; factor < _maxLoanToValue.Length; factor++)
+        {
+            var market = PriceFactors.Markets[factor];
+            var price = Vec.Min(market.Sales.Spot[i] * market.TokensPerUnit[i], PriceFactors.MarketRatio[factor, i]);
+            var ratio = CollateralMeasures.GetPremiumRatio(
+                PriceFactors.OracleRatio[factor, i], price, _maxLoanToValue[factor]);
+            highest = Vec.Max(highest, Vec.Where(market.PriceCheck.IsAccepted(i), ratio));
+        }
+
+        CollateralMeasures.OraclePremiumRatio[i] = Vec.Where(isOpen, highest);
+    }
+
+    /// <summary>Values open positions at the end of the run, with their collateral at the sale price.</summary>
+    private void MarkToMarket(Vec inventoryLoss, int i)
+    {
+        for (var factor = 0; factor < _collateralRatios.Length; factor++)
+        {
+            _collateralRatios[factor] = PriceFactors.GetSaleRatio(factor, i);
+        }
+
+        var loss = Vec.Zero;
+        for (var row = 0; row < Book.Rows.Length; row++)
+        {
+            var shortfall = BookRows.GetShortfall(row, _collateralRatios, i);
+            if ((shortfall > 0).Any)
+            {
+                loss += shortfall;
+                AttackBadDebt[i] += row == 0 && Book.AttackAsset >= 0 ? shortfall : 0;
+                PriceFactors.Attribute(Book.Rows[row].Legs, liquidated: 0, shortfall, i);
+            }
+        }
+
+        RecordUnrealisedLoss(loss / DebtBasketPrice[i] + inventoryLoss, i);
+    }
+}
