@@ -21,7 +21,7 @@ internal sealed class CohortSorter
     // Work space for merging, with one value for each row and each path of a vector.
     private readonly Vec[] _values;
     private readonly int[] _sources;
-    private readonly SortKey[] _changed;
+    private readonly SortKey[] _keys;
 
     /// <param name="collateral">The collateral of each cohort.</param>
     /// <param name="debt">The debt of each cohort.</param>
@@ -35,7 +35,7 @@ internal sealed class CohortSorter
         var mergedRows = _rows > MaxExchangedRows ? _rows : 0;
         _values = new Vec[mergedRows];
         _sources = new int[mergedRows * Vec.Width];
-        _changed = new SortKey[mergedRows];
+        _keys = new SortKey[mergedRows];
     }
 
     /// <summary>Sorts the cohorts of a vector of paths.</summary>
@@ -104,27 +104,23 @@ internal sealed class CohortSorter
 
     private void Merge(int changedRows, int i)
     {
-        for (var row = 0; row < _rows; row++)
-        {
-            _values[row] = GetRatio(row, i);
-        }
-
+        var rows = ReadRatios(changedRows, i);
         for (var path = 0; path < Vec.Width; path++)
         {
-            FindSources(changedRows, path);
+            FindSources(changedRows, rows, path);
         }
 
         var values = MemoryMarshal.Cast<Vec, double>(_values.AsSpan());
         foreach (var column in _columns)
         {
-            for (var row = 0; row < _rows; row++)
+            for (var row = 0; row < rows; row++)
             {
                 _values[row] = column[row, i];
             }
 
             var sorted = column.AllRows[(i * Vec.Width)..];
             var stride = column.Paths;
-            for (var row = 0; row < _rows; row++)
+            for (var row = 0; row < rows; row++)
             {
                 for (var path = 0; path < Vec.Width; path++)
                 {
@@ -134,25 +130,57 @@ internal sealed class CohortSorter
         }
     }
 
-    /// <summary>Finds, for each row of one path, the row whose cohort belongs there.</summary>
-    private void FindSources(int changedRows, int path)
+    /// <summary>Reads the ratios of the changed rows and of those that they overtake, and returns their number.</summary>
+    private int ReadRatios(int changedRows, int i)
     {
-        var ratios = MemoryMarshal.Cast<Vec, double>(_values.AsSpan())[path..];
-        var changed = _changed.AsSpan(0, changedRows);
-        for (var row = 0; row < changedRows; row++)
+        var highest = Vec.Zero;
+        for (var row = 0; row < _rows; row++)
         {
-            changed[row] = new SortKey(ratios[row * Vec.Width], row);
+            _values[row] = GetRatio(row, i);
+            if (row < changedRows)
+            {
+                highest = Vec.Max(highest, _values[row]);
+            }
+            else if ((_values[row] < highest).None)
+            {
+                return row;
+            }
+        }
+
+        return _rows;
+    }
+
+    /// <summary>Finds, for each of the first rows of one path, the row whose cohort belongs there.</summary>
+    private void FindSources(int changedRows, int rows, int path)
+    {
+        // Most rows at the front are still in order. From the back, keep those that are, and sort only the others.
+        var ratios = MemoryMarshal.Cast<Vec, double>(_values.AsSpan())[path..];
+        var firstKept = rows;
+        var movedCount = 0;
+        var lowest = double.PositiveInfinity;
+        for (var row = rows - 1; row >= 0; row--)
+        {
+            var key = new SortKey(ratios[row * Vec.Width], row);
+            if (row >= changedRows || key.Ratio <= lowest)
+            {
+                lowest = key.Ratio;
+                _keys[--firstKept] = key;
+            }
+            else
+            {
+                _keys[movedCount++] = key;
+            }
         }
 
         // No two keys are equal, so the result does not depend on the sorting algorithm.
-        changed.Sort();
-        var nextChanged = 0;
-        var nextUnchanged = changedRows;
-        for (var row = 0; row < _rows; row++)
+        _keys.AsSpan(0, movedCount).Sort();
+        var nextMoved = 0;
+        var nextKept = firstKept;
+        for (var row = 0; row < rows; row++)
         {
-            var takesChanged = nextChanged < changedRows
-                && (nextUnchanged == _rows || changed[nextChanged].Ratio <= ratios[nextUnchanged * Vec.Width]);
-            _sources[row * Vec.Width + path] = takesChanged ? changed[nextChanged++].Row : nextUnchanged++;
+            var takesMoved = nextMoved < movedCount
+                && (nextKept == rows || _keys[nextMoved].CompareTo(_keys[nextKept]) < 0);
+            _sources[row * Vec.Width + path] = _keys[takesMoved ? nextMoved++ : nextKept++].Row;
         }
     }
 
