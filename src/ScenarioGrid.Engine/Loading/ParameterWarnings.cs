@@ -21,7 +21,8 @@ internal static class ParameterWarnings
             var warnings = GetExtremes(instance, [.. ranges[instance.Name]]).SelectMany(instance.Kind.GetWarnings);
             foreach (var (parameter, message) in warnings.DistinctBy(warning => warning.Parameter))
             {
-                problems.Warn(map.TryGet(parameter, out var at) ? at : map, "ASSUMPTION", $"{instance.Name}: {message}");
+                var place = map.TryGet(parameter, out var node) ? node : map;
+                problems.Warn(place, "ASSUMPTION", $"{instance.Name}: {message}");
             }
         }
     }

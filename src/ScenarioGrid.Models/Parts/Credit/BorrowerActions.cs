@@ -106,7 +106,8 @@ public struct BorrowerActions
         var gap = Vec.Max(ratio * debt - collateral * Price, 0);
         var gainPerRepayment = ratio - saleShare * Price * BaseReserve / (FeeFactor * QuoteReserve);
         var cashAlone = gap / ratio;
-        return Vec.Select(gainPerRepayment > 0, Vec.Min((1 - saleShare) * gap / gainPerRepayment, cashAlone), cashAlone);
+        var cash = Vec.Min((1 - saleShare) * gap / gainPerRepayment, cashAlone);
+        return Vec.Select(gainPerRepayment > 0, cash, cashAlone);
     }
 
     /// <summary>

@@ -57,7 +57,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
 
     private readonly PairBook? _book = PairBook.Find(p.Positions);
     private readonly (double Ratio, double Debt)[] _syntheticCohorts =
-        p.Positions is null ? CreateSyntheticCohorts(p, p.BorrowersAdapt ? rules.Threshold : rules.BookThreshold) : [];
+        p.Positions is null ? CreateSyntheticCohorts(p, p.GetSyntheticThreshold(rules)) : [];
 
     private CohortSorter? _sorter;
 
@@ -154,7 +154,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
 
         /// <summary>Number of cohorts. A row of the book that is divided by responsiveness gives two.</summary>
-        internal int Rows => PairBook.Find(Positions)?.Rows.Sum(row => IsDivided(row) ? 2 : 1) ?? (int)(Cohorts + Whales);
+        internal int Rows =>
+            PairBook.Find(Positions)?.Rows.Sum(row => IsDivided(row) ? 2 : 1) ?? (int)(Cohorts + Whales);
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
@@ -179,6 +180,10 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             var debt = PairBook.Find(book)?.TotalDebt ?? book.Accounts.Sum(row => book.Evaluate(row, prices).Debt);
             changes.SetDefault("debt", debt);
         }
+
+        /// <summary>Returns the threshold for which the synthetic cohorts are built.</summary>
+        internal double GetSyntheticThreshold(LoanRules rules) =>
+            BorrowersAdapt ? rules.Threshold : rules.BookThreshold;
 
         internal bool IsDivided(PairRow row) => row.Decisions > 1 && Policy != BorrowerPolicy.Passive;
     }

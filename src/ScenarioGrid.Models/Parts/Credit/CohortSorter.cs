@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </remarks>
 internal sealed class CohortSorter
 {
-    /// <summary>Largest number of rows that is sorted by exchanging neighbours. It covers all synthetic books.</summary>
+    /// <summary>Most rows that are sorted by exchanging neighbours. No synthetic book has more.</summary>
     private const int MaxExchangedRows = 136;
 
     private readonly Lane _collateral;
@@ -130,7 +130,7 @@ internal sealed class CohortSorter
         }
     }
 
-    /// <summary>Reads the ratios of the changed rows and of those that they overtake, and returns their number.</summary>
+    /// <summary>Reads the ratios of the changed rows and of those they overtake, and returns the count.</summary>
     private int ReadRatios(int changedRows, int i)
     {
         var highest = Vec.Zero;

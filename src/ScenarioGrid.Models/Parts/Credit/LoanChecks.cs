@@ -13,11 +13,12 @@ internal static class LoanChecks
     public static IEnumerable<(string Parameter, string Message)> Check(this Loans.Parameters loans, LoanRules rules)
     {
         var borrowers = loans.Borrowers;
-        var lowest = borrowers.MinInitialHealthFactor / (borrowers.BorrowersAdapt ? rules.Threshold : rules.BookThreshold);
+        var lowest = borrowers.MinInitialHealthFactor / borrowers.GetSyntheticThreshold(rules);
         var book = borrowers.Positions is { } positions
             ? CheckBook(positions, rules)
             : CheckAbove("ratioHigh", borrowers.RatioHigh, lowest, "the ratio of the weakest cohort");
-        var target = CheckAbove("targetHealth", borrowers.TargetHealth, borrowers.TopUpHealthFactor, "topUpHealthFactor");
+        var target = CheckAbove(
+            "targetHealth", borrowers.TargetHealth, borrowers.TopUpHealthFactor, "topUpHealthFactor");
         var releverage = CheckAbove(
             "releverageHealthFactor", borrowers.ReleverageHealthFactor, borrowers.TargetHealth, "targetHealth");
         return book.Concat(target).Concat(releverage);

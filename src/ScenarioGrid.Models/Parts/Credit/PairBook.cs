@@ -39,7 +39,8 @@ internal sealed class PairBook
             if (owed > 0)
             {
                 var decisions = Math.Clamp(Math.Round(account.EffectiveCount), 1, account.Count);
-                rows.Add(new PairRow(Math.Max(tokens, owed * MinRatio / Collateral.Price), owed, account.Count, decisions));
+                var minTokens = owed * MinRatio / Collateral.Price;
+                rows.Add(new PairRow(Math.Max(tokens, minTokens), owed, account.Count, decisions));
             }
             else
             {
@@ -81,7 +82,8 @@ internal sealed class PairBook
         int[] debts = [.. holdings.Where(h => h.Borrowed > 0).Select(h => h.Asset).Distinct()];
 
         // A deposit of the borrowed asset is not collateral if its threshold is 0.
-        Holding[] pledges = [.. holdings.Where(h => h.Supplied > 0 && (book.GetThreshold(h) > 0 || !debts.Contains(h.Asset)))];
+        bool IsPledge(Holding h) => h.Supplied > 0 && (book.GetThreshold(h) > 0 || !debts.Contains(h.Asset));
+        Holding[] pledges = [.. holdings.Where(IsPledge)];
         int[] collaterals = [.. pledges.Select(h => h.Asset).Distinct()];
         var obstacle = (collaterals, debts) switch
         {
@@ -97,7 +99,7 @@ internal sealed class PairBook
     private static string? FindObstacle(PositionBook book, Holding[] pledges, int rows)
     {
         var asset = book.Assets[pledges[0].Asset];
-        if (pledges.Any(holding => book.GetThreshold(holding) != asset.Threshold || book.GetBonus(holding) != asset.Bonus))
+        if (pledges.Any(h => book.GetThreshold(h) != asset.Threshold || book.GetBonus(h) != asset.Bonus))
         {
             return $"some positions in {asset.Name} have their own threshold or bonus; use one instance and one file "
                 + "for each set of terms, and state the terms in the file of assets";
@@ -117,7 +119,8 @@ internal sealed class PairBook
     {
         const int MaxShown = 4;
         var names = string.Join(", ", assets.Order().Take(MaxShown).Select(asset => book.Assets[asset].Name));
-        return assets.Length > MaxShown ? FormattableString.Invariant($"{names} and {assets.Length - MaxShown} more") : names;
+        var hidden = assets.Length - MaxShown;
+        return hidden > 0 ? FormattableString.Invariant($"{names} and {hidden} more") : names;
     }
 
     private sealed record Conversion(PairBook? Book, string? Obstacle);

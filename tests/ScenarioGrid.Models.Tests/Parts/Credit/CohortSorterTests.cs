@@ -20,7 +20,8 @@ public class CohortSorterTests
         var expected = new List<double>();
         for (var path = 0; path < Paths; path++)
         {
-            double[][] drawn = [.. Enumerable.Range(0, rows).Select(id => new[] { random.Next(9), random.Next(5), 1.0 * id })];
+            double[][] drawn =
+                [.. Enumerable.Range(0, rows).Select(id => new[] { random.Next(9), random.Next(5), 1.0 * id })];
             double[][] cohorts = [.. drawn[..changedRows], .. drawn[changedRows..].OrderBy(Ratio)];
             for (var cell = 0; cell < 3 * rows; cell++)
             {

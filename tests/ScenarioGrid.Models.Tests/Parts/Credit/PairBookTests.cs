@@ -25,7 +25,8 @@ public class PairBookTests
         var debt = accounts.Sum(account => account.Debt);
         var liquity = new Dictionary<string, double> { ["poolShare"] = 0.05, ["criticalRatio"] = 1 / Threshold };
         var rig = Start(lender, ToBook(accounts), lender == "liquity-lending" ? liquity : null);
-        var references = Enumerable.Range(0, 8).Select(_ => new ReferenceLender(lender, accounts, 0.05 * debt)).ToList();
+        var references = Enumerable.Range(0, 8)
+            .Select(_ => new ReferenceLender(lender, accounts, 0.05 * debt)).ToList();
         for (var tick = 0; tick < 24; tick++)
         {
             var trend = 0.008 * tick + (tick > 12 ? 0.2 : 0);

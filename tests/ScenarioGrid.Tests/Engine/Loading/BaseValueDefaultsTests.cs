@@ -29,7 +29,8 @@ public class BaseValueDefaultsTests
             Load("cdp-lending" + parameters, sections, "vaults.liquidationThreshold=60%"),
             campaign.WithOnlyVariants([[new AxisValue(axis, 0.65)]]).WithPaths(8),
         ];
-        Assert.All(changed, other => Assert.Equal(threshold, GetValue(TestCampaigns.Parse(other.Text), "bookThreshold")));
+        Assert.All(
+            changed, other => Assert.Equal(threshold, GetValue(TestCampaigns.Parse(other.Text), "bookThreshold")));
     }
 
     [Theory]
@@ -37,7 +38,8 @@ public class BaseValueDefaultsTests
     [InlineData("compound-lending, borrowFactor: 60 %", "liquidationThreshold", "89.5 %, 70 %")]
     [InlineData("maker-lending", "liquidationRatio", "1.5, 1.8")]
     [InlineData("liquity-lending", "minimumRatio", "1.1, 1.4")]
-    public void A_sweep_changes_the_synthetic_book_only_if_borrowers_adapt(string lender, string parameter, string levels)
+    public void A_sweep_changes_the_synthetic_book_only_if_borrowers_adapt(
+        string lender, string parameter, string levels)
     {
         var sweep = $"sweep: {{vaults.{parameter}: [{levels}]}}";
         var unchanged = Load(lender, sweep);
@@ -58,7 +60,8 @@ public class BaseValueDefaultsTests
     [InlineData("cdp-lending", "uncertainties: {vaults.liquidationThreshold: [85 %]}", true)]
     [InlineData("cdp-lending", Sweep + "\ncurrent: {vaults.liquidationThreshold: 80 %}", false)]
     [InlineData("cdp-lending, borrowersAdapt: true", "sweep: {vaults.liquidationThreshold: [80 %, 85 %]}", false)]
-    [InlineData("maker-lending", "sweep: {vaults.liquidationRatio: [1.3, 1.5], vaults.borrowersAdapt: [true, false]}", true)]
+    [InlineData("maker-lending",
+        "sweep: {vaults.liquidationRatio: [1.3, 1.5], vaults.borrowersAdapt: [true, false]}", true)]
     [InlineData("liquity-lending", "sweep: {vaults.minimumRatio: [1.05, 1.1]}", true)]
     [InlineData("cdp-lending, saleShare: 50 %", "", true)]
     public void More_room_for_a_fixed_book_or_an_unused_sale_share_causes_a_warning(
@@ -67,7 +70,8 @@ public class BaseValueDefaultsTests
 
     [Fact]
     public void An_override_that_raises_the_threshold_causes_a_warning() =>
-        Assert.Equal("ASSUMPTION", Assert.Single(Load("cdp-lending", "", "vaults.liquidationThreshold=90%").Warnings).Code);
+        Assert.Equal(
+            "ASSUMPTION", Assert.Single(Load("cdp-lending", "", "vaults.liquidationThreshold=90%").Warnings).Code);
 
     private static double GetValue(Campaign campaign, string parameter)
     {
@@ -100,7 +104,8 @@ public class BaseValueDefaultsTests
             {{sections}}
             """;
         var problems = new DiagnosticBag();
-        var source = CampaignSource.Open("campaign.yaml", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems);
+        var source = CampaignSource.Open(
+            "campaign.yaml", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems);
         var campaign = source?.Bind(overrides, problems);
         Assert.Equal("", problems.ToString());
         return campaign!;
