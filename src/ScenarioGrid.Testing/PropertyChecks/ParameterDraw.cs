@@ -76,7 +76,10 @@ internal static class ParameterDraw
 
         var high = Cap(kind, parameter);
         var choice = random.Next(10);
-        if (p.AllowsNone && (choice == 0 || (choice < 3 && p.Default is Quantity.None)))
+
+        // A parameter that defaults to the value of another one has no constant default to draw a value near.
+        var defaultChoices = p.DefaultSource is null ? 3 : 7;
+        if (p.AllowsNone && (choice == 0 || (choice < defaultChoices && p.Default is Quantity.None)))
         {
             return Quantity.None;
         }
