@@ -25,7 +25,7 @@ internal interface IDataFormat
     IInputData Decode(Table table);
 
     /// <summary>Describes a table that <see cref="Decode"/> accepts, for <c>validate</c> and for reports.</summary>
-    DataSummary Describe(Table table) => new(DataType.Name, []);
+    DataSummary Describe(Table table);
 
     /// <summary>Creates the JSON schema of the key's value.</summary>
     JsonObject CreateSchema();
