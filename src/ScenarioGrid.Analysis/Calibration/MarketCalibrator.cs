@@ -7,10 +7,11 @@ namespace ScenarioGrid.Analysis.Calibration;
 
 /// <summary>The estimation of market models and their correlations from price histories.</summary>
 /// <remarks>
-/// Every candidate model is fitted to the first 70 % of the returns and tested on the rest. The selection uses the
-/// Bayesian information criterion of the earlier part and ignores the tests. The selected model is then fitted to all
-/// returns. All markets get the same kind, because markets of different kinds share no changes of volatility and
-/// cannot be strongly correlated.
+/// Every candidate model is fitted to the first 70 % of the returns and tested on the rest. The Bayesian information
+/// criterion of the earlier part ranks the models, and the tests play no part in the ranking. The best model is then
+/// fitted to all returns. If it understates a volatility or misses a correlation, the next one is tried. All markets
+/// get the same kind, because markets of different kinds share no changes of volatility and cannot be strongly
+/// correlated.
 /// </remarks>
 public sealed class MarketCalibrator
 {
@@ -19,6 +20,12 @@ public sealed class MarketCalibrator
 
     /// <summary>The largest accepted difference between a simulated and an observed correlation (assumed).</summary>
     private const double CorrelationTolerance = 0.03;
+
+    /// <summary>The lowest accepted ratio of a model's long-run volatility to that of the data (assumed).</summary>
+    private const double MinVolatilityRatio = 0.95;
+
+    /// <summary>The ratio of the volatilities above which there is a warning (assumed).</summary>
+    private const double MaxVolatilityRatio = 1.15;
 
     private readonly ComponentCatalog _catalog;
     private readonly IReadOnlyList<MarketHistory> _markets;
@@ -57,7 +64,22 @@ public sealed class MarketCalibrator
             .Calibrate(model is null ? Models : [model]);
     }
 
-    private static double GetCorrelationError(FittedCorrelation pair) => Math.Abs(pair.Simulated - pair.Observed);
+    private static bool MissesCorrelation(FittedCorrelation pair) =>
+        Math.Abs(pair.Simulated - pair.Observed) > CorrelationTolerance;
+
+    private static string DescribeVolatility(FittedMarket market) => $"{market.Name} a volatility of "
+        + $"{100 * market.ModelVolatility:0.#} %/yr instead of {100 * market.SampleVolatility:0.#} %/yr";
+
+    private static string DescribeCorrelation(FittedCorrelation pair) =>
+        $"{pair.First} and {pair.Second} a correlation of {pair.Simulated:0.00} instead of {pair.Observed:0.00}";
+
+    /// <summary>Describes a volatility that a fit understates or a correlation that it misses, or returns null.
+    /// </summary>
+    private static string? FindMismatch(MarketCalibration fit) => fit.Markets
+        .Where(market => market.ModelVolatility < MinVolatilityRatio * market.SampleVolatility)
+        .Select(DescribeVolatility)
+        .Concat(fit.Correlations.Where(MissesCorrelation).Select(DescribeCorrelation))
+        .FirstOrDefault();
 
     private static IEnumerable<CalibrationWarning> Review(FittedMarket market)
     {
@@ -76,11 +98,9 @@ public sealed class MarketCalibrator
                 + $"{string.Join(", ", undetermined.Select(p => p.Info.Name))}; use more data or a simpler model");
         }
 
-        if (market.ModelVolatility / market.SampleVolatility is < 0.85 or > 1.15)
+        if (market.ModelVolatility / market.SampleVolatility is < MinVolatilityRatio or > MaxVolatilityRatio)
         {
-            yield return new("VOLATILITY", $"{market.Name}: the model's long-run volatility is "
-                + $"{100 * market.ModelVolatility:0.#} %/yr, but that of the data is "
-                + $"{100 * market.SampleVolatility:0.#} %/yr; compare another model");
+            yield return new("VOLATILITY", $"{market.Kind} gives {DescribeVolatility(market)}; compare another model");
         }
 
         var rejections = market.Tests.Count(test => test.IsRejected);
@@ -104,13 +124,13 @@ public sealed class MarketCalibrator
             .ToLookup(trial => trial.Model);
         var comparison = models.Select(model => Score(model, [.. trials[model]])).OrderBy(score => score.Bic).ToList();
 
-        // A model without fat tails can produce any correlation, but that is no reason to prefer it.
+        // A model without fat tails can produce any volatility and correlation, but that is no reason to prefer it.
         var candidates = comparison.Where((score, rank) => rank == 0 || score.Model != "gbm");
         var fits = new List<MarketCalibration>();
         foreach (var candidate in candidates)
         {
             fits.Add(FitAll([.. trials[candidate.Model]], comparison));
-            if (fits[^1].Correlations.All(pair => GetCorrelationError(pair) <= CorrelationTolerance))
+            if (FindMismatch(fits[^1]) is null)
             {
                 return fits.Count == 1 ? fits[0] : AddSelectionWarning(fits[^1], fits[0]);
             }
@@ -121,10 +141,8 @@ public sealed class MarketCalibrator
 
     private static MarketCalibration AddSelectionWarning(MarketCalibration selected, MarketCalibration best)
     {
-        var pair = best.Correlations.MaxBy(GetCorrelationError)!;
-        var warning = new CalibrationWarning("SELECTION", $"{best.Model} has the lowest BIC, but gives {pair.First} "
-            + $"and {pair.Second} a correlation of {pair.Simulated:0.00} instead of {pair.Observed:0.00}; "
-            + $"{selected.Model} is the best model that reproduces the correlations");
+        var warning = new CalibrationWarning("SELECTION", $"{best.Model} has the lowest BIC, but gives "
+            + $"{FindMismatch(best)}; {selected.Model} is the best model that keeps the volatilities and correlations");
         return selected with { Warnings = [warning, .. selected.Warnings] };
     }
 
@@ -161,11 +179,8 @@ public sealed class MarketCalibrator
         List<CalibrationWarning> warnings = [.. _warnings];
         warnings.AddRange(fits.Where(fit => !fit.HasConverged).Select(fit => new CalibrationWarning("NOT_CONVERGED",
             $"{fit.Market.Name}: the search ended before it reached the maximum likelihood; try a simpler model")));
-        foreach (var pair in correlations.Where(pair => GetCorrelationError(pair) > CorrelationTolerance))
-        {
-            warnings.Add(new("CORRELATION", $"the fitted markets give {pair.First} and {pair.Second} a correlation of "
-                + $"{pair.Simulated:0.00} instead of {pair.Observed:0.00}; try another model, or fewer markets"));
-        }
+        warnings.AddRange(correlations.Where(MissesCorrelation).Select(pair => new CalibrationWarning("CORRELATION",
+            $"the fitted markets give {DescribeCorrelation(pair)}; try another model, or fewer markets")));
 
         var bars = _markets[0].Bars;
         var start = bars.Rows[0].Time;

@@ -80,10 +80,10 @@ public sealed class ValueAtRiskTest
 
     public ValueAtRiskOutcome Outcome => this switch
     {
-        { KupiecPValue: < Significance } when Exceedances > ExpectedExceedances =>
-            ValueAtRiskOutcome.TooManyExceedances,
-        { KupiecPValue: < Significance } => ValueAtRiskOutcome.TooFewExceedances,
-        { IsRejected: true } => ValueAtRiskOutcome.DependentExceedances,
+        { IsRejected: true, KupiecPValue: >= Significance } when IndependenceStatistic > KupiecStatistic =>
+            ValueAtRiskOutcome.DependentExceedances,
+        { IsRejected: true } when Exceedances > ExpectedExceedances => ValueAtRiskOutcome.TooManyExceedances,
+        { IsRejected: true } => ValueAtRiskOutcome.TooFewExceedances,
         { ExpectedExceedances: < MinExpectedExceedances } => ValueAtRiskOutcome.TooFewData,
         _ => ValueAtRiskOutcome.NotRejected,
     };

@@ -19,7 +19,7 @@ internal sealed partial class MarketCalibrationCommand
 
     private readonly Option<string?> _model = new("--model")
     {
-        Description = "Market model to fit (default: the one with the lowest Bayesian information criterion)",
+        Description = "Market model to fit (default: select one by the Bayesian information criterion)",
     };
 
     private readonly Option<string[]> _names = new("--name")
