@@ -67,14 +67,19 @@ internal sealed class StochasticVarianceModel(ReturnSample sample, bool hasJumps
     public override Func<int, double[]> PredictStates(double[] values)
     {
         var filter = new VarianceFilter(Array.ConvertAll(values, value => new Vec(value)), Sample.BarYears);
-        var predictions = new (double Mean, double LogVariance)[Sample.Returns.Length];
+        var predictions = new (double Mean, double Variation)[Sample.Returns.Length];
         for (var bar = 0; bar < predictions.Length; bar++)
         {
-            predictions[bar] = (filter.Mean[0], filter.LogVariance[0]);
+            predictions[bar] = (filter.Mean[0], filter.Variation[0]);
             Advance(filter, bar);
         }
 
-        return bar => SpreadOverStates(predictions[bar].Mean / values[1], predictions[bar].LogVariance);
+        var quadrature = new GammaQuadrature();
+        return bar =>
+        {
+            quadrature.Select(predictions[bar].Variation);
+            return SpreadOverStates(predictions[bar].Mean / values[1], quadrature);
+        };
     }
 
     public override IEnumerable<FixedParameter> GetFixedParameters(double[] values) =>
@@ -116,17 +121,16 @@ internal sealed class StochasticVarianceModel(ReturnSample sample, bool hasJumps
     }
 
     /// <summary>Divides the weight of each quadrature node between the two nearest variances of the grid.</summary>
-    private double[] SpreadOverStates(double relativeMean, double logVariance)
+    private double[] SpreadOverStates(double relativeMean, GammaQuadrature quadrature)
     {
         var weights = new double[StateCount];
-        var centre = LaneMath.Log(relativeMean) - logVariance / 2 - LowestState;
-        for (var node = 0; node < VarianceFilter.Nodes.Length; node++)
+        for (var node = 0; node < GammaQuadrature.Count; node++)
         {
-            var unbounded = (centre + Math.Sqrt(logVariance) * VarianceFilter.Nodes[node]) / StateSpacing;
+            var unbounded = (LaneMath.Log(relativeMean * quadrature.GetNode(node)[0]) - LowestState) / StateSpacing;
             var position = Math.Clamp(unbounded, 0, StateCount - 1);
             var below = Math.Min((int)position, StateCount - 2);
-            weights[below] += VarianceFilter.Weights[node] * (below + 1 - position);
-            weights[below + 1] += VarianceFilter.Weights[node] * (position - below);
+            weights[below] += quadrature.GetWeight(node)[0] * (below + 1 - position);
+            weights[below + 1] += quadrature.GetWeight(node)[0] * (position - below);
         }
 
         return weights;

@@ -6,8 +6,8 @@ namespace ScenarioGrid.Analysis.Calibration;
 /// <summary>The assumed-density filter of Heston's variance, with or without normal jumps in the price.</summary>
 /// <remarks>
 /// <para>
-/// The filter carries the mean and the variance of the hidden variance V from bar to bar, and assumes that V is
-/// lognormal. Gauss-Hermite quadrature gives the density of a return and the moments of V given that return. The exact
+/// The filter carries the mean and the variance of the hidden variance V from bar to bar, and assumes that V has a
+/// gamma distribution. Quadrature gives the density of a return and the moments of V given that return. The exact
 /// conditional moments of the square-root process then predict the next bar. x is the diffusive part of the return in
 /// a bar of D years, and e is exp(-meanReversion * D).
 /// </para>
@@ -18,10 +18,8 @@ namespace ScenarioGrid.Analysis.Calibration;
 /// Var[V' | V] = volatilityOfVariance^2 * (1 - e) / meanReversion * (e * V + varianceMean * (1 - e) / 2)
 /// </code>
 /// <para>Each lane of the vectors filters the same returns with other parameter values.</para>
-/// <para>Source: the recursion over two moments is that of D. S. Bates, "Maximum likelihood estimation of latent affine
-/// processes", Review of Financial Studies 19 (2006), who assumes a gamma distribution. The quadrature follows K. Ito
-/// and K. Xiong, "Gaussian filters for nonlinear filtering problems", IEEE Transactions on Automatic Control 45 (2000).
-/// </para>
+/// <para>Source: D. S. Bates, "Maximum likelihood estimation of latent affine processes", Review of Financial Studies
+/// 19 (2006). This filter holds V constant within a bar, and uses quadrature instead of Fourier inversion.</para>
 /// </remarks>
 internal sealed class VarianceFilter
 {
@@ -31,9 +29,7 @@ internal sealed class VarianceFilter
     /// <summary>The largest exponent of a normal density, which keeps it above 0 for an extreme return.</summary>
     private const double MaxExponent = 500;
 
-    /// <summary>The largest variance of the logarithm of V that the quadrature represents.</summary>
-    private const double MaxLogVariance = 3;
-
+    private readonly GammaQuadrature _quadrature = new();
     private readonly JumpTerm[] _jumps;
     private readonly double _barYears;
     private readonly Vec _decay;
@@ -66,25 +62,11 @@ internal sealed class VarianceFilter
         _variance = noise * longRun / 2;
     }
 
-    /// <summary>The nodes of seven-point Gauss-Hermite quadrature for the standard normal distribution.</summary>
-    public static ReadOnlySpan<double> Nodes =>
-    [
-        -3.7504397177257425, -2.366759410734541, -1.1544053947399682, 0,
-        1.1544053947399682, 2.366759410734541, 3.7504397177257425,
-    ];
-
-    /// <summary>The weights of <see cref="Nodes"/>.</summary>
-    public static ReadOnlySpan<double> Weights =>
-    [
-        0.000548268855972217, 0.03075712396758652, 0.2401231786050127, 0.45714285714285713,
-        0.2401231786050127, 0.03075712396758652, 0.000548268855972217,
-    ];
-
     /// <summary>The predicted mean of V in the next bar.</summary>
     public Vec Mean { get; private set; }
 
-    /// <summary>The predicted variance of the logarithm of V in the next bar.</summary>
-    public Vec LogVariance => Vec.Clamp(LaneMath.Log(1 + _variance / (Mean * Mean)), 0, MaxLogVariance);
+    /// <summary>The predicted standard deviation of V in the next bar, divided by its mean.</summary>
+    public Vec Variation => Vec.Sqrt(Vec.Max(_variance, 0)) / Mean;
 
     /// <summary>Advances over a bar whose return is unknown.</summary>
     public void Skip()
@@ -97,22 +79,22 @@ internal sealed class VarianceFilter
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public Vec Observe(double logReturn)
     {
-        var logVariance = LogVariance;
-        var logDeviation = Vec.Sqrt(logVariance);
+        _quadrature.Select(Variation);
         Vec density = 0;
         Vec sumOfCurrent = 0;
         Vec sumOfNext = 0;
         Vec sumOfSquares = 0;
-        for (var node = 0; node < Nodes.Length; node++)
+        for (var node = 0; node < GammaQuadrature.Count; node++)
         {
-            var current = Mean * LaneMath.Exp(logDeviation * Nodes[node] - 0.5 * logVariance);
+            var current = Mean * _quadrature.GetNode(node);
+            var prior = _quadrature.GetWeight(node);
             var diffusion = current * _barYears;
             foreach (ref readonly var jump in _jumps.AsSpan())
             {
                 var precision = 1 / (diffusion + jump.Variance);
                 var residual = logReturn - jump.Mean;
                 var exponent = Vec.Min(0.5 * residual * residual * precision, MaxExponent);
-                var weight = Weights[node] * jump.Probability * Vec.Sqrt(precision) * LaneMath.Exp(-exponent);
+                var weight = prior * jump.Probability * Vec.Sqrt(precision) * LaneMath.Exp(-exponent);
 
                 // Given the return and the number of jumps, the diffusive part is normal.
                 var diffusiveShare = diffusion * precision;

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
@@ -34,6 +35,19 @@ public class SchemaCommandTests
     {
         var errors = Faults(File.ReadAllBytes(Repository.Path("tests", "corpus", "bad", name + ".yaml")));
         Assert.Contains(errors, f => f.Contains(key, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("include: [markets.yaml]", ", instances: {eth: {spot: 1 USD}}", 0)]
+    [InlineData("include: markets.yaml", "", 0)]
+    [InlineData("", ", instances: {eth: {spot: 1 USD}}", 1)]
+    [InlineData("", "", 1)]
+    public void Only_a_campaign_that_includes_files_may_omit_instances_and_kinds(
+        string include, string instances, int errors)
+    {
+        var text = $"version: 1\ncampaign: a\npaths: 8\n{include}\nscenario: {{horizon: 1d, tick: 1h{instances}}}";
+
+        Assert.Equal(errors, Faults(Encoding.UTF8.GetBytes(text)).Count);
     }
 
     [Fact]
