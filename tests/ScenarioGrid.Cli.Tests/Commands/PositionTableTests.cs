@@ -90,6 +90,7 @@ public sealed class PositionTableTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_needs_no_original_files_and_has_the_same_results_and_tables_on_a_cluster()
     {
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
