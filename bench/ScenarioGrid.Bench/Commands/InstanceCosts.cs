@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
@@ -15,9 +14,7 @@ public static class InstanceCosts
 {
     public static int Run(string file, int blockPaths)
     {
-        var problems = new DiagnosticBag();
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems)
-            ?? throw new InvalidOperationException(problems.ToString());
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog, dataFolder: Environment.CurrentDirectory);
         var plan = new ScenarioPlan(campaign with { Paths = 8192 }, blockPaths);
         var instances = ScenarioFactory.CreateInstances(plan);
         // The extra element in the last dimension holds the time of the whole tick.

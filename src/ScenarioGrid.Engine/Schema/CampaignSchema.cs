@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using MemberInfo = System.Reflection.MemberInfo;
 
@@ -182,9 +183,32 @@ public sealed partial class CampaignSchema
             properties[parameter.Name] = Parameter(parameter);
         }
 
+        if (kind.WithPlaceholderBook() is { } multiAsset)
+        {
+            AddFactorKeys(properties, multiAsset);
+            required.RemoveAll(name => name != key && multiAsset.Slots.All(slot => slot.Name != name));
+        }
+
         map["required"] = StringArray(required);
         map["description"] = _describe(kind.Type);
         return map;
+    }
+
+    /// <summary>Adds the keys of a lender whose book has an oracle and a venue for each price factor.</summary>
+    private void AddFactorKeys(JsonObject properties, ComponentKind multiAsset)
+    {
+        static JsonObject MapOf(JsonObject value, string description) =>
+            new() { ["type"] = "object", ["additionalProperties"] = value, ["description"] = description };
+
+        var terms = multiAsset.Parameters.Where(parameter => parameter.Name.Contains('.', StringComparison.Ordinal))
+            .Select(parameter => (parameter.Name.Split('.')[^1], Parameter(parameter)));
+        properties["assets"] = MapOf(Map([.. terms]), "The terms of assets of the book, by name.");
+        properties[FactorPricing.OraclesKey] =
+            MapOf(Identifier(NameOrSlot), "The oracle of each price factor or single asset of the book.");
+        properties[FactorPricing.RoutersKey] =
+            MapOf(Identifier(NameOrSlot), "The venue or router of each key of oracles.");
+        properties[FactorPricing.AttackAssetKey] =
+            new JsonObject { ["type"] = "string", ["description"] = "The asset of the book that attackers pledge." };
     }
 
     private JsonObject Parameter(ParameterInfo parameter)
@@ -206,7 +230,9 @@ public sealed partial class CampaignSchema
         var low = QuantityFormat.Text(parameter.Low, parameter.Unit);
         var high = QuantityFormat.Text(parameter.High, parameter.Unit);
         var orNone = parameter.AllowsNone ? ", or none" : "";
-        var defaultText = QuantityFormat.Setting(parameter.Default, parameter.Unit, new UnitSuffix("", 1));
+        var defaultText = parameter.IsDefaultFromData
+            ? "from the input files"
+            : QuantityFormat.Setting(parameter.Default, parameter.Unit, new UnitSuffix("", 1));
         var quantity = Quantity(parameter.Unit!, $"{description} From {low} to {high}{orNone}; default {defaultText}.");
         if (parameter.AllowsNone)
         {

@@ -20,8 +20,8 @@ internal static class KindPages
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
     public static Explanation CreateKindPage(ComponentKind kind) => new(
-        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), XmlDocs.Remarks(kind),
-        GetFacts(kind), GetTables(kind));
+        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind),
+        GetFacts(kind), [.. GetTables(kind), .. GetMultiAssetTables(kind)]);
 
     /// <summary>Creates the page of a crisis from the library.</summary>
     public static Explanation CreateCrisisPage(Crisis crisis)
@@ -52,7 +52,12 @@ internal static class KindPages
             return Port(kind, port);
         }
 
-        return kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot ? Slot(kind, slot) : null;
+        if (kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot)
+        {
+            return Slot(kind, slot);
+        }
+
+        return kind.WithPlaceholderBook() is { } multiAsset ? CreateMemberPage(multiAsset, name) : null;
     }
 
     /// <summary>Returns the names of a kind's parameters, ports and slots.</summary>
@@ -119,6 +124,33 @@ internal static class KindPages
         Ports("ports", kind,
             p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
     ];
+
+    /// <summary>Returns the remarks of a kind, followed by those that apply to a book with several assets.</summary>
+    private static IReadOnlyList<DocParagraph> GetRemarks(ComponentKind kind) =>
+        kind.WithPlaceholderBook() is { } multiAsset
+            ? [.. XmlDocs.Remarks(kind), .. XmlDocs.Remarks(multiAsset, shown: kind)]
+            : XmlDocs.Remarks(kind);
+
+    /// <summary>Returns the tables of the members that a kind only has with a book of several assets.</summary>
+    private static IReadOnlyList<FactTable> GetMultiAssetTables(ComponentKind kind)
+    {
+        if (kind.WithPlaceholderBook() is not { } multiAsset)
+        {
+            return [];
+        }
+
+        var parameters = multiAsset.Parameters.Skip(kind.Parameters.Count).Select(p => ParameterRow(p));
+        var slots = multiAsset.Slots.Where(slot => kind.Slots.All(other => other.Name != slot.Name));
+        return
+        [
+            new FactTable("parameters of each asset of a book", ParameterColumns, [.. parameters]),
+            FactTable.FromText(
+                "slots of each price factor, instead of oracle, router and borrowed",
+                ["name", "takes", "required", "reads"], slots.Select(slot => CreateSlotRow(multiAsset, slot))),
+            Ports("further measures with several assets", multiAsset,
+                port => port.Aggregation != Aggregation.None && kind.FindPort(port.Name) is null),
+        ];
+    }
 
     private static string[] CreateSlotRow(ComponentKind kind, SlotInfo slot) =>
     [

@@ -44,10 +44,17 @@ public static class XmlDocs
     public static IReadOnlyList<DocParagraph> Remarks(ComponentKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
-        return [.. Remarks(kind.Type), .. kind.Parts.Where(part => Remarks(part).Count > 0)
-            .Select(part => (IReadOnlyList<DocParagraph>)[new DocParagraph(Summary(part), false), .. Remarks(part)])
-            .DistinctBy(DocParagraph.Join).SelectMany(p => p)];
+        return [.. Remarks(kind.Type), .. Describe(kind.Parts)];
     }
+
+    /// <summary>Describes another implementation of a kind and those of its parts that are not shown already.</summary>
+    internal static IEnumerable<DocParagraph> Remarks(ComponentKind kind, ComponentKind shown) =>
+        Describe(kind.Parts.Except(shown.Parts).Prepend(kind.Type));
+
+    private static IEnumerable<DocParagraph> Describe(IEnumerable<Type> types) => types
+        .Where(type => Remarks(type).Count > 0)
+        .Select(type => (IReadOnlyList<DocParagraph>)[new DocParagraph(Summary(type), false), .. Remarks(type)])
+        .DistinctBy(DocParagraph.Join).SelectMany(p => p);
 
     /// <summary>Returns the remarks of a property.</summary>
     public static IReadOnlyList<DocParagraph> Remarks(PropertyInfo property) =>

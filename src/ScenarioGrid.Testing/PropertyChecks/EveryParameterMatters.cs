@@ -31,6 +31,11 @@ internal sealed class EveryParameterMatters : ComponentProperty
     private static IEnumerable<string> DescribeIfUnused(ComponentKind kind, int parameter, Trial[] attempts)
     {
         var p = kind.Parameters[parameter];
+        if (p.ExclusionReason is not null)
+        {
+            return [];
+        }
+
         if (p.Choices is null)
         {
             var isUsed = attempts.Any(attempt => AffectsOutputs(attempt, parameter));

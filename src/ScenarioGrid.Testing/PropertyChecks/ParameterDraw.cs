@@ -12,7 +12,7 @@ internal static class ParameterDraw
     /// </summary>
     private const int MaxExtraRows = 8;
 
-    private static readonly ConcurrentDictionary<Type, double[]> Caps = new();
+    private static readonly ConcurrentDictionary<(Type Type, int Parameters), double[]> Caps = new();
 
     /// <summary>Generates values that satisfy all constraints.</summary>
     public static double[] Values(ComponentKind kind, Random random)
@@ -64,11 +64,16 @@ internal static class ParameterDraw
         Cap(kind, parameter) < kind.Parameters[parameter].High;
 
     private static double Cap(ComponentKind kind, int parameter) =>
-        Caps.GetOrAdd(kind.Type, _ => StructuralCaps(kind))[parameter];
+        Caps.GetOrAdd((kind.Type, kind.Parameters.Count), _ => StructuralCaps(kind))[parameter];
 
     private static double DrawValue(ComponentKind kind, int parameter, Random random)
     {
         var p = kind.Parameters[parameter];
+        if (p.ExclusionReason is not null)
+        {
+            return p.Default;
+        }
+
         if (p.Unit is null)
         {
             return random.Next((int)p.High + 1);
@@ -124,7 +129,8 @@ internal static class ParameterDraw
         static double ReducedBound(ParameterInfo p) => Math.Min(p.High, p.Low + MaxExtraRows);
 
         bool IsStructural(ParameterInfo p, int i) =>
-            p.IsInteger && p.Unit is not null && kind.Shock is null && Rows(i, p.Low) != Rows(i, p.High);
+            p is { IsInteger: true, Unit: not null, ExclusionReason: null } && kind.Shock is null
+            && Rows(i, p.Low) != Rows(i, p.High);
 
         int Rows(int i, double value)
         {

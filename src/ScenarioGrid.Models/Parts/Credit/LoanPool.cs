@@ -222,7 +222,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public void PublishCover(Vec debtUnitPrice, Vec priceRatio, int i)
     {
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
-        InsuranceCover.Shortfall[i] = Uncovered[i] * debtUnitPrice;
+        InsuranceCover.Shortfall[i] = Vec.Max(Uncovered[i], 0) * debtUnitPrice;
         IsCovered[i] = Uncovered[i] <= 0;
         Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
         if (HasBackstopTokens)

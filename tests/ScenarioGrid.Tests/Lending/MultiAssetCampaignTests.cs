@@ -1,0 +1,188 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Tests.Bands;
+using ScenarioGrid.Tests.Engine.Loading;
+
+namespace ScenarioGrid.Tests.Lending;
+
+public sealed class MultiAssetCampaignTests : IDisposable
+{
+    private const string Slots = "oracles: {ETH: eth-feed, STETH: steth-feed}, routers: {ETH: eth-pool, STETH: steth-pool}";
+    private const string Aave = "kind: cdp-lending, " + Slots;
+    private const string Pair = "oracle: eth-feed, router: eth-pool, kind: ";
+
+    private const string Assets = """
+        asset,price,threshold,bonus,follows
+        WETH,2000,0.8,0.05,ETH
+        wstETH,2500,0.75,0.07,STETH
+        USDC,1,0.8,0.04,USD
+        DAI,1,0,0,USD
+        """;
+
+    private const string OnePair = """
+        account,asset,supplied,borrowed,threshold,bonus
+        long,WETH,500,0,,
+        long,DAI,0,640000,,
+        """;
+
+    private const string Positions = OnePair + """
+
+        loop,wstETH,4000,0,0.93,0.02
+        loop,WETH,0,4500,,
+        staker,wstETH,400,0,,
+        staker,DAI,0,300000,,
+        stable,USDC,1000000,0,,
+        stable,DAI,0,750000,,
+        """;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scenariogrid-multi-");
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Theory]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed}, routers: {ETH: eth-pool}", "MISSING_KEY")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: steth-feed}, routers: {ETH: eth-pool}", "MISSING_KEY")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: steth-feed}", "MISSING_KEY")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, SETH: steth-feed}, routers: {}", "UNKNOWN_KEY")]
+    [InlineData("kind: cdp-lending, oracles: {USD: eth-feed}, routers: {}", "NO_EFFECT")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: x}, routers: {ETH: eth-pool, STETH: steth-pool}", "UNKNOWN_REF")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: steth-feed, STETH: steth-feed}, routers: {ETH: eth-pool, STETH: steth-pool}", "START")]
+    [InlineData(Pair + "cdp-lending", "RANGE")]
+    [InlineData("kind: compound-lending, " + Slots, "RANGE")]
+    [InlineData(Aave + ", oracle: eth-feed", "UNKNOWN_KEY")]
+    [InlineData(Aave + ", borrowed: eth", "UNKNOWN_KEY")]
+    [InlineData(Aave + ", liquidationThreshold: 80 %", "NO_EFFECT")]
+    [InlineData(Aave + ", attackAsset: USDC", "NO_EFFECT")]
+    [InlineData(Aave + ", assets: {DAI: {ltv: 50 %}}", "NO_EFFECT")]
+    [InlineData(Aave + ", assets: {WETH: {ltv: 90 %}}", "RANGE")]
+    [InlineData(Aave + ", assets: {WETH: {liquidationThreshold: 97 %}}", "RANGE")]
+    public void An_invalid_lender_gives_one_error(string lender, string code) =>
+        Assert.Equal(code, GetError(() => Load(lender)).Code);
+
+    [Fact]
+    public void A_sweep_cuts_the_threshold_of_e_mode_positions()
+    {
+        var campaign = Load(Aave, "sweep: {aave.assets.wstETH.thresholdCut: [0 %, 5 %]}");
+        double GetLiquidatable(double cut) =>
+            CampaignRuns.RunMeans(campaign, ("aave.assets.wstETH.thresholdCut", cut))("aave.liquidatableAtStart");
+
+        Assert.Equal(0, GetLiquidatable(0));
+        Assert.Equal(9e6, GetLiquidatable(0.05));
+    }
+
+    [Theory]
+    [InlineData("wstETH.liquidationThreshold: [70 %, 75 %]", true)]
+    [InlineData("wstETH.liquidationBonus: [7 %, 9 %]", true)]
+    [InlineData("WETH.liquidationThreshold: [80 %, 85 %]", true)]
+    [InlineData("WETH.supplyCap: [1M USD, 9M USD]", true)]
+    [InlineData("WETH.liquidationThreshold: [70 %, 80 %]", false)]
+    public void A_term_with_a_narrower_effect_than_its_name_gives_a_warning(string axis, bool warns)
+    {
+        var campaign = Load(Aave, $"sweep: {{aave.assets.{axis}}}");
+        Assert.Equal(warns, campaign.Warnings.Any(warning => warning.Code == "ASSUMPTION"));
+    }
+
+    [Fact]
+    public void A_key_that_names_an_asset_gives_it_a_price_of_its_own()
+    {
+        const string Lender = "kind: cdp-lending, policy: passive, "
+            + "oracles: {ETH: eth-feed, STETH: steth-feed, USDC: usdc-feed}, "
+            + "routers: {ETH: eth-pool, STETH: steth-pool, USDC: usdc-pool}";
+        var means = CampaignRuns.RunMeans(Load(Lender, "  stress: [{shock: price-jump, market: usdc, size: -8 %}]"));
+
+        Assert.Equal(375_000, means("aave.liquidated.USDC"), 100.0);
+        Assert.Equal(0, means("aave.liquidated.ETH"));
+    }
+
+    [Fact]
+    public void The_oracle_of_a_factor_can_be_swept_and_referred_to()
+    {
+        var campaign = Load(Aave + ", policy: passive", """
+              stress: [{shock: price-jump, market: aave.routers.STETH.market, size: -5 %}]
+            sweep:
+              aave.oracles.STETH: [steth-feed, eth-feed]
+              aave.oracles.STETH.deviation: [0.5 %]
+            """);
+        var results = CellRunner.Run(new ScenarioPlan(campaign), [0, 1]).OrderBy(result => result.Cell);
+        var liquidated = results.Select(r => r.At(campaign.IndexOfMeasure("aave.liquidated"), 0, campaign.Statistics.Count).Value);
+
+        Assert.Equal([true, false], liquidated.Select(amount => amount > 0));
+        Assert.True(FeedbackAttribution.HasFeedbackLoop(campaign));
+    }
+
+    [Fact]
+    public void An_attack_needs_an_attack_asset_and_then_borrows()
+    {
+        const string Lender = "kind: cdp-lending, oracles: {ETH: eth-feed, STETH: twap}, routers: {ETH: eth-pool, STETH: steth-pool}";
+        const string Attack = "  stress: [{attack: twap-manipulation, target: twap, lending: aave, budget: 900M USD, "
+            + "collateral: 5M USD, targetMultiple: 2}]";
+        Assert.Equal("MISSING_KEY", GetError(() => Load(Lender, Attack)).Code);
+
+        var means = CampaignRuns.RunMeans(Load(Lender + ", attackAsset: wstETH", Attack));
+        Assert.True(means("aave.attackBorrowed") > 0);
+    }
+
+    [Theory]
+    [InlineData("cdp-lending", "liquidationThreshold: 70 %, liquidationBonus: 9 %, borrowGap: 10 %, supplyCap: 1M USD",
+        "thresholdCut: 10 %, liquidationBonus: 9 %, ltv: 60 %, supplyCap: 1M USD")]
+    [InlineData("compound-lending", "liquidationThreshold: 70 %, liquidationFactor: 80 %, borrowFactor: 60 %",
+        "liquidationThreshold: 70 %, liquidationBonus: 25 %, ltv: 60 %")]
+    public void The_terms_of_an_asset_replace_those_of_a_lender_with_one_pair(string kind, string direct, string perAsset)
+    {
+        const string Fall = "  stress: [{shock: price-jump, market: eth, size: -15 %}]";
+        var expected = CampaignRuns.RunMeans(Load($"{Pair}{kind}, {direct}", Fall, OnePair));
+        var actual = CampaignRuns.RunMeans(Load($"{Pair}{kind}, assets: {{WETH: {{{perAsset}}}}}", Fall, OnePair));
+
+        Assert.True(expected("aave.liquidated") > 0);
+        Assert.All(["aave.liquidated", "aave.bonusPaid", "aave.capitalEfficiency", "aave.defended"],
+            measure => Assert.Equal(expected(measure), actual(measure), 1e-6));
+        Assert.Throws<CampaignException>(() => Load($"{Pair}{kind}, {direct}, assets: {{WETH: {{{perAsset}}}}}", "", OnePair));
+    }
+
+    [Fact]
+    public void The_example_gives_the_same_bits_at_any_block_size()
+    {
+        var path = Path.Combine(Corpus.Root, "examples", "multi-asset-lending.yaml");
+        var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24"]) with { StressCases = StressCaseSet.None };
+        string Run(int blockPaths) => $"{CellResult.Hash([.. CellRunner.Run(new ScenarioPlan(campaign, blockPaths), [1])])}";
+
+        Assert.Equal(Run(8), Run(64));
+    }
+
+    private static Diagnostic GetError(Func<Campaign> load) =>
+        Assert.Single(Assert.Throws<CampaignException>(load).Diagnostics);
+
+    private Campaign Load(string lender, string sections = "", string positions = Positions)
+    {
+        var path = Path.Combine(_folder.FullName, "campaign.yaml");
+        File.WriteAllText(Path.Combine(_folder.FullName, "positions.csv"), positions);
+        File.WriteAllText(Path.Combine(_folder.FullName, "assets.csv"), Assets);
+        File.WriteAllText(path, $$"""
+            version: 1
+            campaign: several-assets
+            paths: 8
+            scenario:
+              horizon: 1h
+              tick: 1m
+              instances:
+                eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
+                steth: {kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr}
+                usdc: {kind: gbm-market, spot: 1 USD, volatility: 1 %/yr}
+                eth-pool: {kind: constant-product-venue, market: eth, liquidity: 900M USD}
+                steth-pool: {kind: constant-product-venue, market: steth, liquidity: 900M USD}
+                usdc-pool: {kind: constant-product-venue, market: usdc, liquidity: 900M USD}
+                eth-feed: {kind: push-feed, market: eth}
+                steth-feed: {kind: push-feed, market: steth}
+                usdc-feed: {kind: push-feed, market: usdc}
+                twap: {kind: twap-oracle, venue: steth-pool, window: 5m}
+                aave: {positions: {file: positions.csv, assets: assets.csv}, {{lender}} }
+            {{sections}}
+            """);
+        return CampaignLoader.Load(path, BuiltInComponents.Catalog);
+    }
+}
