@@ -32,6 +32,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>Parameters that a sum also adds, each times its price, such as the capital of a fund.</summary>
     public IReadOnlyList<PricedParameter> PricedParameters { get; init; } = [];
 
+    /// <summary>The constant that a sum also adds, in base units.</summary>
+    public double Offset { get; init; }
+
     /// <summary>True for a sum, which has no lane of its own.</summary>
     public bool IsSum => Terms.Count + PricedParameters.Count > 0;
 

@@ -82,7 +82,7 @@ internal sealed class SumBinder(
         {
             var costs = causes.Select(c => all[c]).ToList();
             all.Add(CreateSum(Total, costs[0].Port, "total cost", [.. costs.SelectMany(m => m.Terms.Zip(m.Factors))],
-                [.. costs.SelectMany(m => m.PricedParameters)]));
+                [.. costs.SelectMany(m => m.PricedParameters)], costs.Sum(m => m.Offset)));
         }
 
         return causes;
@@ -105,6 +105,10 @@ internal sealed class SumBinder(
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
         }
+        else if (terms.All(t => t.Measures.Length + t.Priced.Length == 0))
+        {
+            keys.Problems.Add(sum, "EXPRESSION", "this sum is constant; add a measure or a parameter to it");
+        }
         else if (measures.FirstOrDefault(m => m.Port.CanBeUndefined) is { } partial)
         {
             keys.Problems.Add(sum, "NO_DATA",
@@ -120,33 +124,50 @@ internal sealed class SumBinder(
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
             all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit },
                 DisplayNames.FromIdentifier(entry.Key.Replace('-', ' ')),
-                [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)]));
+                [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)],
+                terms.Sum(t => t.Offset)));
         }
     }
 
     private MeasureSpec CreateSum(
         string name, PortInfo port, string label, (int Measure, double Factor)[] terms,
-        PricedParameter[] priced)
+        PricedParameter[] priced, double offset)
     {
         var isPositive = terms.All(t => t.Factor >= 0 && all[t.Measure].Port.Low >= 0) && priced.All(p => p.Price >= 0);
         var sumPort = port with
         {
             Name = name, DisplayName = label, IsEvent = false, Aggregation = Aggregation.Final,
-            Low = isPositive ? 0 : double.NegativeInfinity, High = double.PositiveInfinity,
+            Low = isPositive && offset >= 0 ? 0 : double.NegativeInfinity, High = double.PositiveInfinity,
         };
         var instance = terms.Length > 0 ? all[terms[0].Measure].Instance : priced[0].Instance;
         return new MeasureSpec(name, instance, sumPort)
         {
             Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)],
-            PricedParameters = priced,
+            PricedParameters = priced, Offset = offset,
         };
     }
 
     /// <summary>
-    /// Reads one term: a measure, a sum or a parameter. It may be multiplied by a price, as in <c>8 %/yr *
-    /// fund.capital</c>.
+    /// Reads one term: an amount such as <c>-2M USD</c>, or a measure, a sum or a parameter.
     /// </summary>
     private Term? ReadTerm(SpecScalar at, string text)
+    {
+        if (text.Contains('*', StringComparison.Ordinal)
+            || !text.EndsWith($" {Usd.Info.Symbol}", StringComparison.Ordinal))
+        {
+            return ReadNamedTerm(at, text);
+        }
+
+        var node = new SpecScalar(null, "", at.File, at.Line, at.Column, text, isPlain: true, textColumn: 0);
+        return values.ReadQuantity(node, "an amount", Usd.Info, out _) is { } amount
+            ? new Term(text, Usd.Info, [], [], amount)
+            : null;
+    }
+
+    /// <summary>
+    /// Reads a measure, a sum or a parameter. It may be multiplied by a price, as in <c>8 %/yr * fund.capital</c>.
+    /// </summary>
+    private Term? ReadNamedTerm(SpecScalar at, string text)
     {
         var factor = 1.0;
         var name = text;
@@ -210,9 +231,10 @@ internal sealed class SumBinder(
 
     private static Term Scale(string name, MeasureSpec sum, double factor) => new(
         name, sum.Port.Unit, [.. sum.Terms.Zip(sum.Factors, (t, f) => (t, f * factor))],
-        [.. sum.PricedParameters.Select(p => p with { Price = p.Price * factor })]);
+        [.. sum.PricedParameters.Select(p => p with { Price = p.Price * factor })], sum.Offset * factor);
 
     /// <summary>A term of a sum, expanded into directly measured values and priced parameters.</summary>
     private sealed record Term(
-        string Name, UnitInfo Unit, (int Measure, double Factor)[] Measures, PricedParameter[] Priced);
+        string Name, UnitInfo Unit, (int Measure, double Factor)[] Measures, PricedParameter[] Priced,
+        double Offset = 0);
 }

@@ -229,7 +229,7 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var fixedCost = measure.PricedParameters.Sum(
+            var fixedCost = measure.Offset + measure.PricedParameters.Sum(
                 p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
             for (var path = first; path < first + count; path++)
             {

@@ -77,7 +77,7 @@ internal static class FindingText
         var named = terms.Take(MaxTermsNamed)
             .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}")
             .ToList();
-        if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0)
+        if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0 || sum.Offset != 0)
         {
             named.Add("other terms add the rest");
         }

@@ -65,7 +65,8 @@ public sealed class DefinitionsView(ReportData data)
             var instance = campaign.Instances[priced.Instance];
             return FormatTerm(priced.Price, $"{instance.Name}.{instance.Kind.Parameters[priced.Parameter].Name}");
         });
-        return string.Join(" + ", measures.Concat(parameters));
+        string[] offset = sum.Offset == 0 ? [] : [QuantityFormatter.Format(sum.Offset, sum.Port.Unit)];
+        return string.Join(" + ", measures.Concat(parameters).Concat(offset));
     }
 
     public sealed record StatisticRow(string Name, string Label, string Definition);
