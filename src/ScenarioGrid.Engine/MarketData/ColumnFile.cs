@@ -85,8 +85,9 @@ public sealed class ColumnFile : IDisposable
     public bool Has(FileColumn column) => _indices.ContainsKey(column);
 
     /// <summary>Moves to the next row. Returns false at the end, or after an error that prevents reading on.</summary>
-    /// <remarks>A file without rows is an error, as is a row with more or fewer cells than the header.</remarks>
-    public bool Read()
+    /// <remarks>A row with more or fewer cells than the header is an error.</remarks>
+    /// <param name="mayBeEmpty">Whether a file without rows is valid.</param>
+    public bool Read(bool mayBeEmpty = false)
     {
         try
         {
@@ -109,7 +110,7 @@ public sealed class ColumnFile : IDisposable
                 Error(null, "CELL_COUNT", $"the row has {_row.Count} cells, but the header has {_headers.Count}");
             }
 
-            if (_rowCount == 0)
+            if (_rowCount == 0 && !mayBeEmpty)
             {
                 Error(null, "EMPTY_FILE", "the file has a header but no rows");
             }

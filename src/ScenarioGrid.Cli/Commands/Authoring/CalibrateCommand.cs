@@ -12,26 +12,46 @@ internal static class CalibrateCommand
     {
         var paths = new Argument<string[]>("paths")
         {
-            Description = "Price files (CSV or Parquet)",
+            Description = "Price files (CSV or Parquet), or event folders",
             HelpName = "path",
             Arity = ArgumentArity.OneOrMore,
         };
         var markets = new MarketCalibrationCommand();
+        var behaviour = new BehaviourCalibrationCommand();
         var output = new CalibrationOutput();
         var command = new Command("calibrate",
-            "Fit market models to price files.\n\n"
+            "Fit markets to price files, or borrowers to recorded events.\n\n"
             + "Estimates the parameters and correlations of markets by maximum likelihood, and tests their value at "
             + "risk on the later part of the data. To fit several assets of one file, repeat --close or --symbol. "
             + "Give each other option once for all files, or once per file with 'auto' for its default.\n\n"
+            + "For event folders, as 'backtest' reads them, it estimates the share of accounts at risk that are "
+            + "rescued, and the share of rescues that are made by selling collateral.\n\n"
             + "Example: scenariogrid calibrate eth.csv btc.csv --out markets.yaml");
         command.Arguments.Add(paths);
-        CommonOptions.AddTo(command, [.. output.All, .. markets.Options]);
+        CommonOptions.AddTo(command, [.. output.All, .. markets.Options, .. behaviour.Options]);
         command.SetAction(async (parsed, stop) =>
         {
             output.Check(parsed);
-            await Task.Run(() => markets.Run(parsed, parsed.GetValue(paths)!, output, stop), stop);
+            var inputs = parsed.GetValue(paths)!;
+            if (inputs.Any(Directory.Exists))
+            {
+                RejectOptions(parsed, markets.Options, "price files");
+                await Task.Run(() => behaviour.Run(parsed, inputs, output), stop).WaitAsync(stop);
+            }
+            else
+            {
+                RejectOptions(parsed, behaviour.Options, $"event folders, and there is no folder {inputs[0]}");
+                await Task.Run(() => markets.Run(parsed, inputs, output, stop), stop);
+            }
+
             return ExitCode.Ok;
         });
         return command;
+    }
+
+    private static void RejectOptions(ParseResult parsed, IEnumerable<Option> options, string scope)
+    {
+        var given = options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
+        CommonOptions.Require(given is null, $"{given?.Name} applies only to {scope}");
     }
 }

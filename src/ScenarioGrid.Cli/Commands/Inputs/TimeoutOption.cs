@@ -18,8 +18,10 @@ internal static class TimeoutOption
     };
 
     /// <summary>Parses a duration such as 90s, 10m or 2h. A number without a unit is in seconds.</summary>
+    /// <param name="text">The duration.</param>
+    /// <param name="option">The option that gave it, for the error message.</param>
     /// <exception cref="CommandException">The text is not a valid duration.</exception>
-    public static TimeSpan Parse(string text)
+    public static TimeSpan Parse(string text, string option = "--timeout")
     {
         const double maxSeconds = 31 * 86_400;
         var secondsPerUnit = text.Length == 0 ? 0 : text[^1] switch { 'h' => 3600, 'm' => 60, _ => 1 };
@@ -28,7 +30,7 @@ internal static class TimeoutOption
             && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _);
         var seconds = isTime ? double.Parse(digits, CultureInfo.InvariantCulture) * secondsPerUnit : -1;
         CommonOptions.Require(seconds is >= 0 and <= maxSeconds,
-            $"--timeout is '{text}'; write 90s, 10m or 2h, at most 31 days");
+            $"{option} is '{text}'; write 90s, 10m or 2h, at most 31 days");
         return TimeSpan.FromSeconds(seconds);
     }
 }

@@ -30,29 +30,36 @@ internal sealed class SearchOptions
     /// <param name="search">The search.</param>
     /// <param name="stop">Interrupts the search. Repeating the command continues it.</param>
     public async Task<int> RunAsync(
-        ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search, CancellationToken stop)
+        ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search,
+        CancellationToken stop) => await RunOnGridAsync(parsed, campaign, async (grid, terminal) =>
+    {
+        await using var rounds = new SearchRounds(grid, parsed.GetValue(Runs)!, parsed.GetValue(Block), terminal);
+        return await search(rounds, terminal);
+    }, stop);
+
+    /// <summary>Connects to the cluster, or starts a silo in this process, and runs an analysis on it.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="campaign">The largest campaign that the analysis runs.</param>
+    /// <param name="analyse">The analysis.</param>
+    /// <param name="stop">Interrupts the analysis.</param>
+    public async Task<int> RunOnGridAsync(
+        ParseResult parsed, Campaign campaign, Func<SearchGrid, Terminal, Task<int>> analyse, CancellationToken stop)
     {
         var block = CommonOptions.CheckBlock(parsed.GetValue(Block));
         var workers = CommonOptions.CheckWorkers(parsed.GetValue(_workers));
         var terminal = new Terminal(parsed.GetValue(_noColor));
-        async Task<int> RunOnAsync(SearchGrid grid)
-        {
-            await using var rounds = new SearchRounds(grid, parsed.GetValue(Runs)!, block, terminal);
-            return await search(rounds, terminal);
-        }
-
         try
         {
             if (parsed.GetValue(_cluster) is { } address)
             {
                 await using var link = await ClusterConnection.OpenAsync(
                     ClusterOption.GetRequired(address), terminal, stop);
-                return await RunOnAsync(SearchGrid.FromCluster(link, campaign.Catalog));
+                return await analyse(SearchGrid.FromCluster(link, campaign.Catalog), terminal);
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
             await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers);
-            return await RunOnAsync(SearchGrid.FromEmbedded(embedded, campaign.Catalog));
+            return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -65,7 +65,7 @@ public sealed class DefinitionsView(ReportData data)
             var instance = campaign.Instances[priced.Instance];
             return FormatTerm(priced.Price, $"{instance.Name}.{instance.Kind.Parameters[priced.Parameter].Name}");
         });
-        string[] offset = sum.Offset == 0 ? [] : [QuantityFormatter.Format(sum.Offset, sum.Port.Unit)];
+        string[] offset = sum.Offset == 0 ? [] : [QuantityFormat.Text(sum.Offset, sum.Port.Unit)];
         return string.Join(" + ", measures.Concat(parameters).Concat(offset));
     }
 

@@ -31,6 +31,18 @@ public class CostBenefitTests
         """;
 
     [Fact]
+    public void A_fixed_amount_in_a_sum_is_scaled_with_that_sum()
+    {
+        var text = Text.Replace("10k USD/yr * bridge.signers", "-2M USD", StringComparison.Ordinal);
+        var campaign = TestCampaigns.Parse(text);
+        var values = SeriesRecorder.Record(new ScenarioPlan(campaign), 0, []).FinalValues;
+        double GetValue(string measure) => values[campaign.IndexOfMeasure(measure)][0];
+
+        Assert.Equal(2 * GetValue("bridge.runningCost") - 4e6, GetValue("upkeep-twice"), 1e-6);
+        Assert.Equal(GetValue("thefts") + GetValue("upkeep-twice") + GetValue("capital"), GetValue("totalCost"), 1e-3);
+    }
+
+    [Fact]
     public void Cost_items_add_up_to_the_total_and_annual_rates_are_scaled_to_the_horizon()
     {
         var campaign = TestCampaigns.Parse(Text);

@@ -1,0 +1,70 @@
+using ScenarioGrid.Engine.Events;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Analysis.Backtesting;
+
+/// <summary>The totals of one event from which borrower behaviour is estimated. Amounts are in dollars.</summary>
+/// <param name="Event">The event.</param>
+/// <param name="AccountsAtRisk">The number of accounts that would have been liquidated without a response.</param>
+/// <param name="DebtAtRisk">The opening debt of those accounts.</param>
+/// <param name="Sold">The debt that those accounts repaid while withdrawing collateral, which implies a sale.</param>
+/// <param name="PaidIn">Their other repayments, plus the debt that the collateral they added can support.</param>
+public sealed record EventBehaviour(
+    RecordedEvent Event, int AccountsAtRisk, double DebtAtRisk, double Sold, double PaidIn)
+{
+    /// <summary>Computes the totals of an event.</summary>
+    /// <param name="recorded">The event.</param>
+    /// <param name="oracleDelay">The time in seconds until a market price applies to the lender.</param>
+    public static EventBehaviour Compute(RecordedEvent recorded, double oracleDelay)
+    {
+        ArgumentNullException.ThrowIfNull(recorded);
+        var book = recorded.Book;
+        var opening = book.GetPrices();
+        var history = GetOraclePrices(recorded, oracleDelay);
+        var atRisk = book.Accounts
+            .Where(account => history.Exists(prices => book.Evaluate(account, prices).IsLiquidatable)).ToList();
+        var actions = (recorded.Actions ?? []).ToLookup(action => action.Account, StringComparer.Ordinal);
+        var sold = 0.0;
+        var paidIn = 0.0;
+        foreach (var account in atRisk)
+        {
+            var debtPerToken = GetDebtPerToken(book, account);
+            foreach (var action in actions[account.Id].Where(action => action.DebtChange <= 0))
+            {
+                var isSale = action.CollateralChange < 0;
+                sold += isSale ? -action.DebtChange : 0;
+                paidIn += isSale ? 0 : action.CollateralChange * debtPerToken - action.DebtChange;
+            }
+        }
+
+        var debtAtRisk = atRisk.Sum(account => book.Evaluate(account, opening).Debt);
+        return new EventBehaviour(recorded, atRisk.Count, debtAtRisk, sold, paidIn);
+    }
+
+    /// <summary>Returns the assets' prices at the start, and at each close that applies before the end.</summary>
+    private static List<double[]> GetOraclePrices(RecordedEvent recorded, double oracleDelay)
+    {
+        var bars = recorded.Prices[0].Table.Series;
+        var logReturns = recorded.Prices.ToDictionary(prices => prices.Factor, _ => 0.0, StringComparer.Ordinal);
+        List<double[]> history = [recorded.Book.GetPrices()];
+        for (var bar = 0; (bar + 1) * bars.BarSeconds + oracleDelay < recorded.End - recorded.Start; bar++)
+        {
+            foreach (var prices in recorded.Prices)
+            {
+                logReturns[prices.Factor] += prices.Table.Series[bar].Return;
+            }
+
+            history.Add([.. recorded.Book.Assets.Select(
+                asset => asset.Price * LaneMath.Exp(logReturns.GetValueOrDefault(asset.Factor)))]);
+        }
+
+        return history;
+    }
+
+    /// <summary>Returns the debt that one token of an account's largest collateral supports at the start.</summary>
+    private static double GetDebtPerToken(PositionBook book, BookAccount account) => account.Holdings
+        .Where(holding => holding.Supplied > 0)
+        .OrderByDescending(holding => holding.Supplied * book.Assets[holding.Asset].Price)
+        .Select(holding => book.Assets[holding.Asset].Price * book.GetThreshold(holding)).FirstOrDefault();
+}

@@ -1,0 +1,89 @@
+using System.CommandLine;
+using System.Text.Json;
+using ScenarioGrid.Analysis.Backtesting;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Events;
+using ScenarioGrid.Reporting.Backtesting;
+
+namespace ScenarioGrid.Cli.Commands.Authoring;
+
+/// <summary>The part of the <c>calibrate</c> command that fits borrower behaviour to recorded events.</summary>
+internal sealed class BehaviourCalibrationCommand
+{
+    private readonly Option<string> _lender = new("--lender")
+    {
+        Description = "Name of the lender in the campaign that includes the fitted behaviour",
+        HelpName = "name",
+        DefaultValueFactory = _ => "vaults",
+    };
+
+    private readonly Option<string> _oracleDelay = new("--oracle-delay")
+    {
+        Description = "Time until a price of an event applied to the lender, such as 1h for Maker",
+        HelpName = "time",
+        DefaultValueFactory = _ => "0s",
+    };
+
+    /// <summary>The options that apply only to events.</summary>
+    public IEnumerable<Option> Options => [_lender, _oracleDelay];
+
+    public void Run(ParseResult parsed, string[] paths, CalibrationOutput output)
+    {
+        var lender = parsed.GetValue(_lender)!;
+        CommonOptions.CheckName(lender);
+        var delay = TimeoutOption.Parse(parsed.GetValue(_oracleDelay)!, _oracleDelay.Name).TotalSeconds;
+        var problems = new DiagnosticBag();
+        var events = EventReader.ReadAll(paths, problems);
+        Terminal.WriteWarnings(problems.Warnings);
+        var fit = BehaviourFit.Compute(events ?? throw new CommandException(problems), delay);
+        CommonOptions.Require(fit.ResponsiveShare.HasData, "NO_DEBT_AT_RISK: no account of the opening books would "
+            + "have been liquidated at these prices, so there is no behaviour to fit; add events with larger moves");
+        var text = new BehaviourText(fit);
+        foreach (var warning in text.GetWarnings())
+        {
+            Terminal.WriteError($"warning: {warning}");
+        }
+
+        output.Write(parsed, text.ToYaml(lender), terminal =>
+        {
+            terminal.WriteParagraph($"Borrower behaviour in {text.Window}.");
+            terminal.WriteTable(text.Events);
+            terminal.WriteTable(text.Parameters);
+        }, json => WriteJson(json, fit, text));
+    }
+
+    private static void WriteJson(Utf8JsonWriter json, BehaviourFit fit, BehaviourText text)
+    {
+        json.WriteString("from", DateTime.UnixEpoch.AddSeconds(fit.Events.Min(totals => totals.Event.Start)));
+        json.WriteString("to", DateTime.UnixEpoch.AddSeconds(fit.Events.Max(totals => totals.Event.End)));
+        json.WriteNumber("oracleDelay", fit.OracleDelay);
+        foreach (var (name, estimate) in text.Fitted)
+        {
+            json.WriteStartObject(name);
+            json.WriteNumber("value", estimate.Value);
+            json.WriteNumberOrNull("standardError", estimate.StandardError);
+            json.WriteNumber("low", estimate.Low);
+            json.WriteNumber("high", estimate.High);
+            json.WriteEndObject();
+        }
+
+        json.WriteStrings("warnings", text.GetWarnings());
+        json.WriteStartArray("events");
+        foreach (var totals in fit.Events)
+        {
+            json.WriteStartObject();
+            json.WriteString("event", totals.Event.Name);
+            json.WriteNumber("accountsAtRisk", totals.AccountsAtRisk);
+            json.WriteNumber("debtAtRisk", totals.DebtAtRisk);
+            json.WriteNumber("liquidated", totals.Event.Liquidated);
+            json.WriteNumber("sold", totals.Sold);
+            json.WriteNumber("paidIn", totals.PaidIn);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+}

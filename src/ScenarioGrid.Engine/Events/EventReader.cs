@@ -1,0 +1,272 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Events;
+
+/// <summary>The reader of event folders, whose files docs/validation.md describes.</summary>
+public sealed class EventReader
+{
+    private const string PositionsFile = "positions";
+
+    /// <summary>The relative difference between two prices of a factor at the start that causes a warning.</summary>
+    private const double MaxSpotDifference = 0.01;
+
+    /// <summary>The multiple of the opening debt above which a liquidation cannot be in dollars.</summary>
+    private const double MaxDebtMultiple = 100;
+
+    private static readonly string[] Extensions = [".csv", ".parquet"];
+    private static readonly PositionFileOptions BookOptions = new() { AcceptUnderwater = true };
+    private static readonly TimeFormat[] TimeFormats = [TimeFormat.Iso(), .. TimeFormat.Candidates("unix-s")];
+    private static readonly FileColumn Time = new("time", "timestamp");
+    private static readonly FileColumn Account = new("account", "user");
+    private static readonly FileColumn Collateral = new("collateral") { IsOptional = true };
+    private static readonly FileColumn Debt = new("debt");
+    private static readonly FileColumn CollateralChange = new("collateralChange");
+    private static readonly FileColumn DebtChange = new("debtChange");
+
+    private readonly string _folder;
+    private readonly DiagnosticBag _problems;
+
+    private EventReader(string folder, DiagnosticBag problems)
+    {
+        _folder = folder;
+        _problems = problems;
+    }
+
+    /// <summary>Reads events and sorts them by time. Returns null after reporting at least one error.</summary>
+    /// <param name="paths">Folders that are events, or whose subfolders are all events.</param>
+    /// <param name="problems">The collector of errors and warnings.</param>
+    public static IReadOnlyList<RecordedEvent>? ReadAll(IEnumerable<string> paths, DiagnosticBag problems)
+    {
+        ArgumentNullException.ThrowIfNull(problems);
+        RecordedEvent[] events =
+        [
+            .. paths.Select(Path.TrimEndingDirectorySeparator).SelectMany(path => ListFolders(path, problems))
+                .Select(folder => new EventReader(folder, problems).Read()).OfType<RecordedEvent>()
+                .OrderBy(read => read.Start).ThenBy(read => read.Name, StringComparer.Ordinal),
+        ];
+        foreach (var repeated in events.GroupBy(read => read.Name).Where(group => group.Count() > 1))
+        {
+            problems.Add(repeated.Last().Folder, 1, 1, "DUPLICATE_EVENT", $"{repeated.First().Folder} has the same "
+                + "name; give each event once, and rename the folders of different events");
+        }
+
+        foreach (var (earlier, later) in events.Zip(events.Skip(1)).Where(pair => pair.Second.Start < pair.First.End))
+        {
+            problems.Warn(later.Folder, 1, 1, "OVERLAPPING_EVENTS", $"this event overlaps {earlier.Name}; standard "
+                + "errors and leave-one-out scores assume that events are independent");
+        }
+
+        return problems.HasErrors ? null : events;
+    }
+
+    private static string[] ListFolders(string path, DiagnosticBag problems)
+    {
+        if (!Directory.Exists(path))
+        {
+            problems.Add(path, 1, 1, "EVENT_FOLDER", "there is no such folder; an event is a folder with the files "
+                + "positions.csv, assets.csv, prices.csv and liquidations.csv");
+            return [];
+        }
+
+        string[] children =
+        [
+            .. Directory.GetDirectories(path).Where(child => !Path.GetFileName(child).StartsWith('.'))
+                .Order(StringComparer.Ordinal),
+        ];
+        static bool IsEvent(string folder) => Find(folder, PositionsFile) is not null;
+        return !IsEvent(path) && children.Any(IsEvent) ? children : [path];
+    }
+
+    private static string? Find(string folder, string name) =>
+        Extensions.Select(extension => Path.Combine(folder, name + extension)).FirstOrDefault(File.Exists);
+
+    private string? Require(string name, string advice = "")
+    {
+        var path = Find(_folder, name);
+        if (path is null)
+        {
+            _problems.Add(_folder, 1, 1, "MISSING_FILE", $"the event has no {name}.csv or {name}.parquet{advice}");
+        }
+
+        return path;
+    }
+
+    private RecordedEvent? Read()
+    {
+        var positions = Require(PositionsFile);
+        var assets = Require("assets");
+        var liquidations = Require("liquidations", "; if there were none, give a file with only the header");
+        if (positions is null || assets is null || liquidations is null
+            || PositionFiles.Read(positions, assets, BookOptions, _problems) is not { } book
+            || ReadPrices(book, assets) is not { } prices)
+        {
+            return null;
+        }
+
+        var opening = new RecordedEvent
+        {
+            Name = Path.GetFileName(Path.GetFullPath(_folder)), Folder = _folder, Book = book, Prices = prices,
+            Liquidations = [],
+        };
+        if (opening.ComputeDebt() <= 0)
+        {
+            _problems.Add(positions, 1, 1, "NO_DEBT", "no account has debt, so there is nothing to forecast");
+            return null;
+        }
+
+        return opening with
+        {
+            Liquidations = ReadLiquidations(liquidations, opening),
+            Actions = Find(_folder, "actions") is { } actions ? ReadActions(actions, opening) : null,
+        };
+    }
+
+    private FactorPrices[]? ReadPrices(PositionBook book, string assetsFile)
+    {
+        var held = book.Accounts.SelectMany(account => account.Holdings).Select(holding => holding.Asset);
+        string[] factors =
+        [
+            .. held.Distinct().Order().Select(asset => book.Assets[asset].Factor).Distinct()
+                .Where(factor => factor != BookAsset.DollarFactor),
+        ];
+        if (factors.Length == 0)
+        {
+            _problems.Add(assetsFile, 1, 1, "EVENT_PRICES", "all assets follow USD, so there is no price to replay");
+            return null;
+        }
+
+        FactorPrices[] prices =
+            [.. factors.Select(name => ReadFactor(name, factors.Length == 1)).OfType<FactorPrices>()];
+        if (prices.Length < factors.Length)
+        {
+            return null;
+        }
+
+        var first = prices[0];
+        if (Array.Find(prices, other => !HaveSameTimes(first, other)) is { } different)
+        {
+            _problems.Add(_folder, 1, 1, "EVENT_PRICES", $"the prices of {first.Factor} and {different.Factor} have "
+                + "different times; all factors need the same start, end and bar length");
+            return null;
+        }
+
+        Array.ForEach(prices, factor => CheckSpot(factor, book, assetsFile));
+        return prices;
+    }
+
+    private static bool HaveSameTimes(FactorPrices one, FactorPrices other) =>
+        one.Start == other.Start && one.End == other.End && one.Table.Series.Count == other.Table.Series.Count;
+
+    private FactorPrices? ReadFactor(string factor, bool isOnlyFactor)
+    {
+        var ownFile = SafeName.IsValid(factor) ? Find(_folder, $"prices-{factor}") : null;
+        if ((ownFile ?? Require("prices", $" with the prices of {factor}")) is not { } path)
+        {
+            return null;
+        }
+
+        try
+        {
+            var options = ownFile is null && (!isOnlyFactor || HasColumn(path, factor))
+                ? new PriceFileOptions { Close = factor }
+                : new PriceFileOptions();
+            var bars = PriceFile.Read(path, options);
+
+            // A row without a range is the price at its time, which is the end of a bar.
+            bars = bars.HasRange ? bars : PriceFile.Read(path, options with { IsStampedAtEnd = true });
+            var missing = bars.MissingBarCount;
+            string[] gaps = missing > 0 ? [$"the price is held over {missing} missing bars"] : [];
+            foreach (var warning in bars.Warnings.Concat(gaps))
+            {
+                _problems.Warn(path, 1, 1, "SERIES", warning);
+            }
+
+            return new FactorPrices(factor, bars.Rows[0].Open, bars.ToSeries(fillGaps: true));
+        }
+        catch (PriceFileException e)
+        {
+            _problems.Add(path, 1, 1, "SERIES", e.Message.Replace($"{path}: ", "", StringComparison.Ordinal));
+            return null;
+        }
+    }
+
+    private static bool HasColumn(string path, string name)
+    {
+        using var file = ColumnFile.Open(path, path, [new FileColumn(name)], new DiagnosticBag());
+        return file is not null;
+    }
+
+    private void CheckSpot(FactorPrices prices, PositionBook book, string assetsFile)
+    {
+        var asset = book.Assets.FirstOrDefault(asset => asset.Name == prices.Factor && asset.Factor == prices.Factor);
+        if (asset is not null && Math.Abs(asset.Price / prices.Spot - 1) > MaxSpotDifference)
+        {
+            _problems.Warn(assetsFile, 1, 1, "EVENT_SPOT", FormattableString.Invariant(
+                $"{asset.Name} costs {asset.Price} USD here, but its prices start at {prices.Spot} USD; ")
+                + "the book and the first price must have the same time");
+        }
+    }
+
+    private List<RecordedLiquidation> ReadLiquidations(string path, RecordedEvent opening)
+    {
+        var maxDebt = MaxDebtMultiple * opening.ComputeDebt();
+        var liquidations = new List<RecordedLiquidation>();
+        var lines = new Dictionary<string, int>(StringComparer.Ordinal);
+        FileColumn[] columns = [Time, Account, Collateral, Debt];
+        using var file = ColumnFile.Open(path, path, columns, _problems);
+        while (file?.Read(mayBeEmpty: true) == true)
+        {
+            CheckTime(file, opening);
+            file.NonNegative(Collateral, ifEmpty: 0);
+            var account = file.RequiredText(Account);
+            var debt = file.NonNegative(Debt);
+            if (debt > maxDebt)
+            {
+                file.Invalid(Debt, "BASE_UNITS", "this is far more than the debt of all accounts; write it in dollars");
+            }
+
+            // A large account can be liquidated in equal lots within one block, so a repeated row may be correct.
+            var row = string.Join('\n', columns.Select(file.Text));
+            if (!lines.TryAdd(row, file.Line))
+            {
+                _problems.Warn(path, file.Line, 1, "DUPLICATE_ROW", FormattableString.Invariant(
+                    $"this row equals line {lines[row]}, and both count; remove it unless it is another liquidation"));
+            }
+
+            liquidations.Add(new RecordedLiquidation(account ?? "", debt ?? 0));
+        }
+
+        return liquidations;
+    }
+
+    private List<RecordedAction> ReadActions(string path, RecordedEvent opening)
+    {
+        var actions = new List<RecordedAction>();
+        using var file = ColumnFile.Open(path, path, [Time, Account, CollateralChange, DebtChange], _problems);
+        while (file?.Read(mayBeEmpty: true) == true)
+        {
+            CheckTime(file, opening);
+            actions.Add(new RecordedAction(
+                file.RequiredText(Account) ?? "", file.Number(CollateralChange) ?? 0, file.Number(DebtChange) ?? 0));
+        }
+
+        return actions;
+    }
+
+    private static void CheckTime(ColumnFile file, RecordedEvent opening)
+    {
+        var text = file.Text(Time);
+        if (TimeFormats.Select(format => format.Parse(text)).FirstOrDefault(time => time is not null) is not { } time)
+        {
+            file.Invalid(Time, "NOT_A_TIME", "write a time in UTC, such as 2021-05-19T13:05:00Z, or Unix seconds");
+        }
+        else if (time.Seconds < opening.Start || time.Seconds > opening.End)
+        {
+            file.Invalid(Time, "OUTSIDE_EVENT", $"the event's prices run from {PriceBars.FormatTime(opening.Start)} "
+                + $"to {PriceBars.FormatTime(opening.End)} UTC; remove the row or extend the prices");
+        }
+    }
+}

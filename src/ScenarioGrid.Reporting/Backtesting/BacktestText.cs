@@ -1,0 +1,106 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Backtesting;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Backtesting;
+
+/// <summary>The tables and sentences that describe a backtest, in the terminal and in the report.</summary>
+public sealed class BacktestText(BacktestResult result)
+{
+    private const string Absent = "-";
+
+    /// <summary>One row per event.</summary>
+    public FormattedTable Events => new(
+        $"Debt of {result.Lender} that was liquidated in each event, in USD",
+        ["Event", "Debt", "Passive", "Predicted", "5 %", "95 %", "Actual", "In range", "CRPS"],
+        [.. result.Events.Select(FormatEvent)]);
+
+    /// <summary>One row per kind of forecast.</summary>
+    public FormattedTable Scores
+    {
+        get
+        {
+            List<string[]> rows = [FormatScores("campaign", result.Scores)];
+            if (result.LeaveOneOut is { } leaveOneOut)
+            {
+                rows.Add(FormatScores("leave-one-out", leaveOneOut));
+            }
+
+            rows.Add(FormatScores("passive borrowers", result.Passive));
+            rows.Add(["no-model baseline", Absent, Absent, FormatAmount(result.BaselineCrps), Absent, Absent]);
+            return new(
+                "Scores over all events. CRPS and width are means in USD, and lower is better",
+                ["Forecast", "Coverage", "Ratio", "CRPS", "Skill (95 % interval)", "Width of range"], rows);
+        }
+    }
+
+    /// <summary>Sentences that state the scores and their limits.</summary>
+    public IReadOnlyList<string> Conclusion
+    {
+        get
+        {
+            var scores = result.Scores;
+            var ties = scores.TiesAtZero == 0 ? "" : FormattableString.Invariant(
+                $" In {scores.TiesAtZero} of those, nothing was liquidated and the range starts at 0.");
+            return
+            [
+                FormattableString.Invariant($"The actual amount was within the 5-95 % range in {scores.Coverage} of ")
+                    + $"{Prose.Count(result.Events.Count, "event")}.{ties}",
+                $"In total, {FormatAmount(scores.Predicted)} USD were predicted and {FormatAmount(result.Actual)} USD "
+                    + "were liquidated.",
+                DescribeSkill(),
+            ];
+        }
+    }
+
+    /// <summary>Formats a number without decimals and with thousands separators.</summary>
+    internal static string FormatAmount(double value) =>
+        double.IsFinite(value) ? value.ToString("N0", CultureInfo.InvariantCulture) : Absent;
+
+    private static string FormatNumber(double value) =>
+        double.IsFinite(value) ? value.ToString("F2", CultureInfo.InvariantCulture) : Absent;
+
+    private static string CompareWithBaseline(Estimate skill) => skill switch
+    {
+        { Low: > 0 } => "significantly better than",
+        { High: < 0 } => "significantly worse than",
+        _ => "not significantly different from",
+    };
+
+    private string DescribeSkill()
+    {
+        if (!result.Scores.Skill.HasData)
+        {
+            return "The skill is undefined, because it needs events with different liquidated shares.";
+        }
+
+        var sentence = $"The forecasts are {CompareWithBaseline(result.Scores.Skill)} the no-model baseline.";
+        return result.LeaveOneOut is { } leaveOneOut
+            ? $"{sentence} If the campaign was fitted to these events, rely on the leave-one-out forecasts instead, "
+                + $"which are {CompareWithBaseline(leaveOneOut.Skill)} it."
+            : sentence;
+    }
+
+    private static string[] FormatEvent(EventScore score)
+    {
+        var forecast = score.Forecast;
+        double[] amounts = [score.Debt, score.Passive.Mean, forecast.Mean, forecast.Low, forecast.High, score.Actual];
+        var covered = forecast.Covers(score.Actual) ? "yes" : "no";
+        var note = forecast.IsTieAtZero(score.Actual) ? ", at 0" : "";
+        return [score.Event.Name, .. amounts.Select(FormatAmount), covered + note, FormatAmount(forecast.Crps)];
+    }
+
+    private string[] FormatScores(string name, BacktestScores scores)
+    {
+        var skill = scores.Skill;
+        var interval = double.IsFinite(skill.Low) ? $" ({FormatNumber(skill.Low)} to {FormatNumber(skill.High)})" : "";
+        return
+        [
+            name, FormattableString.Invariant($"{scores.Coverage} of {result.Events.Count}"),
+            FormatNumber(scores.Ratio), FormatAmount(scores.Crps), FormatNumber(skill.Value) + interval,
+            FormatAmount(scores.RangeWidth),
+        ];
+    }
+}

@@ -1,0 +1,147 @@
+using System.Text.Json;
+using ScenarioGrid.Cli.Output;
+using static ScenarioGrid.Cli.Tests.Backtesting.EventCommands;
+
+namespace ScenarioGrid.Cli.Tests.Backtesting;
+
+/// <summary>Backtests of the example campaign on generated events.</summary>
+[Collection(SmallRun.Collection)]
+public sealed class BacktestCommandTests : IDisposable
+{
+    /// <summary>Its last two prices would make the third vault unsafe, but the oracle does not apply them.</summary>
+    private static readonly GeneratedEvent LateFall =
+        new(0, [2000, 1900, 1700, 1600, 1500, 1400], [(4e6, 1800), (1e6, 1650), (9e6, 1550), (2e5, 900)])
+        {
+            Liquidations = [(2, 1e6), (77, 5e4)],
+        };
+
+    /// <summary>Its first vault is unsafe at the start, and it has more than the default 128 rows.</summary>
+    private static readonly GeneratedEvent LargeBook = new(
+        10, [1000, 950, 900, 850, 800, 900, 950, 990, 980],
+        [(3e5, 1010), (2e6, 820), .. Enumerable.Range(1, 200).Select(i => (1e4 + i, 500.5 + 1.52 * i))])
+    {
+        Liquidations = [(1, 3e5)],
+    };
+
+    private static readonly GeneratedEvent Calm = new(20, [3000, 2900, 2950, 3100], [(5e6, 2000), (1e6, 2920)]);
+
+    private static readonly GeneratedEvent[] All = [LateFall, LargeBook, Calm];
+
+    private readonly TempFolder _temp = new();
+
+    public void Dispose() => _temp.Dispose();
+
+    [Fact]
+    public async Task The_scores_agree_with_an_enumeration_of_all_outcomes()
+    {
+        var json = await RunAsync(All, "--set", "vaults.responsiveShare=80 %", "--paths", "8192");
+
+        var events = json.GetProperty("events").EnumerateArray().ToList();
+        foreach (var (expected, actual) in All.Zip(events))
+        {
+            var outcomes = Enumerate(expected.DebtsAtRisk, probability: 0.2);
+            Assert.Equal(expected.Actual, actual.Number("actual"));
+            Assert.Equal(expected.DebtsAtRisk.Sum(), actual.Number("passive"), 0.01);
+            Assert.Equal(1, actual.Number("predicted") / (0.2 * expected.DebtsAtRisk.Sum()), 0.06);
+            Assert.Equal(1, actual.Number("crps") / ComputeCrps(outcomes, expected.Actual), 0.12);
+            var baseline = All.Except([expected]).Select(other => (other.Actual / other.Debt * expected.Debt, 0.5));
+            Assert.Equal(ComputeCrps([.. baseline], expected.Actual), actual.Number("baselineCrps"), 0.01);
+        }
+
+        Assert.Equal((3, 1), (json.Number("coverage"), json.Number("tiesAtZero")));
+        Assert.Equal(0, json.Number("passive.coverage"));
+        Assert.Equal(json.Column("predicted").Sum() / 1.35e6, json.Number("ratio"), 1e-12);
+        Assert.Equal(json.Column("crps").Average(), json.Number("crps"), 1e-6);
+        Assert.Equal(1 - json.Number("crps") / json.Number("baselineCrps"), json.Number("skill"), 1e-12);
+    }
+
+    [Fact]
+    public async Task Leave_one_out_fits_the_responsive_share_without_the_event()
+    {
+        var json = await RunAsync(All, "--paths", "2048");
+
+        foreach (var (index, left) in All.Index())
+        {
+            var others = All.Except([left]).ToList();
+            var unrescued = others.Sum(other => other.Actual) / others.Sum(other => other.DebtsAtRisk.Sum());
+            Assert.Equal(1 - unrescued, json.Column("leaveOneOut.responsiveShare")[index], 1e-9);
+            Assert.Equal(unrescued, json.Column("leaveOneOut.predicted")[index] / left.DebtsAtRisk.Sum(), 0.025);
+        }
+    }
+
+    [Fact]
+    public async Task One_event_without_liquidations_has_no_ratio_skill_or_refit()
+    {
+        var json = await RunAsync([Calm], "--paths", "64");
+
+        Assert.Equal(1, json.Number("coverage"));
+        Assert.All(new[] { "ratio", "skill", "baselineCrps", "leaveOneOut" },
+            name => Assert.Equal(JsonValueKind.Null, json.GetProperty(name).ValueKind));
+    }
+
+    [Fact]
+    public async Task Each_event_is_a_run_that_can_be_verified_without_its_files()
+    {
+        var json = await RunAsync([LateFall], "--paths", "64", "--report", _temp["chart.html"]);
+        Directory.Delete(_temp["events"], recursive: true);
+
+        var run = json.GetProperty("events")[0].GetProperty("run").GetString()!;
+        (await ConsoleRun.RunAsync("verify", run, "--runs", _temp["runs"])).Expect(ExitCode.Ok);
+        (await ConsoleRun.RunAsync("show", run, "--runs", _temp["runs"])).Expect(ExitCode.Ok);
+        var html = await File.ReadAllTextAsync(_temp["chart.html"]);
+        Assert.Contains("data-chart=\"backtest\"", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Settings_that_would_resize_the_book_are_replaced_with_a_warning()
+    {
+        string[] settings =
+            ["--set", "vaults.debt=1M USD", "--set", "vaults.cohorts=8", "--set", "vaults.policy=passive"];
+        var result = await ConsoleRun.RunAsync([.. CreateArguments([LateFall]), .. settings, "--paths", "8", "--json"]);
+
+        Assert.Contains("BACKTEST_IGNORED", result.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
+        Assert.Equal(5e6, JsonSerializer.Deserialize<JsonElement>(result.Out).Number("predicted"), 0.01);
+    }
+
+    [Theory]
+    [InlineData("BACKTEST_SWEEP", "--set", "sweep={vaults.penalty: [5 %, 13 %]}")]
+    [InlineData("BACKTEST_SWEEP", "--set", "current={vaults.penalty: 5 %}")]
+    [InlineData("BACKTEST_SWEEP", "--set", "uncertainties={venues.liquidity: [20M USD]}")]
+    [InlineData("BACKTEST_LENDER", "--lender", "osm")]
+    [InlineData("BACKTEST_LENDER", "--set",
+        "scenario.instances.other={kind: cdp-lending, oracle: osm, router: venues}")]
+    [InlineData("BACKTEST_MARKET", "--set", "eth={kind: gbm-market}")]
+    [InlineData("BACKTEST_MARKET", "--market", "ETH=btc")]
+    public async Task A_campaign_that_cannot_replay_an_event_is_rejected(string code, string option, string value)
+    {
+        var result = await ConsoleRun.RunAsync([.. CreateArguments([Calm]), option, value]);
+
+        Assert.Contains(code, result.Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_temp["runs"]));
+    }
+
+    /// <summary>Returns every sum of a subset of debts, each of which is in it with the same probability.</summary>
+    private static List<(double Value, double Weight)> Enumerate(double[] debts, double probability)
+    {
+        List<(double Value, double Weight)> outcomes = [(0, 1)];
+        foreach (var debt in debts)
+        {
+            outcomes =
+            [
+                .. outcomes.Select(outcome => (outcome.Value, outcome.Weight * (1 - probability))),
+                .. outcomes.Select(outcome => (outcome.Value + debt, outcome.Weight * probability)),
+            ];
+        }
+
+        return outcomes;
+    }
+
+    private static double ComputeCrps(List<(double Value, double Weight)> outcomes, double actual) => outcomes.Sum(
+        x => x.Weight * (Math.Abs(x.Value - actual) - outcomes.Sum(y => y.Weight * Math.Abs(x.Value - y.Value)) / 2));
+
+    private string[] CreateArguments(GeneratedEvent[] events) =>
+        ["backtest", Example, .. events.Select(generated => generated.Write(_temp["events"])), "--runs", _temp["runs"]];
+
+    private Task<JsonElement> RunAsync(GeneratedEvent[] events, params string[] options) =>
+        RunJsonAsync([.. CreateArguments(events), .. options]);
+}

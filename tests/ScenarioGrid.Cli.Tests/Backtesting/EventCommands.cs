@@ -1,0 +1,25 @@
+using System.Text.Json;
+using ScenarioGrid.Cli.Output;
+
+namespace ScenarioGrid.Cli.Tests.Backtesting;
+
+/// <summary>Runs the commands that read events.</summary>
+internal static class EventCommands
+{
+    public static string Example => Repository.Path("examples", "backtest-maker.yaml");
+
+    /// <summary>Runs a command that must succeed, and returns its JSON output.</summary>
+    public static async Task<JsonElement> RunJsonAsync(params string[] args)
+    {
+        var result = await ConsoleRun.RunAsync([.. args, "--json"]);
+        return JsonSerializer.Deserialize<JsonElement>(result.Expect(ExitCode.Ok).Out);
+    }
+
+    /// <summary>Returns the number at a path such as "passive.crps".</summary>
+    public static double Number(this JsonElement json, string path) =>
+        path.Split('.').Aggregate(json, (parent, name) => parent.GetProperty(name)).GetDouble();
+
+    /// <summary>Returns the number at a path in each event.</summary>
+    public static double[] Column(this JsonElement json, string path) =>
+        [.. json.GetProperty("events").EnumerateArray().Select(item => item.Number(path))];
+}
