@@ -1,4 +1,6 @@
 using System.Net;
+using System.Text;
+using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Commands;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
@@ -110,6 +112,19 @@ public sealed class EditorFilesTests : IDisposable
         var status = Assert.Single(await grid.Service.ListAsync(Caller.Local));
         using var run = await runs.OpenAsync(status.Campaign, Caller.Local, default);
         Assert.Equal(["positions.csv", "assets.csv"], Assert.Single(run.Manifest.Tables!).Files);
+    }
+
+    [Fact]
+    public async Task An_example_with_input_files_is_valid_in_the_editor_and_after_init()
+    {
+        const string Example = "multi-asset-lending";
+        await using var site = await PageSite.StartAsync();
+
+        var result = await CheckAsync(site, Encoding.UTF8.GetString(ExampleCampaigns.Read(Example)));
+        (await ConsoleRun.RunAsync("init", Example, "--dir", _folder["new"])).Expect(ExitCode.Ok);
+
+        Assert.Contains("book of positions from data/synthetic-positions.csv", result, StringComparison.Ordinal);
+        (await ConsoleRun.RunAsync("validate", _folder["new/campaign.yaml"])).Expect(ExitCode.Ok);
     }
 
     private static async Task UploadAsync(PageSite site, string name, string text)
