@@ -59,9 +59,10 @@ internal sealed class EveryParameterMatters : ComponentProperty
         var usesRandomValue = testCase.Seed % 3 == 2
             || value == testCase.Values[parameter]
             || ParameterDraw.IsStructural(testCase.Kind, parameter);
-        var values = usesRandomValue
-            ? ParameterDraw.Redraw(testCase.Kind, testCase.Values, parameter, testCase.Random(parameter))
-            : ParameterDraw.With(testCase.Kind, testCase.Values, parameter, value);
+        var values = usesRandomValue ? null : ParameterDraw.With(testCase.Kind, testCase.Values, parameter, value);
+
+        // A random value also replaces a bound that violates a constraint.
+        values ??= ParameterDraw.Redraw(testCase.Kind, testCase.Values, parameter, testCase.Random(parameter));
         return values is not null
             && new PropertyRun(testCase with { Values = values }, Paths).OutputsDifferFrom(attempt.Recording);
     }
