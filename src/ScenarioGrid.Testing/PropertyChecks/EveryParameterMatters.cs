@@ -3,7 +3,12 @@ namespace ScenarioGrid.Testing.PropertyChecks;
 /// <summary>The property that every parameter affects the outputs in at least one scenario.</summary>
 internal sealed class EveryParameterMatters : ComponentProperty
 {
-    private const int Attempts = 320;
+    /// <summary>Number of scenarios that is enough for most parameters.</summary>
+    private const int RoundSize = 320;
+
+    /// <summary>Later rounds find parameters that matter only with a rare combination of others.</summary>
+    private const int Attempts = 5 * RoundSize;
+
     private const int Ticks = 60;
     private const int Paths = 16;
     private const int ExtraTickSeconds = 21_600;
@@ -16,9 +21,10 @@ internal sealed class EveryParameterMatters : ComponentProperty
     {
         var kind = subject.Kind;
 
-        // One scenario with a difference is enough, so the slow scenarios are tried last.
+        // One scenario with a difference is enough, so the slow scenarios of each round are tried last.
         var attempts = Enumerable.Range(seed * 1000, Attempts)
-            .OrderBy(number => PropertyCase.UsesExtraTickLength(kind, number))
+            .OrderBy(number => (number - seed * 1000) / RoundSize)
+            .ThenBy(number => PropertyCase.UsesExtraTickLength(kind, number))
             .Select(number => new Trial(() => PropertyCase.Draw(subject, number, Ticks, Paths, ExtraTickSeconds)))
             .ToArray();
         var unused = Enumerable.Range(0, kind.Parameters.Count).SelectMany(p => DescribeIfUnused(kind, p, attempts))
