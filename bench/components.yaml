@@ -27,6 +27,7 @@ scenario:
     concentrated: {kind: concentrated-liquidity-venue, market: merton, chain: chain}
     book: {kind: order-book-venue, market: merton, chain: chain}
     hybrid: {kind: hybrid-venue, market: merton, chain: chain}
+    aggregator: {kind: aggregator-venue, market: merton, chain: chain}
     router2: {kind: optimal-router, venues: [constant, constant2]}
     constant2: {kind: constant-product-venue, market: merton, chain: chain}
     router6: {kind: optimal-router, venues: [constant, constant2, weighted, concentrated, book, hybrid]}

@@ -9,6 +9,9 @@ internal static class DataFormats
     [
         new PerpetualBookFormat(),
         new PositionBookFormat(),
+        new PoolTicksFormat(),
+        new MarketDepthFormat(),
+        new FittedSurfaceFormat(),
     ];
 
     /// <summary>Returns the format of an input, or null if its type is not supported.</summary>

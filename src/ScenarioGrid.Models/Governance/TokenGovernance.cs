@@ -82,8 +82,11 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// </summary>
         [Bounds(0, 1e15)] public Quantity<Token> HonestVotes { get; init; } = new(633_636);
 
-        /// <summary>Standard deviation of the log of the honest turnout (assumed, not calibrated).</summary>
-        [Bounds(0, 3)] public Quantity<Number> TurnoutSpread { get; init; } = new(0.1);
+        /// <summary>
+        /// Standard deviation of the log of the honest turnout. The default is that of 18 Uniswap votes. With two more
+        /// votes that had a very low turnout, it is 0.96.
+        /// </summary>
+        [Bounds(0, 3)] public Quantity<Number> TurnoutSpread { get; init; } = new(0.44);
 
         /// <summary>Number of delegates who hold the honest votes (assumed, not calibrated).</summary>
         [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Delegates { get; init; } = new(8);

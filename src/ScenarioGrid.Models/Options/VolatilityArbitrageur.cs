@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Options;
@@ -200,7 +201,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         var totalVariance = MarketVariance[i];
         var stress = MarketStress[i];
         var shockVariance = totalVariance * (stress * stress - 1);
-        var added = Smile.AtTheMoney(
+        var added = Ssvi.AtTheMoney(
             currentVariance: 0, longRunVariance: 0, reversionSpeed: 1, shockVariance, Smile.Fading[i], expiry.Years);
         return Vec.Max(totalVariance - p.JumpIntensity * p.Jumps.Variance + added / expiry.EffectiveYears, MinVariance);
     }

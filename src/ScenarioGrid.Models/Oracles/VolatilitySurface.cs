@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Oracles;
@@ -18,16 +18,23 @@ namespace ScenarioGrid.Models.Oracles;
 /// varianceAdded   = currentVariance * (stress^2 - 1)
 /// </code>
 /// <para>
+/// With <c>quotes</c>, the surface starts as it was fitted to them, whatever the market's volatility. Each of the two
+/// variances is then its fitted value times (1 + premium) times the market's relative change since the start.
+/// </para>
+/// <para>
 /// The variance that a shock adds decays with time constant shockTime. For example, half a day at 1.8 times the usual
-/// volatility must not reprice a one-month option as if that level were permanent. <see cref="Smile"/> gives the
+/// volatility must not reprice a one-month option as if that level were permanent. The SSVI form gives the
 /// volatility for each expiry and strike. Between publications the surface is constant regardless of the market, which
 /// is what arbitrageurs of stale quotes exploit.
 /// </para>
 /// <para>
 /// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
-/// curvature * (1 + |skew|) is at most 2 and decay is at most 1/2. The default smile is within 2.6 volatility points of
-/// that of heston-market, for expiries of 2 to 90 days and strikes within two standard deviations of the money
-/// (calculated for ScenarioGrid).
+/// curvature * (1 + |skew|) is at most 2 and decay is at most 1/2.
+/// </para>
+/// <para>
+/// The default smile is fitted to 360 Deribit quotes for BTC and ETH on two calm days in 2026, with expiries of 2 to 90
+/// days and strikes within two standard deviations. Given the level at the money, its error is 0.7 to 1.0
+/// volatility points (root mean square) and at most 5 points.
 /// </para>
 /// </remarks>
 [Component("volatility-surface", Family.Oracles)]
@@ -37,11 +44,14 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     private bool _isDue;
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
+        /// <summary>Option quotes to which the initial level, the term structure and the smile are fitted.</summary>
+        public FittedSurface? Quotes { get; init; }
+
         /// <summary>
         /// Variance risk premium: the share by which implied variance exceeds expected variance (assumed, not
-        /// calibrated).
+        /// calibrated). With quotes, which include it, the default is 0.
         /// </summary>
         [Bounds(-0.9, 5)] public Quantity<Fraction> Premium { get; init; } = new(0.1);
 
@@ -52,16 +62,25 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
 
         /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>
-        [Bounds(-0.99, 0.99)] public Quantity<Number> Skew { get; init; } = new(-0.37);
+        [Bounds(-0.99, 0.99)] public Quantity<Number> Skew { get; init; } = new(-0.27);
 
         /// <summary>Curvature of the smile. Use 0 for the same volatility at all strikes.</summary>
-        [Bounds(0, 2)] public Quantity<Number> Curvature { get; init; } = new(0.65);
+        [Bounds(0, 2)] public Quantity<Number> Curvature { get; init; } = new(0.81);
 
         /// <summary>Exponent with which the curvature decays as the total variance to expiry grows.</summary>
-        [Bounds(0.01, 0.5)] public Quantity<Number> Decay { get; init; } = new(0.09);
+        [Bounds(0.01, 0.5)] public Quantity<Number> Decay { get; init; } = new(0.48);
 
         /// <summary>Gas used by one publication, assuming that it writes 20 storage words.</summary>
         [Bounds(0, 100e6)] public Quantity<Gas> PublicationGas { get; init; } = new(400_000);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            changes.SetDefault("premium", 0);
+            changes.SetDefault("skew", Quotes!.Skew);
+            changes.SetDefault("curvature", Quotes.Curvature);
+            changes.SetDefault("decay", Quotes.Decay);
+        }
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
@@ -127,7 +146,18 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Gas paid for publications.</summary>
     [Bounds(0)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => Publish(i, isOpen: true);
+    /// <summary>Current variance of the market at the start.</summary>
+    public Lane<PerYear> InitialMarketVariance { get; } = Lane.State<PerYear>();
+
+    /// <summary>Long-run variance of the market at the start.</summary>
+    public Lane<PerYear> InitialMarketLongRunVariance { get; } = Lane.State<PerYear>();
+
+    protected override void Start(in Tick tick, int i)
+    {
+        InitialMarketVariance[i] = MarketCurrentVariance[i];
+        InitialMarketLongRunVariance[i] = MarketLongRunVariance[i];
+        Publish(i, isOpen: true);
+    }
 
     protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
 
@@ -142,19 +172,33 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         }
     }
 
+    /// <summary>Returns a fitted volatility's square times the relative change in a variance of the market.</summary>
+    private static Vec FollowMarket(double volatility, Vec variance, Vec initialVariance) =>
+        volatility * volatility * Vec.Select(initialVariance > 0, variance / initialVariance, 1);
+
     private void Publish(int i, Mask isOpen)
     {
         void Update(Lane lane, Vec value, double min) =>
             lane[i] = Vec.Select(isOpen, Vec.Clamp(value, min, 1e6), lane[i]);
 
+        var current = MarketCurrentVariance[i];
+        var longRun = MarketLongRunVariance[i];
+        var reversionSpeed = MarketMeanReversion[i];
+        if (p.Quotes is { } fitted)
+        {
+            current = FollowMarket(fitted.ShortVolatility, current, InitialMarketVariance[i]);
+            longRun = FollowMarket(fitted.LongVolatility, longRun, InitialMarketLongRunVariance[i]);
+            reversionSpeed = fitted.ReversionSpeed;
+        }
+
         Vec premiumFactor = 1 + p.Premium;
         var stress = MarketStress[i];
-        Update(CurrentVariance, premiumFactor * MarketCurrentVariance[i], 1e-6);
-        Update(LongRunVariance, premiumFactor * MarketLongRunVariance[i], 1e-6);
-        Update(VarianceReversionSpeed, MarketMeanReversion[i], 1e-3);
-        Update(VarianceAdded, premiumFactor * MarketCurrentVariance[i] * (stress * stress - 1), 0);
+        Update(CurrentVariance, premiumFactor * current, 1e-6);
+        Update(LongRunVariance, premiumFactor * longRun, 1e-6);
+        Update(VarianceReversionSpeed, reversionSpeed, 1e-3);
+        Update(VarianceAdded, premiumFactor * current * (stress * stress - 1), 0);
         ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
-        var totalVariance = Smile.AtTheMoney(
+        var totalVariance = Ssvi.AtTheMoney(
             CurrentVariance[i], LongRunVariance[i], VarianceReversionSpeed[i], VarianceAdded[i], ShockFading[i],
             MonthInYears);
         MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
@@ -25,6 +26,11 @@ namespace ScenarioGrid.Models.Venues;
 /// loss rate      = volatility^2 / 4 * L * s / value of the pool
 /// </code>
 /// <para>
+/// With <c>ticks</c>, L(k) is that of a real pool, and its price in the file becomes the anchor. The pool opens at the
+/// market price with the dollar value that it has in the file. If the quote token is not the dollar, the slot
+/// quoteMarket gives its price, and the anchor and the quote reserve move with it.
+/// </para>
+/// <para>
 /// When |ln(market price / anchor)| exceeds recentreAt, providers move all liquidity to the market price. They pay
 /// recentreCost on the amount swapped, plus the cost of recentreGas. Noise traders, providers, arbitrageurs, the fee
 /// and the circuit breaker work as in <c>constant-product-venue</c>.
@@ -35,7 +41,11 @@ namespace ScenarioGrid.Models.Venues;
 /// noise traders stop trading. Impermanent loss is measured at the market price against holding the initial assets, and
 /// includes the cost of recentring.
 /// </para>
-/// <para>Source: Uniswap v3-core @d8b1c635. The recentring model is specific to ScenarioGrid.</para>
+/// <para>
+/// Source: Uniswap v3-core @d8b1c635. The recentring model is specific to ScenarioGrid. The default shape is fitted to
+/// the WBTC/WETH 0.3 % pool of Uniswap v3 on 24 April 2026. At equal value, its depth is 0.77 to 1.30 times that pool's
+/// for falls of 1 to 50 %, and 1.4 to 2.7 times for rises of 1 to 25 %. Other pools can differ by more, so give ticks.
+/// </para>
 /// </remarks>
 [Component("concentrated-liquidity-venue", Family.Venues)]
 public sealed class ConcentratedLiquidityVenue : Venue
@@ -61,7 +71,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     {
         LiquidityPool = new LiquidityPool(p, VenuePorts, PoolReport);
         _p = p;
-        _grid = CreateGrid(p);
+        _grid = p.Ticks is { } ticks ? CreateGrid(ticks) : CreateGrid(p);
         _recentreRatio = LaneMath.Exp(p.RecentreAt);
         _baseAtAnchor = _grid.BaseAt(1)[0];
         _quoteAtAnchor = _grid.QuoteAt(1)[0];
@@ -80,20 +90,25 @@ public sealed class ConcentratedLiquidityVenue : Venue
         Bell,
     }
 
-    public sealed record Parameters : PoolParameters
+    public sealed record Parameters : PoolParameters, IDataDependentParameters
     {
-        public Parameters() => Turnover = new(365);
+        private const double MaxTurnover = 36_500;
+
+        public Parameters() => Turnover = new(134);
+
+        /// <summary>Initialised ticks of a real pool, which replace the shape.</summary>
+        public PoolTicks? Ticks { get; init; }
 
         /// <summary>Distribution of the concentrated liquidity around the anchor price.</summary>
         public LiquidityShape Shape { get; init; } = LiquidityShape.Uniform;
 
         /// <summary>
-        /// Half-width of the uniform range, or standard deviation of the bell shape, in log price (assumed, not
-        /// calibrated).
+        /// Half-width of the uniform range, or standard deviation of the bell shape, in log price. The default is
+        /// fitted to the WBTC/WETH 0.3 % pool of Uniswap v3.
         /// </summary>
-        [Bounds(0.0005, 3)] public Quantity<Number> Range { get; init; } = new(0.2);
+        [Bounds(0.0005, 3)] public Quantity<Number> Range { get; init; } = new(0.75);
 
-        /// <summary>Share of the pool's value that is full-range liquidity (assumed, not calibrated).</summary>
+        /// <summary>Share of the pool's value that is full-range liquidity (fitted together with range).</summary>
         [Bounds(0, 1)] public Quantity<Fraction> TailShare { get; init; } = new(0.1);
 
         /// <summary>Number of bins into which the range is divided.</summary>
@@ -115,6 +130,21 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// Total gas that providers use to recentre their ranges. The default assumes 50 positions of 400k gas each.
         /// </summary>
         [Bounds(0, 1e9)] public Quantity<Gas> RecentreGas { get; init; } = new(20_000_000);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            foreach (var name in (string[])["shape", "range", "tailShare", "bins"])
+            {
+                changes.Exclude(name, "the file under ticks gives the distribution of the liquidity");
+            }
+
+            changes.SetDefault("liquidity", Ticks!.Value);
+
+            // As for the default shape, providers break even at the default fee and calm volatility.
+            var lossRate = 0.25 * Users.CalmVolatility * Users.CalmVolatility * Ticks.CurrentLiquidity / Ticks.Value;
+            changes.SetDefault("turnover", Math.Min(Math.Round((lossRate + Providers.Hurdle) / Fee), MaxTurnover));
+        }
     }
 
     /// <summary>Trading logic of the pool.</summary>
@@ -147,6 +177,17 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// <summary>Net quote that providers received when recentring their ranges.</summary>
     [Inflow("usd")] public Lane<Usd> RecentredQuote { get; } = Lane.State<Usd>();
 
+    /// <summary>
+    /// Price of the quote token. Only its changes matter. Without a quote market, it keeps its dollar value.
+    /// </summary>
+    public Lane<UsdPerToken> QuotePrice { get; } = Lane.Input<UsdPerToken>("quoteMarket.price", fallback: 1);
+
+    /// <summary>Price of the quote token at which the reserves are currently valued.</summary>
+    public Lane<UsdPerToken> PreviousQuotePrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Gain or loss on the quote reserve from changes in the quote token's price.</summary>
+    [Inflow("usd")] public Lane<Usd> Revalued { get; } = Lane.State<Usd>();
+
     /// <summary>Square root of the ratio of the price to the anchor.</summary>
     public Lane<Number> SqrtPriceRatio { get; } = Lane.State<Number>(1);
 
@@ -165,7 +206,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// </summary>
     public Lane<Usd> HoldScale { get; } = Lane.State<Usd>(1);
 
-    /// <summary>Initial market price.</summary>
+    /// <summary>Initial market price, converted at the current price of the quote token.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
@@ -176,6 +217,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         Anchor[i] = price;
         InitialPrice[i] = price;
         PreviousMarketPrice[i] = price;
+        PreviousQuotePrice[i] = QuotePrice[i];
         VenuePorts.ReserveBase[i] = _baseAtAnchor * _p.Liquidity / price;
         VenuePorts.ReserveQuote[i] = _quoteAtAnchor * _p.Liquidity;
         LiquidityPool.Start(i, new ConcentratedCurve(this, i));
@@ -185,6 +227,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     protected override void Step(in Tick tick, int i)
     {
+        Revalue(i);
         if (!_p.RecentreAt.IsNone)
         {
             Recentre(i);
@@ -192,6 +235,21 @@ public sealed class ConcentratedLiquidityVenue : Venue
         }
 
         LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
+    }
+
+    /// <summary>Converts all amounts that are fixed in the quote token to dollars at its new price.</summary>
+    private void Revalue(int i)
+    {
+        var factor = QuotePrice[i] / PreviousQuotePrice[i];
+        var quote = VenuePorts.ReserveQuote[i] * factor;
+        Revalued[i] = quote - VenuePorts.ReserveQuote[i];
+        VenuePorts.ReserveQuote[i] = quote;
+        Anchor[i] *= factor;
+        Scale[i] *= factor;
+        HoldScale[i] *= factor;
+        InitialPrice[i] *= factor;
+        PreviousMarketPrice[i] *= factor;
+        PreviousQuotePrice[i] = QuotePrice[i];
     }
 
     /// <summary>
@@ -222,6 +280,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
         Recentred[i] = recentres.ToIndicator();
         RecentreSpent[i] = Vec.Where(recentres, cost);
     }
+
+    /// <summary>Creates the bins of a real pool, normalised to a value of 1 at an anchor price of 1.</summary>
+    private static LiquidityGrid CreateGrid(PoolTicks ticks) =>
+        new(ticks.Edges, [.. ticks.Liquidity.ToArray().Select(liquidity => liquidity / ticks.Value)]);
 
     /// <summary>Creates the liquidity bins, normalised to a value of 1 at an anchor price of 1.</summary>
     private static LiquidityGrid CreateGrid(Parameters p)

@@ -17,7 +17,8 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>
 /// Arbitrageurs take (snipe) the stale quotes that the market price has moved through, at the market makers' loss. The
-/// venue's reserves are the assets that back the quotes. It is a <c>hybrid-venue</c> without the pool.
+/// venue's reserves are the assets that back the quotes. It is a <c>hybrid-venue</c> without the pool. For a book
+/// that is known only by a depth table or its depth at 2 %, use <c>aggregator-venue</c>.
 /// </para>
 /// <para>Source: see <see cref="OrderBook"/>.</para>
 /// </remarks>

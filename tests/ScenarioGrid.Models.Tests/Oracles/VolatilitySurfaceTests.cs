@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Oracles;
@@ -37,6 +38,18 @@ public class VolatilitySurfaceTests
     }
 
     [Fact]
+    public void A_fitted_surface_starts_at_its_quotes_and_follows_relative_changes_of_the_market()
+    {
+        var quotes = new FittedSurface(0.3, 0.5, 10, -0.3, 1, 0.4);
+        var surface = new VolatilitySurface(new() { Quotes = quotes, Premium = new(0), Interval = new(60) });
+        var harness = Run(surface, seconds: 60).Start();
+        Assert.Equal(quotes.VolatilityAt(30 / 365.0, 0), surface.MonthVolatility.Span[0], 1e-12);
+        harness.Set(surface.MarketCurrentVariance, 4 * 0.64).Step();
+        Assert.Equal(4 * 0.09, surface.CurrentVariance.Span[0], 1e-12);
+        Assert.Equal(0.25, surface.LongRunVariance.Span[0], 1e-12);
+    }
+
+    [Fact]
     public void A_smile_with_arbitrage_is_rejected() => Assert.Contains("above 2 the surface has arbitrage",
         Assert.Single(new VolatilitySurface.Parameters { Curvature = new(1.9) }.Check()).Message);
 
@@ -64,15 +77,15 @@ public class VolatilitySurfaceTests
     [InlineData(7)]
     [InlineData(30)]
     [InlineData(90)]
-    public void The_default_smile_is_close_to_that_of_the_Heston_market(double days)
+    public void A_smile_with_little_decay_is_close_to_that_of_the_Heston_market(double days)
     {
         var market = new HestonMarket.Parameters();
-        var quoted = new VolatilitySurface.Parameters();
+        var quoted = new VolatilitySurface.Parameters { Skew = new(-0.37), Curvature = new(0.65), Decay = new(0.09) };
         var years = days / 365;
         var option = new HestonOption(years, new(market.Variance.MeanReversion, market.Variance.VarianceMean,
             market.Variance.VolatilityOfVariance, market.Variance.Leverage), 0, default,
                 market.Variance.InitialVariance);
-        var atTheMoney = Smile.AtTheMoney(
+        var atTheMoney = Ssvi.AtTheMoney(
             market.Variance.InitialVariance, market.Variance.VarianceMean, market.Variance.MeanReversion, 0, 365,
             years);
         var phi = quoted.Curvature / (LaneMath.Pow(atTheMoney, quoted.Decay)

@@ -135,6 +135,17 @@ public class ConcentratedLiquidityVenueTests
     }
 
     [Fact]
+    public void A_joint_fall_of_both_tokens_halves_the_dollar_depth_without_a_trade()
+    {
+        var (venue, harness) = Make(Narrow);
+        var depth = Value(venue.PoolReport.Depth100);
+        harness.Set(venue.VenuePorts.MarketPrice, Price / 2).Set(venue.QuotePrice, 0.5).Step();
+        Assert.Equal(depth / 2, Value(venue.PoolReport.Depth100), 1e-6);
+        Assert.Equal(0, Value(venue.VenuePorts.Volume));
+        Assert.Equal(0, Value(venue.LiquidityPool.ImpermanentLoss), 1e-12);
+    }
+
+    [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var (venue, harness) = Make(new(), seconds: 600);
@@ -146,10 +157,10 @@ public class ConcentratedLiquidityVenueTests
                 Value(venue.VenuePorts.Fees) });
     }
 
-    private const double PinnedBase = 2760.3304724241762;
-    private const double PinnedQuote = 123531094.52140617;
+    private const double PinnedBase = 21033.109535137402;
+    private const double PinnedQuote = 81620920.045887679;
 
-    private const double PinnedFees = 3115.2696237938553;
+    private const double PinnedFees = 2652.1567712944957;
 
     private static (ConcentratedLiquidityVenue Venue, Harness Harness) Make(
         Parameters parameters, double seconds = 12) =>

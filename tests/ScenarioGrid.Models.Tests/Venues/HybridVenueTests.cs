@@ -207,9 +207,9 @@ public partial class HybridVenueTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        Assert.Equal([12454.488382838827, 5001409.5419915458, 0.63742317727275122], After(new()));
+        Assert.Equal([12452.133684715986, 5000499.374937458, 0.49956805769272705], After(new()));
         Assert.Equal([12452.294131032162, 5002570.1552729541, 7.3879091075654628],
-            After(new() { AmmQuoting = HybridVenue.Quoting.Orders }));
+            After(new() { AmmQuoting = HybridVenue.Quoting.Orders, DepthPower = new(2) }));
 
         static double[] After(Parameters p)
         {

@@ -16,8 +16,8 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// s after a buy  = s + quoteIn / L[j]
 /// </code>
 /// <para>
-/// Every path visits every bin using only minima and maxima, so no per-path lookup is needed. The price crosses gaps at
-/// no cost. A swap that exhausts one side stops at the last edge with liquidity and takes only the input that it could
+/// A lookup visits only the bins between the lowest and the highest path of a vector. The price crosses gaps at no
+/// cost. A swap that exhausts one side stops at the last edge with liquidity and takes only the input that it could
 /// use. A swap within one bin is computed directly from the price, so even tiny swaps keep full precision.
 /// </para>
 /// <para>
@@ -27,16 +27,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// </remarks>
 internal sealed class LiquidityGrid
 {
-    /// <summary>Replaces 1/0 as the inverse depth of a gap, so that any amount moves the price across it.</summary>
-    private const double GapInverseDepth = 1e300;
-
-    /// <summary>
-    /// An amount so small that it only has an effect in a gap. It moves a price on the edge of a gap to the far side.
-    /// </summary>
-    private const double TinyAmount = 1e-290;
-
     private readonly double[] _edges;
-    private readonly double[] _inverses;
     private readonly double[] _depths;
     private readonly CumulativeBins _base;
     private readonly CumulativeBins _quote;
@@ -50,13 +41,8 @@ internal sealed class LiquidityGrid
     {
         Validate(edges, depths);
         (_edges, _depths) = MergeEqualBins(edges, depths);
-        var bins = _depths.Length;
-        _inverses = [.. _edges.Select(s => 1 / s)];
-        double[] inverseDepths = [.. _depths.Select(d => d > 0 ? 1 / d : GapInverseDepth)];
-        double[] quoteWidths = [.. Enumerable.Range(0, bins).Select(j => _edges[j + 1] - _edges[j])];
-        double[] baseWidths = [.. Enumerable.Range(0, bins).Select(j => _inverses[j] - _inverses[j + 1])];
-        _quote = new CumulativeBins(_edges[0], quoteWidths, _depths, inverseDepths);
-        _base = new CumulativeBins(_inverses[^1], baseWidths.Reverse(), _depths.Reverse(), inverseDepths.Reverse());
+        _quote = new CumulativeBins(_edges, _depths);
+        _base = new CumulativeBins([.. _edges.Reverse().Select(edge => 1 / edge)], [.. _depths.Reverse()]);
         var first = Array.FindIndex(_depths, d => d > 0);
         Low = _edges[first];
         High = _edges[Array.FindLastIndex(_depths, d => d > 0) + 1];
@@ -91,31 +77,10 @@ internal sealed class LiquidityGrid
     public Vec DepthAt(Vec root) => BinAt(root).Depth;
 
     /// <summary>Returns the base held at a square-root price.</summary>
-    public Vec BaseAt(Vec root)
-    {
-        var inverse = 1 / root;
-        Vec held = 0;
-        for (var j = 0; j < _depths.Length; j++)
-        {
-            var part = Vec.Min(inverse, _inverses[j]) - _inverses[j + 1];
-            held = Vec.Fma(_depths[j], Vec.Max(part, 0), held);
-        }
-
-        return held;
-    }
+    public Vec BaseAt(Vec root) => _base.HeldAt(1 / root);
 
     /// <summary>Returns the quote held at a square-root price.</summary>
-    public Vec QuoteAt(Vec root)
-    {
-        var held = Vec.Zero;
-        for (var j = 0; j < _depths.Length; j++)
-        {
-            var part = Vec.Min(root, _edges[j + 1]) - _edges[j];
-            held = Vec.Fma(_depths[j], Vec.Max(part, 0), held);
-        }
-
-        return held;
-    }
+    public Vec QuoteAt(Vec root) => _quote.HeldAt(root);
 
     /// <summary>Sells base to the pool, stopping if the pool runs out of quote.</summary>
     public GridSwap SellBase(Vec root, Vec baseIn)
@@ -221,10 +186,11 @@ internal sealed class LiquidityGrid
     /// <summary>Returns the bin that contains a square-root price. An edge belongs to the bin above it.</summary>
     private Bin BinAt(Vec root)
     {
-        Vec low = _edges[0];
-        Vec high = _edges[1];
-        Vec depth = _depths[0];
-        for (var j = 1; j < _depths.Length; j++)
+        var (first, last) = BinWindow.Find(_edges.AsSpan(0, _depths.Length), root);
+        Vec low = _edges[first];
+        Vec high = _edges[first + 1];
+        Vec depth = _depths[first];
+        for (var j = first + 1; j <= last; j++)
         {
             var reached = root >= _edges[j];
             low = Vec.Select(reached, _edges[j], low);
@@ -258,7 +224,7 @@ internal sealed class LiquidityGrid
     private Vec RootOf(bool isBase, Vec held, bool isPaidOut)
     {
         var bins = isBase ? _base : _quote;
-        var position = bins.At(held, isPaidOut);
+        var position = bins.PositionAt(held, isPaidOut);
         var isEnd = isPaidOut ? held <= 0 : held >= bins.All;
 
         // Rounding can put the sum over the bins just beyond the last edge.
@@ -275,41 +241,52 @@ internal sealed class LiquidityGrid
     /// </summary>
     private sealed class CumulativeBins
     {
-        private readonly double _start;
-        private readonly double[] _widths;
+        private readonly double[] _edges;
+        private readonly double[] _depths;
         private readonly double[] _heldBeforeBin;
-        private readonly double[] _inverseDepths;
 
-        /// <summary>
-        /// Creates the list from the position at which nothing is held, and the width, depth and inverse depth of each
-        /// bin.
-        /// </summary>
-        public CumulativeBins(
-            double start, IEnumerable<double> widths, IEnumerable<double> depths, IEnumerable<double> inverseDepths)
+        /// <summary>Creates the list from the ascending positions of the edges, and the depth of each bin.</summary>
+        public CumulativeBins(double[] edges, double[] depths)
         {
-            _start = start;
-            _widths = [.. widths];
-            _inverseDepths = [.. inverseDepths];
-            _heldBeforeBin = new double[_widths.Length];
-            foreach (var (bin, depth) in depths.Index())
+            _edges = edges;
+            _depths = depths;
+            _heldBeforeBin = new double[depths.Length];
+            for (var bin = 0; bin < depths.Length; bin++)
             {
+                // This is the operation of HeldAt, so the result is the same wherever its sum starts.
                 _heldBeforeBin[bin] = All;
-                All += depth * _widths[bin];
+                All = Vec.Fma(depths[bin], edges[bin + 1] - edges[bin], All)[0];
             }
         }
 
         /// <summary>Amount held when all bins are full.</summary>
         public double All { get; }
 
-        /// <summary>Returns the position at which the given amount is held.</summary>
-        public Vec At(Vec held, bool isPaidOut)
+        /// <summary>Returns the amount held at a position.</summary>
+        public Vec HeldAt(Vec position)
         {
-            Vec position = _start;
-            for (var bin = 0; bin < _widths.Length; bin++)
+            var (first, last) = BinWindow.Find(_edges.AsSpan(0, _depths.Length), position);
+            Vec held = _heldBeforeBin[first];
+            for (var bin = first; bin <= last; bin++)
+            {
+                var part = Vec.Min(position, _edges[bin + 1]) - _edges[bin];
+                held = Vec.Fma(_depths[bin], Vec.Max(part, 0), held);
+            }
+
+            return held;
+        }
+
+        /// <summary>Returns the position at which the given amount is held.</summary>
+        public Vec PositionAt(Vec held, bool isPaidOut)
+        {
+            var (first, last) = BinWindow.Find(_heldBeforeBin, held);
+            Vec position = _edges[0];
+            for (var bin = first; bin <= last; bin++)
             {
                 var above = held - _heldBeforeBin[bin];
-                var rest = isPaidOut ? Vec.Where(above >= 0, Vec.Max(above, TinyAmount)) : Vec.Max(above, 0);
-                position += Vec.Min(rest * _inverseDepths[bin], _widths[bin]);
+                Vec end = _edges[bin + 1];
+                var inBin = _depths[bin] > 0 ? Vec.Min(_edges[bin] + above / _depths[bin], end) : end;
+                position = Vec.Select(isPaidOut ? above >= 0 : above > 0, inBin, position);
             }
 
             return position;

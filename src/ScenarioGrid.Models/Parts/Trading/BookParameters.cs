@@ -60,9 +60,10 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
 
     /// <summary>
     /// Shape of the depth: the total size within a distance of the best price is proportional to that distance raised
-    /// to this power. An exponent of 2 gives square-root marginal price impact.
+    /// to this power. An exponent of 2 gives square-root marginal price impact. The default is the mean of fits to
+    /// the bids of four Coinbase books from 10 to 200 bps: 0.6 for BTC, and 1.0, 1.6 and 1.9 for three thin tokens.
     /// </summary>
-    [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(2);
+    [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
     /// <summary>Half-spread that market makers quote in calm markets. The default is 1 bp.</summary>
     [Bounds(0, 0.05)] public Quantity<Fraction> HalfSpread { get; init; } = new(0.0001);

@@ -32,8 +32,8 @@ public abstract record PoolParameters : PartParameters
 
     /// <summary>
     /// Annual volume of noise traders at calm volatility, divided by the initial liquidity. The defaults let liquidity
-    /// providers break even: 0.15 per day for a constant-product pool, and 1 per day for concentrated liquidity with
-    /// the default range.
+    /// providers break even: 0.15 per day for a constant-product pool, and 0.37 per day for concentrated liquidity
+    /// with the default range.
     /// </summary>
     [Bounds(0, 36_500)] public Quantity<PerYear> Turnover { get; init; } = new(0.15 * 365);
 

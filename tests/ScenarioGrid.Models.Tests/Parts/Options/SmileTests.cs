@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Tests.Parts.Options;
@@ -20,7 +21,7 @@ public class SmileTests
     [Fact]
     public void The_at_the_money_variance_is_the_expected_integrated_variance()
     {
-        var variance = Smile.AtTheMoney(
+        var variance = Ssvi.AtTheMoney(
             currentVariance: 0.64, longRunVariance: 0.7, reversionSpeed: 3, shockVariance: 0, fading: 1, 30.0 / 365);
         Assert.Equal(0.05316369620044814, variance[0], 1e-15);
     }

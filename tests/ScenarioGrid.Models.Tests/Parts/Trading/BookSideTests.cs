@@ -16,7 +16,7 @@ public class BookSideTests
 
     private static readonly OrderBookVenue.Parameters Shaped = Quiet with
     {
-        Mode = BookMode.Shape, MakerLatency = new(0),
+        Mode = BookMode.Shape, MakerLatency = new(0), DepthPower = new(2),
     };
 
     private static readonly double PriceRange = QuoteGrid.Distance(tick: 0.0001, growth: 0.1, level: 32);
@@ -42,7 +42,7 @@ public class BookSideTests
         foreach (var (row, move) in new[] { (1, 0.005), (2, 0.01) })
         {
             // The level spacing grows by 10 %, so the depth exceeds the power law by at most one grid step.
-            var powerLaw = 12_500 * Math.Pow(move / priceRange, 2);
+            var powerLaw = 12_500 * Math.Pow(move / priceRange, 1.3);
             Assert.InRange(venue.VenuePorts.SellDepths.Row(row)[0], powerLaw, powerLaw * 1.1 * 1.1 * 1.1);
         }
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Attacks.TwapManipulationTests;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 
@@ -107,8 +108,11 @@ public class VenueDepthTests
     [InlineData(0.15, 9.6e6)]
     public void The_estimated_cost_for_concentrated_liquidity_matches_the_simulated_pool(double multiple, double loss)
     {
-        var (venue, pool) = VenueParts.Make(
-            "concentrated", new() { Fee = new(0), ArbitrageTiming = ArbitrageTiming.NextTick });
+        var parameters = VenueParts.WithoutBackgroundActivity(new ConcentratedLiquidityVenue.Parameters
+        {
+            Range = new(0.2), Fee = new(0), ArbitrageTiming = ArbitrageTiming.NextTick,
+        });
+        var (venue, pool) = VenueParts.Open(new ConcentratedLiquidityVenue(parameters));
         var ports = venue.VenuePorts;
         var (attack, harness) = Open(multiple, unwindImpact: 1e-4);
         harness.Connect("target/venue", venue).Start().Step();

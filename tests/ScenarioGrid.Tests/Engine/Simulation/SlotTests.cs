@@ -68,7 +68,7 @@ public class SlotTests
         "in some configurations maxBlobs is 3; it must be above blobTarget")]
     [InlineData("sweep: {vaults.oracle.windw: [10m]}", "a twap-oracle has no parameter 'windw' (did you mean ")]
     [InlineData("sweep: {vaults.orcle: [twap]}", "did you mean 'oracle'?")]
-    [InlineData("sweep: {twap.venue: [pool, feed]}", "; venue takes concentrated-liquidity-venue, constant-product-")]
+    [InlineData("sweep: {twap.venue: [pool, feed]}", "; venue takes aggregator-venue, concentrated-liquidity-")]
     public void An_incompatible_occupant_gives_one_error_that_lists_the_alternatives(string sweep, string expected) =>
         Assert.Contains(expected, GetOnlyError(Text(sweep: sweep)), StringComparison.Ordinal);
 

@@ -1,0 +1,238 @@
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Time;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Venues;
+
+/// <summary>
+/// An aggregator or an exchange's order book that is described only by its depth: a table, or the depth at 2 %.
+/// </summary>
+/// <remarks>
+/// <para>
+/// Without a table, the value of the orders within the distance d of the market price is D(d) on each side. E is the
+/// depth that orders have consumed on one side, m is the liquidity multiplier of shocks and regimes, and a tick lasts h
+/// seconds. rate(x) is the marginal price after x dollars, relative to the market price.
+/// </para>
+/// <code>
+/// D(d)     = depthAt2Percent * (d / 2 %)^depthPower       for d up to 2 %
+/// D(d)     = depthAt2Percent * (d / 2 %)^tailPower        for d from 2 % to 50 %
+/// scale    = depthScale * m * min(market price / initial market price, 1)
+/// x        = min(value of the orders * (1 - fee) / scale, total depth - E)
+/// output   = scale * integral of rate from E to E + x
+/// next E   = (E + x) * 2^(-h / refillHalfLife)
+/// </code>
+/// <para>
+/// There is no liquidity beyond the last row of a table, or beyond 50 % without one. The rest of an order is returned
+/// and reported in <c>unfilled</c>. When the price falls, the depth keeps its size in tokens and loses dollar value.
+/// Buy and sell orders are not matched with each other.
+/// </para>
+/// <para>
+/// The spot price is the market price, moved by the consumed depth after the tick's refill. It never leaves the range
+/// of the table, so use a pool to study the manipulation of an oracle.
+/// </para>
+/// <para>
+/// Source: Obizhaeva and Wang (2013) for resilience; Alfonsi, Fruth and Schied (2010) for a general shape. The defaults
+/// are fitted to the bids of four Coinbase order books.
+/// </para>
+/// </remarks>
+[Component("aggregator-venue", Family.Venues)]
+public sealed class AggregatorVenue : Venue
+{
+    private const double ReferenceDistance = 0.02;
+
+    /// <summary>The distances from the market price at which the power law is evaluated.</summary>
+    private static readonly double[] Distances =
+    [
+        0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.0035, 0.005, 0.0075, 0.01, 0.015, ReferenceDistance, 0.03, 0.05, 0.07,
+        0.1, 0.15, 0.2, 0.3, 0.5,
+    ];
+
+    private readonly Parameters _p;
+    private readonly DepthCurve _bids;
+    private readonly DepthCurve _asks;
+    private double _shareStillConsumed;
+
+    public AggregatorVenue(Parameters p)
+        : base(new VenuePorts(isLadder: true))
+    {
+        _p = p;
+        _bids = new DepthCurve(p.Depth?.Bids ?? CreateBands(p, isAsk: false));
+        _asks = new DepthCurve(p.Depth?.Asks ?? CreateBands(p, isAsk: true));
+    }
+
+    public sealed record Parameters : IDataDependentParameters
+    {
+        /// <summary>Table of depth within distances of the mid price, or of quotes with their price impact.</summary>
+        public MarketDepth? Depth { get; init; }
+
+        /// <summary>
+        /// Value of the orders within 2 % of the market price on each side. The default is that of the BTC-USD bids on
+        /// Coinbase on 7 August 2026.
+        /// </summary>
+        [Bounds(100, 1e11)]
+        public Quantity<Usd> DepthAt2Percent { get; init; } = new(18.6e6);
+
+        /// <summary>
+        /// Exponent with which the depth grows with the distance up to 2 %. The default is the mean of four Coinbase
+        /// books, which range from 0.6 to 1.9.
+        /// </summary>
+        [Bounds(0.2, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
+
+        /// <summary>
+        /// Exponent with which the depth grows from 2 % to 50 %. Use 0 for no depth beyond 2 %. The default is at the
+        /// low end of four Coinbase books, which range from 0.17 to 1.04.
+        /// </summary>
+        [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(0.2);
+
+        /// <summary>Multiplier on the depth at every distance, with or without a table.</summary>
+        [Bounds(0.001, 1000), Uncertain("thinner pools", AdverseDirection.Lower)]
+        public Quantity<Number> DepthScale { get; init; } = new(1);
+
+        /// <summary>Half-life with which consumed depth is replenished (assumed, not calibrated).</summary>
+        [Bounds(0.01, 2_592_000), Uncertain("thinner pools", AdverseDirection.Higher)]
+        public Quantity<Second> RefillHalfLife { get; init; } = new(600);
+
+        /// <summary>
+        /// Fee on a taker's input (assumed). With a table of quotes, which are net of fees, the default is 0.
+        /// </summary>
+        [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0005);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            const string Reason = "the table under depth gives the depth; use depthScale to vary it";
+            changes.Exclude("depthAt2Percent", Reason);
+            changes.Exclude("depthPower", Reason);
+            changes.Exclude("tailPower", Reason);
+            if (Depth is { IncludesFees: true })
+            {
+                changes.SetDefault("fee", 0);
+            }
+        }
+    }
+
+    /// <summary>Fee on a taker's input.</summary>
+    [Bounds(0, 0.1)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
+    [DisplayName("depth within 1 %")]
+    [Reserve] [Bounds(0)] public Lane<Usd> Depth100 { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
+    /// <summary>Largest share of the depth of one side that orders have consumed. At 1, none is left.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> DepthUsed { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>Largest value of orders that the venue left unfilled in one tick.</summary>
+    [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Depth of the bids that sellers have consumed, before scaling.</summary>
+    public Lane<Usd> ConsumedBids { get; } = Lane.State<Usd>();
+
+    /// <summary>Depth of the asks that buyers have consumed, before scaling.</summary>
+    public Lane<Usd> ConsumedAsks { get; } = Lane.State<Usd>();
+
+    /// <summary>Initial market price.</summary>
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    protected override void Start(in Tick tick, int i)
+    {
+        var market = VenuePorts.MarketPrice[i];
+        InitialPrice[i] = market;
+        Fee[i] = _p.Fee;
+        Publish(i, _p.DepthScale.Value);
+        VenuePorts.AverageSellPrice[i] = market * (_bids.BestRate * (1 - _p.Fee));
+        VenuePorts.AverageBuyPrice[i] = market / (_asks.BestRate * (1 - _p.Fee));
+    }
+
+    protected override void BeginTick(in Tick tick) =>
+        _shareStillConsumed = Decay.Remaining(tick.Seconds, _p.RefillHalfLife);
+
+    protected override void Step(in Tick tick, int i)
+    {
+        var market = VenuePorts.MarketPrice[i];
+        var scale = _p.DepthScale * VenuePorts.TargetLiquidityMultiple(i) * Vec.Min(market / InitialPrice[i], 1);
+        VenuePorts.IsUp[i] = VenuePorts.IsOpen(i);
+        var flows = ExecuteOrders(i, scale);
+        DepthUsed[i] = Vec.Max(ConsumedBids[i] / _bids.Capacity, ConsumedAsks[i] / _asks.Capacity);
+
+        ConsumedBids[i] *= _shareStillConsumed;
+        ConsumedAsks[i] *= _shareStillConsumed;
+        var baseAfterOrders = VenuePorts.ReserveBase[i] - flows.BaseOut;
+        var quoteAfterOrders = VenuePorts.ReserveQuote[i] - flows.QuoteOut;
+        Publish(i, scale);
+        flows.AddBase(VenuePorts.ReserveBase[i] - baseAfterOrders);
+        flows.AddQuote(VenuePorts.ReserveQuote[i] - quoteAfterOrders);
+        VenuePorts.Publish(i, flows);
+    }
+
+    private static IReadOnlyList<DepthBand> CreateBands(Parameters p, bool isAsk)
+    {
+        double ValueWithin(double distance) => p.DepthAt2Percent
+            * LaneMath.Pow(distance / ReferenceDistance, distance < ReferenceDistance ? p.DepthPower : p.TailPower);
+
+        return MarketDepth.FromCumulative(Distances.Select(distance => (distance, ValueWithin(distance))), isAsk);
+    }
+
+    private Flows ExecuteOrders(int i, Vec scale)
+    {
+        var market = VenuePorts.MarketPrice[i];
+        var isUp = VenuePorts.IsUp[i];
+        var bidRate = _bids.At(ConsumedBids[i]).Rate;
+        var askRate = _asks.At(ConsumedAsks[i]).Rate;
+        var spot = market * SpotRatio(bidRate, askRate);
+        var sold = Execute(_bids, ref ConsumedBids[i], Vec.Where(isUp, VenuePorts.Sell[i]), scale / market, scale);
+        var bought = Execute(_asks, ref ConsumedAsks[i], Vec.Where(isUp, VenuePorts.Buy[i]), scale, scale / market);
+
+        var bestPrices = (market * bidRate * (1 - _p.Fee), market / (askRate * (1 - _p.Fee)));
+        VenuePorts.Settle(i, sold, bought, bestPrices, (spot, spot));
+        VenuePorts.NetFlow[i] = bought.In - sold.Out;
+        Unfilled[i] = (VenuePorts.Sell[i] - sold.In) * market + (VenuePorts.Buy[i] - bought.In);
+        var volume = sold.In * market + bought.In;
+        return new Flows { BaseOut = bought.Out, QuoteOut = sold.Out, Volume = volume, Fees = _p.Fee * volume };
+    }
+
+    /// <summary>
+    /// Executes an order against one side. The two units are the amounts of input and output per dollar of the curve.
+    /// </summary>
+    private Fill Execute(DepthCurve side, ref Vec consumed, Vec order, Vec inputUnit, Vec outputUnit)
+    {
+        if ((order > 0).None)
+        {
+            return default;
+        }
+
+        var grossUnit = inputUnit / (1 - _p.Fee);
+        var filled = Vec.Clamp(order, 0, (side.Capacity - consumed) * grossUnit);
+        var output = side.OutputAfter(consumed, filled / grossUnit) * outputUnit;
+        consumed = Vec.Min(consumed + filled / grossUnit, side.Capacity);
+        return new Fill(filled, output);
+    }
+
+    /// <summary>Returns the spot price divided by the market price, given the marginal rates of both sides.</summary>
+    private Vec SpotRatio(Vec bidRate, Vec askRate) => bidRate / _bids.BestRate * (_asks.BestRate / askRate);
+
+    /// <summary>Publishes the spot price, the remaining reserves and the depth ladders.</summary>
+    private void Publish(int i, Vec scale)
+    {
+        var market = VenuePorts.MarketPrice[i];
+        var bids = _bids.At(ConsumedBids[i]);
+        var asks = _asks.At(ConsumedAsks[i]);
+        var ratio = SpotRatio(bids.Rate, asks.Rate);
+        var tokenScale = scale / market;
+        VenuePorts.Spot[i] = market * ratio;
+        VenuePorts.ReserveQuote[i] = Vec.Max(_bids.MaxOutput - bids.Output, 0) * scale;
+        VenuePorts.ReserveBase[i] = Vec.Max(_asks.MaxOutput - asks.Output, 0) * tokenScale;
+        for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
+        {
+            var bidsReached = _bids.InputUntil(ratio * LiquidityLadder.SellPrices[point]);
+            var asksReached = _asks.InputUntil(1 / (ratio * LiquidityLadder.BuyPrices[point]));
+            VenuePorts.SellDepths[point, i] = Vec.Max(bidsReached - ConsumedBids[i], 0) * tokenScale;
+            VenuePorts.BuyDepths[point, i] = Vec.Max(asksReached - ConsumedAsks[i], 0) * scale;
+            if (point == LiquidityLadder.OnePercentIndex)
+            {
+                Depth100[i] = Vec.Max(_bids.At(bidsReached).Output - bids.Output, 0) * scale;
+            }
+        }
+    }
+}
