@@ -174,7 +174,7 @@ internal sealed class ReferenceExchange
         Liquidated += Math.Abs(tokens) * _price;
     }
 
-    /// <summary>Closes positions against the other side at their mean bankruptcy price, and returns the value.</summary>
+    /// <summary>Closes positions against the other side at their mean bankruptcy price. Returns the value.</summary>
     private double Deleverage(List<(Account Account, double Tokens)> bankrupt, int side)
     {
         var amount = bankrupt.Sum(entry => entry.Tokens);

@@ -2,7 +2,7 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>Positions from a file whose counterparty is a liquidity pool. Each is held until it is liquidated.</summary>
+/// <summary>Positions from a file that are held against a liquidity pool until they are liquidated.</summary>
 /// <remarks>
 /// <para>
 /// A row has the signed size s, the collateral C and the entry price P0. B is the borrowing fee that one token has
