@@ -268,6 +268,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
             var hasLostMargin = isOpen & (equity <= p.MaintenanceMargin * Size[side, i] * price);
             var marketEquity = UncappedProfit(i, side, marketPrice) + Entry[side, i] / p.Leverage;
             var liquidatedValue = Vec.Where(hasLostMargin, Size[side, i] * marketPrice);
+            PoolPositions.Liquidated[i] += liquidatedValue;
             var isHealthyAtMarket = marketEquity > p.MaintenanceMargin * liquidatedValue;
             ForcedClosures.Record(liquidatedValue, marketEquity - Vec.Max(equity, 0), isHealthyAtMarket, i);
             traderProfit += Close(i, side, price, Vec.Select(hasLostMargin, 1, Vec.Where(isOpen, _closedShare)));

@@ -43,7 +43,7 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
     /// </summary>
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Market value of the positions from the file that were liquidated.</summary>
+    /// <summary>Market value of the positions that were liquidated, including those opened later.</summary>
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
