@@ -103,8 +103,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         public bool TradersAdapt { get; init; }
 
         /// <summary>
-        /// Initial margin under which the generated positions were opened. It defaults to initialMargin under current,
-        /// or else in the scenario. It is not used if tradersAdapt is true.
+        /// Initial margin under which the generated positions were opened. The default, none, stands for
+        /// initialMargin under current, or else in the scenario. It is not used if tradersAdapt is true.
         /// </summary>
         [Bounds(0.0005, 1, AllowsNone = true), DefaultsToBaseValue("initialMargin")]
         public Quantity<Fraction> BookInitialMargin { get; init; } = new(Quantity.None);
