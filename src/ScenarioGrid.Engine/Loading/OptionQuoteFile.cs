@@ -129,7 +129,8 @@ internal sealed class OptionQuoteFile
         }
 
         var isCall = type[0] == 'C';
-        return price < (isCall ? 1 : strike)
+        var maxPrice = isCall ? 1 : strike;
+        return price < maxPrice
             ? SurfaceFit.ImplyVolatility(price, strike, years, isCall)
             : _file.Invalid(Prices.LastIn(_file), "OUT_OF_RANGE", "no option is worth this much, so check priceUnit");
     }
