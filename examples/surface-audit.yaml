@@ -4,6 +4,7 @@ campaign: surface-audit
 description: >-
   How much do market makers lose to arbitrageurs when their volatility surface is stale or has no smile? Each update
   costs gas. Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
+  The default skew and decay are fitted to real quotes and not to this price process, so a smile has errors too.
 seed: 19730501
 paths: 192
 scenario:
