@@ -75,11 +75,11 @@ public sealed class MarketCalibrator
 
     /// <summary>Describes a volatility that a fit understates or a correlation that it misses, or returns null.
     /// </summary>
-    private static string? FindMismatch(MarketCalibration fit) => fit.Markets
-        .Where(market => market.ModelVolatility < MinVolatilityRatio * market.SampleVolatility)
-        .Select(DescribeVolatility)
-        .Concat(fit.Correlations.Where(MissesCorrelation).Select(DescribeCorrelation))
-        .FirstOrDefault();
+    private static string? FindMismatch(Candidate fit) =>
+        fit.Markets.Where(market => market.ModelVolatility < MinVolatilityRatio * market.SampleVolatility)
+            .Select(DescribeVolatility)
+            .FirstOrDefault()
+        ?? fit.Correlations.Value.Where(MissesCorrelation).Select(DescribeCorrelation).FirstOrDefault();
 
     private static IEnumerable<CalibrationWarning> Review(FittedMarket market)
     {
@@ -125,25 +125,20 @@ public sealed class MarketCalibrator
         var comparison = models.Select(model => Score(model, [.. trials[model]])).OrderBy(score => score.Bic).ToList();
 
         // A model without fat tails can produce any volatility and correlation, but that is no reason to prefer it.
-        var candidates = comparison.Where((score, rank) => rank == 0 || score.Model != "gbm");
-        var fits = new List<MarketCalibration>();
-        foreach (var candidate in candidates)
+        var ranking = comparison.Where((score, rank) => rank == 0 || score.Model != "gbm");
+        Candidate? best = null;
+        foreach (var score in ranking)
         {
-            fits.Add(FitAll([.. trials[candidate.Model]], comparison));
-            if (FindMismatch(fits[^1]) is null)
+            var candidate = FitAll([.. trials[score.Model]]);
+            if (FindMismatch(candidate) is null)
             {
-                return fits.Count == 1 ? fits[0] : AddSelectionWarning(fits[^1], fits[0]);
+                return CreateResult(candidate, best, comparison);
             }
+
+            best ??= candidate;
         }
 
-        return fits[0];
-    }
-
-    private static MarketCalibration AddSelectionWarning(MarketCalibration selected, MarketCalibration best)
-    {
-        var warning = new CalibrationWarning("SELECTION", $"{best.Model} has the lowest BIC, but gives "
-            + $"{FindMismatch(best)}; {selected.Model} is the best model that keeps the volatilities and correlations");
-        return selected with { Warnings = [warning, .. selected.Warnings] };
+        return CreateResult(best!, passedOver: null, comparison);
     }
 
     private T[] MapInParallel<T>(int count, Func<int, T> compute)
@@ -171,14 +166,28 @@ public sealed class MarketCalibrator
         model, trials.Sum(trial => trial.Fit.Values.Length), trials.Sum(trial => trial.Fit.LogLikelihood),
         trials.Sum(trial => trial.Bic), Array.ConvertAll(trials, trial => trial.Tests));
 
-    private MarketCalibration FitAll(Trial[] trials, List<ModelScore> comparison)
+    private Candidate FitAll(Trial[] trials)
     {
         var fits = MapInParallel(trials.Length, index => Fit(_markets[index], _samples[index], trials[index]));
         var markets = Array.ConvertAll(fits, fit => fit.Market);
-        var correlations = new CorrelationMatcher(_catalog, _samples, _stop).Match(markets);
+        string[] unconverged = [.. fits.Where(fit => !fit.HasConverged).Select(fit => fit.Market.Name)];
+        var matcher = new CorrelationMatcher(_catalog, _samples, _stop);
+        return new Candidate(trials[0].Model, markets, unconverged, new(() => matcher.Match(markets)));
+    }
+
+    private MarketCalibration CreateResult(Candidate selected, Candidate? passedOver, List<ModelScore> comparison)
+    {
+        var correlations = selected.Correlations.Value;
         List<CalibrationWarning> warnings = [.. _warnings];
-        warnings.AddRange(fits.Where(fit => !fit.HasConverged).Select(fit => new CalibrationWarning("NOT_CONVERGED",
-            $"{fit.Market.Name}: the search ended before it reached the maximum likelihood; try a simpler model")));
+        if (passedOver is not null)
+        {
+            warnings.Add(new("SELECTION", $"{passedOver.Model} has the lowest BIC, but gives "
+                + $"{FindMismatch(passedOver)}; {selected.Model} keeps the volatilities and correlations of the data"));
+        }
+
+        warnings.AddRange(selected.Markets.SelectMany(Review));
+        warnings.AddRange(selected.Unconverged.Select(market => new CalibrationWarning("NOT_CONVERGED",
+            $"{market}: the search ended before it reached the maximum likelihood; try a simpler model")));
         warnings.AddRange(correlations.Where(MissesCorrelation).Select(pair => new CalibrationWarning("CORRELATION",
             $"the fitted markets give {DescribeCorrelation(pair)}; try another model, or fewer markets")));
 
@@ -186,8 +195,7 @@ public sealed class MarketCalibrator
         var start = bars.Rows[0].Time;
         var firstTestBar = start + (_firstTestBar + 1) * bars.Step;
         var window = new CalibrationWindow(start, firstTestBar, bars.Rows[^1].Time, bars.Step);
-        return new MarketCalibration(
-            trials[0].Model, window, comparison, markets, correlations, [.. warnings, .. markets.SelectMany(Review)]);
+        return new MarketCalibration(selected.Model, window, comparison, selected.Markets, correlations, warnings);
     }
 
     private (FittedMarket Market, bool HasConverged) Fit(MarketHistory history, ReturnSample sample, Trial trial)
@@ -220,4 +228,8 @@ public sealed class MarketCalibrator
 
     /// <summary>The fit of one model to the earlier part of one market, and its tests on the later part.</summary>
     private sealed record Trial(string Model, LikelihoodFit Fit, double Bic, IReadOnlyList<ValueAtRiskTest> Tests);
+
+    /// <summary>The fit of one model to all returns. Its correlations are simulated only if they are needed.</summary>
+    private sealed record Candidate(
+        string Model, FittedMarket[] Markets, string[] Unconverged, Lazy<List<FittedCorrelation>> Correlations);
 }

@@ -174,8 +174,8 @@ internal sealed class PriceHistoryChecks(List<CalibrationWarning> warnings, bool
         var returns = sample.Returns;
         var typical = returns.Where(double.IsFinite).Select(Math.Abs).Order().ElementAt(sample.Count * 9 / 10);
         bool IsReversed(int bar) => bar + 1 < returns.Length
-            && Math.Abs(returns[bar] + returns[bar + 1]) < 0.1 * Math.Abs(returns[bar]);
-        bool IsSuspect(int bar) => Math.Abs(returns[bar]) > 15 * typical
+            && Math.Abs(returns[bar] + returns[bar + 1]) < 0.2 * Math.Abs(returns[bar]);
+        bool IsSuspect(int bar) => Math.Abs(returns[bar]) > 8 * typical
             && (Math.Abs(returns[bar]) > 0.6 || IsReversed(bar));
         foreach (var bar in Enumerable.Range(0, returns.Length).Where(IsSuspect).Take(1))
         {
