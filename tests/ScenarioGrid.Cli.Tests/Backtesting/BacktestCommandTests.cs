@@ -8,6 +8,28 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 [Collection(SmallRun.Collection)]
 public sealed class BacktestCommandTests : IDisposable
 {
+    private const string PooledCampaign = """
+        version: 1
+        campaign: pooled
+        paths: 8
+        scenario:
+          horizon: 1d
+          tick: 1h
+          instances:
+            eth: {kind: replay-market, spot: 1000 USD}
+            bitcoin: {kind: replay-market, spot: 20000 USD}
+            eth-feed: {kind: push-feed, market: eth, latency: 0s}
+            btc-feed: {kind: push-feed, market: bitcoin, latency: 0s}
+            eth-pool: {kind: constant-product-venue, market: eth, liquidity: 2000M USD}
+            btc-pool: {kind: constant-product-venue, market: bitcoin, liquidity: 2000M USD}
+            lending:
+              kind: cdp-lending
+              positions: {file: positions.csv, assets: assets.csv}
+              oracles: {ETH: eth-feed, BTC: btc-feed}
+              routers: {ETH: eth-pool, BTC: btc-pool}
+              policy: passive
+        """;
+
     /// <summary>Its last two prices would make the third vault unsafe, but the oracle does not apply them.</summary>
     private static readonly GeneratedEvent LateFall =
         new(0, [2000, 1900, 1700, 1600, 1500, 1400], [(4e6, 1800), (1e6, 1650), (9e6, 1550), (2e5, 900)])
@@ -101,6 +123,28 @@ public sealed class BacktestCommandTests : IDisposable
 
         Assert.Contains("BACKTEST_IGNORED", result.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
         Assert.Equal(5e6, JsonSerializer.Deserialize<JsonElement>(result.Out).Number("predicted"), 0.01);
+    }
+
+    [Fact]
+    public async Task Each_price_factor_of_a_pooled_lender_replays_its_own_column()
+    {
+        // Both accounts have a health factor of 1.067. ETH is constant, and BTC falls by 10 %.
+        var folder = Directory.CreateDirectory(_temp["event"]).FullName;
+        void Write(string name, params string[] lines) => File.WriteAllLines(Path.Combine(folder, name), lines);
+        Write("assets.csv", "asset,price,threshold,bonus,follows",
+            "WETH,1000,0.8,0.05,ETH", "WBTC,20000,0.8,0.05,BTC", "USDC,1,0.8,0.05,USD");
+        Write("positions.csv", "account,asset,supplied,borrowed",
+            "a,WETH,4000,0", "a,USDC,0,3000000", "b,WBTC,20,0", "b,USDC,0,300000", "c,USDC,9000000,0");
+        Write("prices.csv", "time,BTC,ETH",
+            "2022-06-01T00:00Z,20000,1000", "2022-06-01T01:00Z,18000,1000", "2022-06-01T02:00Z,18000,1000");
+        Write("liquidations.csv", "time,account,debt", "2022-06-01T01:05Z,b,150000");
+        Write("campaign.yaml", PooledCampaign);
+
+        var json = await RunJsonAsync(
+            "backtest", _temp["event/campaign.yaml"], folder, "--market", "BTC=bitcoin", "--runs", _temp["runs"]);
+
+        // One liquidation repays half of the debt of the second account, which is then healthy.
+        Assert.Equal(1, json.Number("ratio"), 1e-3);
     }
 
     [Theory]
