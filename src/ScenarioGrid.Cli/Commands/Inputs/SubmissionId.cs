@@ -34,12 +34,14 @@ internal static class SubmissionId
             return requested;
         }
 
-        if (otherRuns.All(run => run.Campaign != campaign.Name))
-        {
-            return null;
-        }
+        return otherRuns.All(run => run.Campaign != campaign.Name) ? null : FromContent(submission, campaign);
+    }
 
-        // The id depends only on what is submitted, so submitting the same file twice gives the same campaign.
+    /// <summary>Returns an id that depends only on what is submitted, and that no numbered run has.</summary>
+    /// <remarks>Submitting the same file twice gives the same campaign.</remarks>
+    public static string FromContent(CampaignSubmission submission, Campaign campaign)
+    {
+        var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(submission.Text));
         var version = ClusterVersion.Compute(campaign.Catalog);
         var content = FormattableString.Invariant(
             $"{inputHash} {submission.BlockPaths} {submission.IsPartitioned} {submission.Priority} {version}");

@@ -65,7 +65,7 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
             return;
         }
 
-        submission = submission with { Id = SubmissionId.Choose(submission, campaign, root) };
+        submission = submission with { Id = SubmissionId.FromContent(submission, campaign) };
         var response = await PluginSubmission.SubmitAsync(_client, submission, campaign);
         var folder = await RemoteRun.OpenAsync(grid.Cluster, response.Campaign, root);
         running.Enqueue(folder);
