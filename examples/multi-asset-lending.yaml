@@ -7,10 +7,10 @@ description: >-
   the crash, when their bonus of 1 % no longer pays for the price impact. The book is SYNTHETIC: 1,000 generated
   accounts, shaped like real ones. Volatilities, depths and the crash are assumed.
 seed: 202206
-paths: 256
+paths: 384
 scenario:
-  horizon: 2d
-  tick: 5m
+  horizon: 36h
+  tick: 6m
   instances:
     eth: {kind: merton-jump-market, spot: 2000 USD, volatility: 80 %/yr}
     btc: {kind: merton-jump-market, spot: 40000 USD, volatility: 60 %/yr}
@@ -51,4 +51,4 @@ objectives:
   efficiency: maximise lending.capitalEfficiency.mean
   disruption: minimise lending.liquidatableAtStart.mean
 limits:
-  - lending.badDebt.p99 < 2M USD
+  - lending.badDebt.p99 < 1M USD

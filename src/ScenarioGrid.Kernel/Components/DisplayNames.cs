@@ -15,6 +15,12 @@ public static class DisplayNames
             return "length";
         }
 
+        // The name of an asset keeps its spelling: "assets.wstETH.thresholdCut" becomes "wstETH threshold cut".
+        if (name.Split('.') is ["assets", .. var asset, var term] && asset.Length > 0)
+        {
+            return $"{string.Join('.', asset)} {FromIdentifier(term)}";
+        }
+
         return string.Concat(name.Select(c => char.IsAsciiLetterUpper(c) ? $" {char.ToLowerInvariant(c)}" : $"{c}"))
             .TrimStart();
     }

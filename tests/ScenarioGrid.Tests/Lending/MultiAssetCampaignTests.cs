@@ -120,7 +120,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     {
         const string Lender = "kind: cdp-lending, oracles: {ETH: eth-feed, STETH: twap}, routers: {ETH: eth-pool, STETH: steth-pool}";
         const string Attack = "  stress: [{attack: twap-manipulation, target: twap, lending: aave, budget: 900M USD, "
-            + "collateral: 5M USD, targetMultiple: 2}]";
+            + "collateral: 5M USD, targetMultiple: 2, rational: false}]";
         Assert.Equal("MISSING_KEY", GetError(() => Load(Lender, Attack)).Code);
 
         var means = CampaignRuns.RunMeans(Load(Lender + ", attackAsset: wstETH", Attack));
@@ -174,7 +174,8 @@ public sealed class MultiAssetCampaignTests : IDisposable
                 steth: {kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr}
                 usdc: {kind: gbm-market, spot: 1 USD, volatility: 1 %/yr}
                 eth-pool: {kind: constant-product-venue, market: eth, liquidity: 900M USD}
-                steth-pool: {kind: constant-product-venue, market: steth, liquidity: 900M USD}
+                steth-pool: {kind: constant-product-venue, market: steth, liquidity: 900M USD,
+                             arbitrageTiming: next-tick}
                 usdc-pool: {kind: constant-product-venue, market: usdc, liquidity: 900M USD}
                 eth-feed: {kind: push-feed, market: eth}
                 steth-feed: {kind: push-feed, market: steth}

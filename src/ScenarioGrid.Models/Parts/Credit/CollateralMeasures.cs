@@ -29,6 +29,9 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     /// (1 - LTV) / LTV. Above 1, borrowing and defaulting is profitable.</summary>
     [Bounds(0)] public Lane<Number> OraclePremiumRatio { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
+    /// <summary>Returns the inverse of the break-even oracle premium for a loan-to-value ratio.</summary>
+    public static double GetPremiumWeight(double loanToValue) => loanToValue / Math.Max(1 - loanToValue, MinHaircut);
+
     /// <summary>Publishes the market value of the collateral and its idle share. Both arguments are dollars.</summary>
     public void PublishValue(Vec marketValue, Vec debt, int i)
     {
@@ -41,14 +44,10 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     /// Publishes <see cref="OraclePremiumRatio"/>. <paramref name="purchasePrice"/> is the lowest price at which the
     /// token can be bought.
     /// </summary>
-    public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i) =>
-        OraclePremiumRatio[i] = GetPremiumRatio(oraclePrice, purchasePrice, loanToValue);
-
-    /// <summary>Returns the value of <see cref="OraclePremiumRatio"/> for one token.</summary>
-    public static Vec GetPremiumRatio(Vec oraclePrice, Vec purchasePrice, Vec loanToValue)
+    public void PublishMispricing(Vec oraclePrice, Vec purchasePrice, Vec loanToValue, int i)
     {
         var premium = Vec.Max(oraclePrice / purchasePrice - 1, 0);
         var haircut = Vec.Max(1 - loanToValue, MinHaircut);
-        return Vec.Where(loanToValue > 0, premium * loanToValue / haircut);
+        OraclePremiumRatio[i] = Vec.Where(loanToValue > 0, premium * loanToValue / haircut);
     }
 }

@@ -81,10 +81,13 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     }
 
     /// <summary>Sends this tick's purchases, and the sales that the venue returned.</summary>
-    public void SendOrders(int i)
+    /// <returns>The paths on which anything remains to be settled or sent.</returns>
+    public Mask SendOrders(int i)
     {
         OfferUnsold(i);
         ToSpend[i] -= Purchases.Send(i, ToSpend[i]);
+        var sales = Sales.Order[i] + Sales.Open[i] + InFlight[i] + Spent[i];
+        return (sales > 0) | (Purchases.Open[i] + ToSpend[i] > 0);
     }
 
     /// <summary>Reads the venue's depth. Call it before the first price or purchase of a vector and tick.</summary>

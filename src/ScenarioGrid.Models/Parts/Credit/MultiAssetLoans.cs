@@ -20,7 +20,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     private const int KeeperDraw = 0;
 
     private readonly Loans.Parameters _p;
-    private readonly double[] _maxLoanToValue;
+    private readonly double[] _premiumWeights;
     private readonly Vec[] _collateralRatios;
 
     /// <summary>Creates the loans of a book.</summary>
@@ -31,13 +31,15 @@ internal sealed class MultiAssetLoans : LoanMarket
         : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
     {
         _p = p;
-        _maxLoanToValue = [.. book.Factors.Select((_, factor) => book.GetMaxLoanToValue(factor))];
+        _premiumWeights =
+            [.. book.Factors.Select((_, factor) => CollateralMeasures.GetPremiumWeight(book.GetMaxLoanToValue(factor)))];
         _collateralRatios = new Vec[book.AllFactors.Count];
         Book = book;
         KeeperBidding = new KeeperBidding(p.Liquidators);
         PriceFactors = new PriceFactors(book, p.PriceCheck);
         AssetCaps = new AssetCaps(book, Caps);
         BookRows = new BookRows(book, PriceFactors, AssetCaps);
+        ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
         RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
     }
 
@@ -51,6 +53,8 @@ internal sealed class MultiAssetLoans : LoanMarket
     public AssetCaps AssetCaps { get; }
 
     public BookRows BookRows { get; }
+
+    public ReviewSchedule ReviewSchedule { get; }
 
     public RowBorrowers RowBorrowers { get; }
 
@@ -106,11 +110,11 @@ internal sealed class MultiAssetLoans : LoanMarket
     /// <summary>Reads the prices of a tick and settles earlier orders. Call it first in each tick.</summary>
     public void ReadPrices(in Tick tick, int i)
     {
-        BookRows.Movement[i] += PriceFactors.Begin(tick, i);
+        PriceFactors.Begin(tick, i);
         UpdateBasketPrices(i);
     }
 
-    /// <summary>Accrues interest and lends to attackers.</summary>
+    /// <summary>Accrues interest and lends to attackers. A complete scan of the rows must follow.</summary>
     public void Begin(in Tick tick, int i)
     {
         ResetMeasures(i);
@@ -121,12 +125,15 @@ internal sealed class MultiAssetLoans : LoanMarket
         var growth = LoanPool.Accrue(debt, tick.Seconds, i);
         var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
         var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
-        BookRows.GrowDebts(1 + growth + Vec.Where(debt > 0, change / debt), i);
+        var debtGrowth = 1 + growth + Vec.Where(debt > 0, change / debt);
+        BookRows.DebtIndex[i] *= debtGrowth;
         LoanPool.BeginTick(change, DebtBasketPrice[i], i);
         if (Book.AttackAsset >= 0 && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
         {
             LendToAttacker(i);
         }
+
+        ReviewSchedule.Advance(PriceFactors.GetMoves(), debtGrowth, i);
     }
 
     /// <summary>
@@ -139,13 +146,14 @@ internal sealed class MultiAssetLoans : LoanMarket
         var next = 0;
         if (position.Row is not null)
         {
-            BookRows.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
             next = position.Index + 1;
         }
 
-        for (var row = BookRows.FindDue(next, i); row >= 0; row = BookRows.FindDue(row + 1, i))
+        for (var row = ReviewSchedule.FindDue(next, i); row >= 0; row = ReviewSchedule.FindDue(row + 1, i))
         {
             BookRows.Load(ref position, row, i);
+            position.IsDue = ReviewSchedule.IsDue(row, i);
             if (RowBorrowers.WantsToAct(position, i) is { Any: true } wantsToAct)
             {
                 LetBorrowersAct(tick, ref scan, wantsToAct, i);
@@ -158,7 +166,7 @@ internal sealed class MultiAssetLoans : LoanMarket
                 return true;
             }
 
-            BookRows.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
         }
 
         return false;
@@ -322,7 +330,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         var isOpen = IsUp(i) & PriceFactors.AreAccepted(row.Legs, i);
         var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
         BookRows.Change(ref position, pledged, lent, i);
-        BookRows.MakeDue(0, (pledged > 0) | (lent > 0), i);
+        ReviewSchedule.MakeDue(0, (pledged > 0) | (lent > 0), i);
         PriceFactors.RecordDeposit(row.Legs, pledged, i);
         PayAttackers(lent, debtPrice, i);
     }
@@ -363,12 +371,11 @@ internal sealed class MultiAssetLoans : LoanMarket
     private void PublishMispricing(Mask isOpen, int i)
     {
         var highest = Vec.Zero;
-        for (var factor = 0; factor < _maxLoanToValue.Length; factor++)
+        for (var factor = 0; factor < _premiumWeights.Length; factor++)
         {
             var market = PriceFactors.Markets[factor];
             var price = Vec.Min(market.Sales.Spot[i] * market.TokensPerUnit[i], PriceFactors.MarketRatio[factor, i]);
-            var ratio = CollateralMeasures.GetPremiumRatio(
-                PriceFactors.OracleRatio[factor, i], price, _maxLoanToValue[factor]);
+            var ratio = (PriceFactors.OracleRatio[factor, i] / price - 1) * _premiumWeights[factor];
             highest = Vec.Max(highest, Vec.Where(market.PriceCheck.IsAccepted(i), ratio));
         }
 

@@ -33,10 +33,15 @@ internal sealed class PriceFactors : Part
     private const int Bisections = 10;
 
     private readonly int _dollar;
+    private readonly Vec[] _moves;
+
+    /// <summary>False while no path of the vector that is being advanced has an order to settle or to send.</summary>
+    private bool _mayHaveOrders;
 
     public PriceFactors(FactorBook book, PriceCheckParameters priceCheck)
     {
         _dollar = book.Factors.Count;
+        _moves = [.. book.AllFactors.Select(_ => new Vec(1))];
         Markets = new(book.Factors, factor => new FactorMarket(factor, priceCheck));
         Balances = new(book.AllFactors, _ => new FactorBalance());
         OracleRatio = Lane.State<Number>(1, _dollar + 1);
@@ -64,6 +69,12 @@ internal sealed class PriceFactors : Part
     /// </summary>
     public Lane<Usd> KeeperProfit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <summary>True while an order at any venue has not been settled.</summary>
+    public FlagLane HasOrders { get; } = FlagLane.State(false);
+
+    /// <summary>Each oracle price divided by that of the previous tick, for the vector that is being advanced.</summary>
+    public ReadOnlySpan<Vec> GetMoves() => _moves;
+
     public void Start(int i)
     {
         for (var factor = 0; factor < _dollar; factor++)
@@ -74,11 +85,9 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Reads this tick's prices and settles earlier orders.</summary>
-    /// <returns>An upper bound on the change in the logarithm of any health factor since the previous tick.</returns>
-    public Vec Begin(in Tick tick, int i)
+    public void Begin(in Tick tick, int i)
     {
-        Vec highest = 1;
-        Vec lowest = 1;
+        _mayHaveOrders = HasOrders[i].Any;
         Mask isAccepted = true;
         var profit = Vec.Zero;
         for (var factor = 0; factor < _dollar; factor++)
@@ -86,11 +95,9 @@ internal sealed class PriceFactors : Part
             var market = Markets[factor];
             market.PriceCheck.Update(tick, i);
             isAccepted &= market.PriceCheck.IsAccepted(i);
-            profit += market.Settle(i);
+            profit += _mayHaveOrders ? market.Settle(i) : 0;
             var ratio = market.GetOracleRatio(i);
-            var move = ratio / OracleRatio[factor, i];
-            highest = Vec.Max(highest, move);
-            lowest = Vec.Min(lowest, move);
+            _moves[factor] = ratio / OracleRatio[factor, i];
             OracleRatio[factor, i] = ratio;
             MarketRatio[factor, i] = market.GetMarketRatio(i);
         }
@@ -103,7 +110,6 @@ internal sealed class PriceFactors : Part
 
         PriceAccepted[i] = isAccepted;
         KeeperProfit[i] = profit;
-        return Vec.Min(highest / lowest - 1, 1);
     }
 
     /// <summary>Returns the paths on which the contract accepts the price of every factor of a row.</summary>
@@ -149,8 +155,10 @@ internal sealed class PriceFactors : Part
         factor == _dollar ? 1 : Markets[factor].GetSaleValue(i) * Markets[factor].TokensPerUnit[i];
 
     /// <summary>Reads the venues' depths, and returns the capital that keepers have tied up in sales.</summary>
+    /// <remarks>Call it before the first trade of a vector and tick.</remarks>
     public Vec ReadVenues(int i)
     {
+        _mayHaveOrders = true;
         var committed = Vec.Zero;
         for (var factor = 0; factor < _dollar; factor++)
         {
@@ -292,10 +300,16 @@ internal sealed class PriceFactors : Part
     /// <summary>Sends the orders of the tick. In the last tick, unsettled sales count at the sale price.</summary>
     public void End(in Tick tick, int i)
     {
+        if (!_mayHaveOrders)
+        {
+            return;
+        }
+
+        HasOrders[i] = false;
         for (var factor = 0; factor < _dollar; factor++)
         {
             var market = Markets[factor];
-            market.SendOrders(i);
+            HasOrders[i] |= market.SendOrders(i);
             if (tick.IsLast)
             {
                 KeeperProfit[i] += market.GetUnrealisedProfit(market.GetSaleValue(i), debtCost: 1, i);
