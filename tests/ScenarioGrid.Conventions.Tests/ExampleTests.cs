@@ -15,8 +15,8 @@ public class ExampleTests
         var errors = Repository.Files("examples", ".yaml").SelectMany(file =>
         {
             var problems = new DiagnosticBag();
-            var bytes = File.ReadAllBytes(Path.Combine(Repository.Root, file));
-            CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, problems);
+            var path = Path.Combine(Repository.Root, file);
+            CampaignSource.Open(path, File.ReadAllBytes(path), BuiltInComponents.Catalog, problems)?.Bind([], problems);
             return problems.Sorted().Select(p => p.ToString());
         });
         Violations.AssertNone(errors);

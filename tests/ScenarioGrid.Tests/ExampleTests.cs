@@ -1,6 +1,5 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -103,12 +102,6 @@ public class ExampleTests
         return [.. CellRunner.Run(plan, cells).OrderBy(r => r.Cell)];
     }
 
-    private static Campaign Read(string example)
-    {
-        var problems = new DiagnosticBag();
-        var file = Path.Combine(Folder, example + ".yaml");
-        var campaign = CampaignFile.Read(file, File.ReadAllBytes(file), BuiltInComponents.Catalog, problems);
-        Assert.True(campaign is not null, string.Join('\n', problems.Sorted()));
-        return campaign!;
-    }
+    private static Campaign Read(string example) =>
+        CampaignLoader.Load(Path.Combine(Folder, example + ".yaml"), BuiltInComponents.Catalog);
 }

@@ -71,7 +71,10 @@ public class MultiAssetCdpLendingTests
             "", [new(0, 300, 0, null, null), new(1, 100, 0, null, null), new(2, 1e4, 660_000, null, null)], Count: 9);
         BookAccount safe = new("safe", [new(0, 5000, 0, null, null), new(2, 0, 1.001e6, null, null)]);
         BookAccount[] accounts = name == "cdp-lending" ? [Loop, Long, mixed, safe] : [Long, mixed, safe];
-        var kind = MultiAssetRig.Specialise(name, new PositionBook(Assets, accounts), attackAsset: "WETH");
+
+        // Random caps are drawn near their defaults. Without defaults, most scenarios would block every loan.
+        BookAsset[] capped = [.. Assets.Select(a => a with { SupplyCap = 2e7 / a.Price, BorrowCap = 2e7 / a.Price })];
+        var kind = MultiAssetRig.Specialise(name, new PositionBook(capped, accounts), attackAsset: "WETH");
         CommonProperties.Verify(kind, BuiltInComponents.Catalog);
     }
 
@@ -185,6 +188,21 @@ public class MultiAssetCdpLendingTests
         var rig = Create([Loop], ("policy", (int)BorrowerPolicy.Repay), ("responsiveShare", 1));
         Assert.Equal(0, rig.SetPrice("STETH", 0.99).Step()["defended"]);
         Assert.Equal(9e6 * 0.02, rig.SetPrice("STETH", 0.98).Step()["defended"], 1e-3);
+    }
+
+    [Theory]
+    [InlineData(1e9, 1.44e6)]
+    [InlineData(700_000, 700_000)]
+    public void A_bot_borrows_after_a_rise_up_to_the_borrow_cap(double cap, double debt)
+    {
+        var rig = Create(
+            [Long], ("policy", (int)BorrowerPolicy.Band), ("responsiveShare", 1), ("botCost", 0), ("borrowGap", 0),
+            ("releverageHealthFactor", 1.5), ("initialUtilisation", 0.1), ("assets.USDC.borrowCap", cap));
+        rig.SetPrice("ETH", 1.8).Step();
+
+        // The loan is (1.44M - 1.25 * 640,000) / (1.25 - 0.8), but at most the unused limit of 800,000.
+        Assert.Equal(debt, rig["debt"], 0.01);
+        Assert.Equal(rig["debt"] - 640_000, rig["purchasesOrder.ETH"], 0.01);
     }
 
     [Fact]
