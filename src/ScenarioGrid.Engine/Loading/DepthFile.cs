@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;

@@ -2,7 +2,7 @@ using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.Optimization;
 using MathNet.Numerics.RootFinding;
 using MathNet.Numerics.Statistics;
-using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.MarketData;

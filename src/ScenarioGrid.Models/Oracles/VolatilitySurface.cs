@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Oracles;

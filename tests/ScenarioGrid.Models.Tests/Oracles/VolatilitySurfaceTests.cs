@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Oracles;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 using Parameters = ScenarioGrid.Models.Venues.AggregatorVenue.Parameters;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Models.Formulas.Amm;
 
 namespace ScenarioGrid.Models.Formulas.OrderBooks;

@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Testing;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Kernel.MarketData;
+namespace ScenarioGrid.Kernel.MarketSnapshots;
 
 /// <summary>The liquidity of a concentrated pool between its ticks, relative to its current price.</summary>
 /// <remarks>

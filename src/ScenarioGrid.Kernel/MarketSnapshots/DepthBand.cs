@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Kernel.MarketData;
+namespace ScenarioGrid.Kernel.MarketSnapshots;
 
 /// <summary>A part of a market's depth, over which the marginal rate falls linearly with the amount traded.</summary>
 /// <remarks>

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Kernel.MarketData;
+namespace ScenarioGrid.Kernel.MarketSnapshots;
 
 /// <summary>The depth of an order book or an aggregator on both sides of the mid price.</summary>
 public sealed class MarketDepth : IInputData

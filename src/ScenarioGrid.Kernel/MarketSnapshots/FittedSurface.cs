@@ -1,6 +1,7 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
-namespace ScenarioGrid.Kernel.MarketData;
+namespace ScenarioGrid.Kernel.MarketSnapshots;
 
 /// <summary>The parameters of an <see cref="Ssvi"/> surface that was fitted to option quotes.</summary>
 /// <param name="ShortVolatility">The at-the-money volatility in the limit of short expiries.</param>
