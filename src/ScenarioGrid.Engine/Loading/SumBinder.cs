@@ -122,8 +122,8 @@ internal sealed class SumBinder(
         else
         {
             var first = all[terms.SelectMany(t => t.Measures).Select(m => m.Measure).FirstOrDefault()];
-            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit },
-                DisplayNames.FromIdentifier(entry.Key.Replace('-', ' ')),
+            var label = DisplayNames.FromIdentifier(entry.Key.Replace('-', ' '));
+            all.Add(CreateSum(entry.Key, first.Port with { Unit = terms[0].Unit }, label,
                 [.. terms.SelectMany(t => t.Measures)], [.. terms.SelectMany(t => t.Priced)],
                 terms.Sum(t => t.Offset)));
         }
