@@ -4,7 +4,6 @@ campaign: surface-audit
 description: >-
   How much do market makers lose to arbitrageurs when their volatility surface is stale or has no smile? Each update
   costs gas. Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
-  The default skew and decay are fitted to real quotes and not to this price process, so a smile has errors too.
 seed: 19730501
 paths: 192
 scenario:
@@ -15,7 +14,8 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum}
     # There is no volatility risk premium, so the arbitrageur's profit comes from pricing errors alone.
-    quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %}
+    # The skew and decay match this price process. Their defaults are fitted to real quotes, and would misprice it.
+    quotes: {kind: volatility-surface, market: eth, chain: ethereum, premium: 0 %, skew: -0.37, decay: 0.09}
     # Every trade uses a current signed spot price. Only the surface can be stale.
     taker: {kind: volatility-arbitrageur, market: eth, surface: quotes, oracle: eth, chain: rollup, interval: 30m,
             depth: 1M USD/d}
