@@ -20,7 +20,6 @@ internal sealed class MultiAssetLoans : LoanMarket
     private const int KeeperDraw = 0;
 
     private readonly Loans.Parameters _p;
-    private readonly double[] _premiumWeights;
     private readonly Vec[] _collateralRatios;
 
     /// <summary>Creates the loans of a book.</summary>
@@ -31,8 +30,6 @@ internal sealed class MultiAssetLoans : LoanMarket
         : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
     {
         _p = p;
-        _premiumWeights =
-            [.. book.Factors.Select((_, factor) => CollateralMeasures.GetPremiumWeight(book.GetMaxLoanToValue(factor)))];
         _collateralRatios = new Vec[book.AllFactors.Count];
         Book = book;
         KeeperBidding = new KeeperBidding(p.Liquidators);
@@ -63,6 +60,9 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     /// <summary>Market price of the basket of initial collateral that was worth one dollar at the start.</summary>
     public Lane<Number> CollateralBasketPrice { get; } = Lane.State<Number>(1);
+
+    /// <summary>Debt of accounts and attackers at the book's prices, at the end of the latest tick.</summary>
+    public Lane<Usd> TotalDebt { get; } = Lane.State<Usd>();
 
     public override Vec DebtUnitPrice(int i) => DebtBasketPrice[i];
 
@@ -121,7 +121,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         KeeperBidding.Keepers.GasUsed[i] = 0;
         RowBorrowers.Defended[i] = 0;
 
-        var debt = GetTotalDebt(i);
+        var debt = TotalDebt[i];
         var growth = LoanPool.Accrue(debt, tick.Seconds, i);
         var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
         var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
@@ -341,20 +341,25 @@ internal sealed class MultiAssetLoans : LoanMarket
         var factors = PriceFactors;
         var pledged = Vec.Zero;
         var collateralValue = Vec.Zero;
+        var scaledDebt = Vec.Zero;
         var debtValue = Vec.Zero;
         for (var factor = 0; factor < factors.Balances.Count; factor++)
         {
-            pledged += factors.Balances[factor].Pledged[i];
-            collateralValue += factors.Balances[factor].Pledged[i] * factors.MarketRatio[factor, i];
-            debtValue += factors.Balances[factor].ScaledDebt[i] * factors.MarketRatio[factor, i];
+            var balance = factors.Balances[factor];
+            var ratio = factors.MarketRatio[factor, i];
+            pledged += balance.Pledged[i];
+            scaledDebt += balance.ScaledDebt[i];
+            collateralValue += balance.Pledged[i] * ratio;
+            debtValue += balance.ScaledDebt[i] * ratio;
         }
 
-        var debt = GetTotalDebt(i);
+        var debt = Vec.Max(scaledDebt, 0) * BookRows.DebtIndex[i];
+        TotalDebt[i] = debt;
         Debt[i] = Vec.Max(debtValue, 0) * BookRows.DebtIndex[i];
         CollateralMeasures.PublishValue(Vec.Max(collateralValue, 0), Debt[i], i);
         CapitalEfficiency[i] = Vec.Where(isOpen & factors.PriceAccepted[i], Book.CapitalEfficiency);
         Caps.Publish(pledged, startPrice: 1, GetLendable(debt, i) * DebtBasketPrice[i], i);
-        PublishMispricing(isOpen, i);
+        CollateralMeasures.OraclePremiumRatio[i] = Vec.Where(isOpen, factors.HighestPremiumRatio[i]);
         BorrowLimit[i] = CapitalEfficiency[i];
         if (Book.AttackAsset >= 0)
         {
@@ -365,21 +370,6 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         return debt;
-    }
-
-    /// <summary>Publishes the largest oracle premium ratio of any factor.</summary>
-    private void PublishMispricing(Mask isOpen, int i)
-    {
-        var highest = Vec.Zero;
-        for (var factor = 0; factor < _premiumWeights.Length; factor++)
-        {
-            var market = PriceFactors.Markets[factor];
-            var price = Vec.Min(market.Sales.Spot[i] * market.TokensPerUnit[i], PriceFactors.MarketRatio[factor, i]);
-            var ratio = (PriceFactors.OracleRatio[factor, i] / price - 1) * _premiumWeights[factor];
-            highest = Vec.Max(highest, Vec.Where(market.PriceCheck.IsAccepted(i), ratio));
-        }
-
-        CollateralMeasures.OraclePremiumRatio[i] = Vec.Where(isOpen, highest);
     }
 
     /// <summary>Values open positions at the end of the run, with their collateral at the sale price.</summary>

@@ -34,14 +34,17 @@ internal sealed class PriceFactors : Part
 
     private readonly int _dollar;
     private readonly Vec[] _moves;
+    private readonly double[] _premiumWeights;
 
-    /// <summary>False while no path of the vector that is being advanced has an order to settle or to send.</summary>
-    private bool _mayHaveOrders;
+    /// <summary>False while no path of the vector that is being advanced has orders or flows of collateral.</summary>
+    private bool _mayHaveActivity;
 
     public PriceFactors(FactorBook book, PriceCheckParameters priceCheck)
     {
         _dollar = book.Factors.Count;
         _moves = [.. book.AllFactors.Select(_ => new Vec(1))];
+        var limits = Enumerable.Range(0, _dollar).Select(book.GetMaxLoanToValue);
+        _premiumWeights = [.. limits.Select(CollateralMeasures.GetPremiumWeight)];
         Markets = new(book.Factors, factor => new FactorMarket(factor, priceCheck));
         Balances = new(book.AllFactors, _ => new FactorBalance());
         OracleRatio = Lane.State<Number>(1, _dollar + 1);
@@ -69,8 +72,11 @@ internal sealed class PriceFactors : Part
     /// </summary>
     public Lane<Usd> KeeperProfit { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>True while an order at any venue has not been settled.</summary>
-    public FlagLane HasOrders { get; } = FlagLane.State(false);
+    /// <summary>Largest oracle premium ratio of any factor whose price the contract accepts.</summary>
+    public Lane<Number> HighestPremiumRatio { get; } = Lane.State<Number>();
+
+    /// <summary>True if an order has not been settled, or collateral moved in the latest tick.</summary>
+    public FlagLane HasActivity { get; } = FlagLane.State(false);
 
     /// <summary>Each oracle price divided by that of the previous tick, for the vector that is being advanced.</summary>
     public ReadOnlySpan<Vec> GetMoves() => _moves;
@@ -87,22 +93,28 @@ internal sealed class PriceFactors : Part
     /// <summary>Reads this tick's prices and settles earlier orders.</summary>
     public void Begin(in Tick tick, int i)
     {
-        _mayHaveOrders = HasOrders[i].Any;
+        _mayHaveActivity = HasActivity[i].Any;
         Mask isAccepted = true;
         var profit = Vec.Zero;
+        var highestPremium = Vec.Zero;
         for (var factor = 0; factor < _dollar; factor++)
         {
             var market = Markets[factor];
             market.PriceCheck.Update(tick, i);
-            isAccepted &= market.PriceCheck.IsAccepted(i);
-            profit += _mayHaveOrders ? market.Settle(i) : 0;
+            var isFactorAccepted = market.PriceCheck.IsAccepted(i);
+            isAccepted &= isFactorAccepted;
+            profit += _mayHaveActivity ? market.Settle(i) : 0;
             var ratio = market.GetOracleRatio(i);
             _moves[factor] = ratio / OracleRatio[factor, i];
+            var marketRatio = market.GetMarketRatio(i);
             OracleRatio[factor, i] = ratio;
-            MarketRatio[factor, i] = market.GetMarketRatio(i);
+            MarketRatio[factor, i] = marketRatio;
+            var purchaseRatio = Vec.Min(market.Sales.Spot[i] * market.TokensPerUnit[i], marketRatio);
+            var premium = (ratio / purchaseRatio - 1) * _premiumWeights[factor];
+            highestPremium = Vec.Max(Vec.Where(isFactorAccepted, premium), highestPremium);
         }
 
-        for (var factor = 0; factor <= _dollar; factor++)
+        for (var factor = 0; factor <= _dollar && _mayHaveActivity; factor++)
         {
             Balances[factor].BaseIn[i] = 0;
             Balances[factor].BaseOut[i] = 0;
@@ -110,6 +122,7 @@ internal sealed class PriceFactors : Part
 
         PriceAccepted[i] = isAccepted;
         KeeperProfit[i] = profit;
+        HighestPremiumRatio[i] = highestPremium;
     }
 
     /// <summary>Returns the paths on which the contract accepts the price of every factor of a row.</summary>
@@ -158,7 +171,7 @@ internal sealed class PriceFactors : Part
     /// <remarks>Call it before the first trade of a vector and tick.</remarks>
     public Vec ReadVenues(int i)
     {
-        _mayHaveOrders = true;
+        _mayHaveActivity = true;
         var committed = Vec.Zero;
         for (var factor = 0; factor < _dollar; factor++)
         {
@@ -278,6 +291,7 @@ internal sealed class PriceFactors : Part
     /// <summary>Records collateral that comes from outside the venues.</summary>
     public void RecordDeposit(FactorLeg[] legs, Vec multiple, int i)
     {
+        _mayHaveActivity = true;
         foreach (ref readonly var leg in legs.AsSpan())
         {
             Balances[leg.Factor].BaseIn[i] += multiple * leg.Collateral;
@@ -300,20 +314,25 @@ internal sealed class PriceFactors : Part
     /// <summary>Sends the orders of the tick. In the last tick, unsettled sales count at the sale price.</summary>
     public void End(in Tick tick, int i)
     {
-        if (!_mayHaveOrders)
+        if (!_mayHaveActivity)
         {
             return;
         }
 
-        HasOrders[i] = false;
+        HasActivity[i] = false;
         for (var factor = 0; factor < _dollar; factor++)
         {
             var market = Markets[factor];
-            HasOrders[i] |= market.SendOrders(i);
+            HasActivity[i] |= market.SendOrders(i);
             if (tick.IsLast)
             {
                 KeeperProfit[i] += market.GetUnrealisedProfit(market.GetSaleValue(i), debtCost: 1, i);
             }
+        }
+
+        for (var factor = 0; factor <= _dollar; factor++)
+        {
+            HasActivity[i] |= Balances[factor].BaseIn[i] + Balances[factor].BaseOut[i] > 0;
         }
     }
 }

@@ -49,6 +49,12 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
     /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
     public void Update(in Tick tick, int i)
     {
+        if (p.MaxPriceAge.IsNone)
+        {
+            PriceAccepted[i] = OracleIsValid[i];
+            return;
+        }
+
         var maxAge = Math.Max(p.MaxPriceAge, MinResolvedAgeInTicks * tick.Seconds);
         PriceAccepted[i] = OracleIsValid[i] & (OracleAge[i] <= maxAge);
     }
