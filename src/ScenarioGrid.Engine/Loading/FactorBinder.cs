@@ -14,7 +14,9 @@ internal sealed class FactorBinder(KeyReader keys)
     private const string Routers = FactorPricing.RoutersKey;
     private const string AttackAsset = FactorPricing.AttackAssetKey;
 
-    /// <summary>The slots through which attackers find the oracle and the venue of the token that they pledge.</summary>
+    /// <summary>
+    /// The slots through which attackers find the oracle and the venue of the token that they pledge.
+    /// </summary>
     private static readonly (string Slot, string Map)[] AttackSlots = [("oracle", Oracles), ("router", Routers)];
 
     private DiagnosticBag Problems => keys.Problems;
@@ -42,7 +44,9 @@ internal sealed class FactorBinder(KeyReader keys)
         return all;
     }
 
-    /// <summary>Returns the error for an attacker that borrows from a lender without an attack asset, or null.</summary>
+    /// <summary>
+    /// Returns the error for an attacker that borrows from a lender without an attack asset, or null.
+    /// </summary>
     public static string? FindMissingAttackAsset(SlotInfo slot, InstanceSpec lender) =>
         FindBook(lender.Kind) is { Pricing.AttackAsset: null }
         && slot.Ports.Any(port => port.Route!.Port == "attackCollateral")
@@ -91,7 +95,8 @@ internal sealed class FactorBinder(KeyReader keys)
                 $"{Oracles}.{unused.Key} has no effect, because no asset that an account holds follows {unused.Key}");
         }
 
-        return kind.WithData([.. kind.Data.Select(data => data is PositionBook ? book with { Pricing = pricing } : data)]);
+        var priced = book with { Pricing = pricing };
+        return kind.WithData([.. kind.Data.Select(data => data is PositionBook ? priced : data)]);
     }
 
     private static PositionBook? FindBook(ComponentKind kind) => kind.Data.OfType<PositionBook>().FirstOrDefault();
@@ -173,14 +178,15 @@ internal sealed class FactorBinder(KeyReader keys)
     {
         foreach (var factor in needed.Where(factor => !oracles.TryGet(factor.Key, out _)))
         {
-            Problems.Add(oracles, "MISSING_KEY", $"the price factor {factor.Key} of {string.Join(", ", factor.Take(8))} "
+            var assets = string.Join(", ", factor.Take(8));
+            Problems.Add(oracles, "MISSING_KEY", $"the price factor {factor.Key} of {assets} "
                 + $"has no oracle; add '{factor.Key}: NAME' to {Oracles}");
         }
 
         foreach (var entry in oracles.Entries.Where(entry => !routers.TryGet(entry.Key, out _)))
         {
-            Problems.Add(routers, "MISSING_KEY", $"the price factor {entry.Key} has no venue at which keepers can trade "
-                + $"it; add '{entry.Key}: NAME' to {Routers}. To assume ample liquidity, name a very deep pool");
+            Problems.Add(routers, "MISSING_KEY", $"the price factor {entry.Key} has no venue at which keepers "
+                + $"can trade it; add '{entry.Key}: NAME' to {Routers}. For ample liquidity, name a very deep pool");
         }
 
         keys.CheckKnown(routers, [.. oracles.Entries.Select(entry => entry.Key).Union(needed.Select(f => f.Key))]);

@@ -40,7 +40,8 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         keys.CheckKnown(map,
         [
             .. otherKeys, .. names.Select(name => name.Split('.')[0]).Distinct(),
-            .. kind.Slots.Select(slot => slot.Name.Split('.')[0]).Distinct(), .. kind.DataInputs.Select(input => input.Name),
+            .. kind.Slots.Select(slot => slot.Name.Split('.')[0]).Distinct(),
+            .. kind.DataInputs.Select(input => input.Name),
         ]);
         var errorsBefore = keys.Problems.Count;
         var written = new Dictionary<string, SpecNode>(StringComparer.Ordinal);

@@ -2,7 +2,9 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>Names the class that implements a kind if each price factor of its book has an oracle and a venue.</summary>
+/// <summary>
+/// Names the class that implements a kind if each price factor of its book has an oracle and a venue.
+/// </summary>
 /// <param name="implementation">
 /// A component with the same parameter record. <see cref="ComponentKind.WithData"/> selects it for a book that has
 /// <see cref="PositionBook.Pricing"/>.

@@ -1,6 +1,8 @@
 namespace ScenarioGrid.Kernel.Positions;
 
-/// <summary>The price factors of a <see cref="PositionBook"/> to which a campaign connects oracles and venues.</summary>
+/// <summary>
+/// The price factors of a <see cref="PositionBook"/> to which a campaign connects oracles and venues.
+/// </summary>
 /// <param name="Factors">
 /// The names of the factors, without <see cref="BookAsset.DollarFactor"/>. They include that of every other asset held.
 /// </param>

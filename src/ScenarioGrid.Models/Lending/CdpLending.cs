@@ -197,7 +197,9 @@ public sealed class CdpLending : Component
         internal Vec GetGrace(in Tick tick, Vec grace, Mask isUp) =>
             Vec.Select(isUp, Vec.Max(grace - tick.Seconds, 0), SentinelGrace);
 
-        /// <summary>Applies the protocol's rules to a liquidatable position, whose values are at oracle prices.</summary>
+        /// <summary>
+        /// Applies the protocol's rules to a liquidatable position, whose values are at oracle prices.
+        /// </summary>
         /// <param name="value">Value of the collateral.</param>
         /// <param name="limit">Debt above which the position is liquidatable.</param>
         /// <param name="debt">Debt.</param>
@@ -238,7 +240,8 @@ public sealed class CdpLending : Component
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
-            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold").Concat(AssetParameters.GetWarnings(Loans));
+            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
+                .Concat(AssetParameters.GetWarnings(Loans));
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)
@@ -317,7 +320,8 @@ public sealed class CdpLending : Component
         ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) reserves, int i)
     {
         var value = position.Collateral * context.Price;
-        var terms = _p.GetTerms(value, value * _p.LiquidationThreshold, position.Debt, 1 + _p.LiquidationBonus, Grace[i]);
+        var terms = _p.GetTerms(
+            value, value * _p.LiquidationThreshold, position.Debt, 1 + _p.LiquidationBonus, Grace[i]);
         var mayLiquidate = position.IsLiquidatable & context.CanAct & terms.IsAllowed;
         var bonusFactor = terms.BonusFactor;
         var closeFactor = terms.CloseFactor;

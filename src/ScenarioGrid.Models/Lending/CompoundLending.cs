@@ -168,8 +168,8 @@ public sealed class CompoundLending : Component
                 .Select(holding => book.Assets[holding.Asset].Name).Distinct().ToList();
             if (debts.Count > 1)
             {
-                yield return ("positions", $"a Compound v3 market lends one asset, but accounts owe {debts.Count}, such "
-                    + $"as {debts[0]} and {debts[1]}; use one instance for each, or cdp-lending for Compound v2");
+                yield return ("positions", $"a Compound v3 market lends one asset, but accounts owe {debts.Count}, "
+                    + $"such as {debts[0]} and {debts[1]}; use one instance each, or cdp-lending for Compound v2");
             }
         }
 
@@ -188,7 +188,8 @@ public sealed class CompoundLending : Component
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
-            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold").Concat(AssetParameters.GetWarnings(Loans));
+            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
+                .Concat(AssetParameters.GetWarnings(Loans));
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)

@@ -73,10 +73,12 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
         var factors = loans.PriceFactors;
         ref var position = ref scan.Position;
         var legs = position.Row.Legs;
-        var terms = p.GetTerms(position.Value, position.Limit, position.Debt, 1 + position.Row.Total.BonusRate, Grace[i]);
+        var bonusFactor = 1 + position.Row.Total.BonusRate;
+        var terms = p.GetTerms(position.Value, position.Limit, position.Debt, bonusFactor, Grace[i]);
         var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
             position.CollateralShare, position.UnitValue, position.Debt, terms.CloseFactor, terms.BonusFactor);
-        var offer = new Exchange(legs, maxSeizure * terms.KeeperShare, position.DebtShare * (maxRepayment / position.Debt));
+        var repayable = position.DebtShare * (maxRepayment / position.Debt);
+        var offer = new Exchange(legs, maxSeizure * terms.KeeperShare, repayable);
 
         // Keepers liquidate only what is profitable and fits their capital and the block space.
         var unitDebt = factors.GetMarketValues(legs, i).Debt;
@@ -85,7 +87,8 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
         var gas = accounts * scan.GasCost;
         var cost = payment * (p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee) + gas;
         var byProfit = factors.FindProfitableShare(offer, cost, isOpen & scan.CanLiquidate & terms.IsAllowed, i);
-        var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, Vec.Min(scan.Capital / payment, scan.BlockCapacity / accounts)));
+        var byCapacity = Vec.Min(scan.Capital / payment, scan.BlockCapacity / accounts);
+        var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, byCapacity));
         loans.LateLiquidations[i] += Vec.Where(isOpen, payment * (1 - share));
         if ((share > 0).None)
         {

@@ -27,7 +27,9 @@ internal sealed class MultiAssetCompoundLending : Component
     private readonly CompoundLending.Parameters _p;
     private readonly int _debtFactor;
 
-    /// <summary>For each factor, the exchange of one unit of its collateral for one unit of the borrowed asset.</summary>
+    /// <summary>
+    /// For each factor, the exchange of one unit of its collateral for one unit of the borrowed asset.
+    /// </summary>
     private readonly FactorLeg[][] _purchases;
 
     public MultiAssetCompoundLending(CompoundLending.Parameters p)
@@ -35,7 +37,8 @@ internal sealed class MultiAssetCompoundLending : Component
         var book = new FactorBook(p.Loans, borrowGap: p.LiquidationThreshold - p.BorrowFactor);
         _p = p;
         _debtFactor = book.MainDebtFactor;
-        _purchases = [.. book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]))];
+        _purchases =
+            [.. book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]))];
         MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Rules, book);
         Depositors = new Depositors(p.Depositors);
         InventoryCost = Lane.State<Usd>(0, _purchases.Length);
@@ -187,7 +190,8 @@ internal sealed class MultiAssetCompoundLending : Component
         var payment = ask * debtPrice;
         var canSell = (held > 0) & scan.KeepersAct & Factors.AreAccepted(offer.Legs, i)
             & (reserves * debtPrice < _p.TargetReserves);
-        var byProfit = Factors.FindProfitableShare(offer, payment * (keepers.KeeperMargin + keepers.FlashFee), canSell, i);
+        var byProfit =
+            Factors.FindProfitableShare(offer, payment * (keepers.KeeperMargin + keepers.FlashFee), canSell, i);
         var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, scan.Capital / payment));
         var profit = share * (Factors.GetMarginalProceeds(offer, 0.5 * share, i) - payment * keepers.FlashFee);
         share = Vec.Where(profit > scan.GasCost, share);

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Tests.Lending;
 
 public sealed class MultiAssetCampaignTests : IDisposable
 {
-    private const string Slots = "oracles: {ETH: eth-feed, STETH: steth-feed}, routers: {ETH: eth-pool, STETH: steth-pool}";
+    private const string Routers = ", routers: {ETH: eth-pool, STETH: steth-pool}";
+    private const string Slots = "oracles: {ETH: eth-feed, STETH: steth-feed}" + Routers;
     private const string Aave = "kind: cdp-lending, " + Slots;
     private const string Pair = "oracle: eth-feed, router: eth-pool, kind: ";
 
@@ -46,12 +47,13 @@ public sealed class MultiAssetCampaignTests : IDisposable
 
     [Theory]
     [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed}, routers: {ETH: eth-pool}", "MISSING_KEY")]
-    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: steth-feed}, routers: {ETH: eth-pool}", "MISSING_KEY")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: steth-feed}, routers: {ETH: eth-pool}",
+        "MISSING_KEY")]
     [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: steth-feed}", "MISSING_KEY")]
     [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, SETH: steth-feed}, routers: {}", "UNKNOWN_KEY")]
     [InlineData("kind: cdp-lending, oracles: {USD: eth-feed}, routers: {}", "NO_EFFECT")]
-    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: x}, routers: {ETH: eth-pool, STETH: steth-pool}", "UNKNOWN_REF")]
-    [InlineData("kind: cdp-lending, oracles: {ETH: steth-feed, STETH: steth-feed}, routers: {ETH: eth-pool, STETH: steth-pool}", "START")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: x}" + Routers, "UNKNOWN_REF")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: steth-feed, STETH: steth-feed}" + Routers, "START")]
     [InlineData(Pair + "cdp-lending", "RANGE")]
     [InlineData("kind: compound-lending, " + Slots, "RANGE")]
     [InlineData(Aave + ", oracle: eth-feed", "UNKNOWN_KEY")]
@@ -109,7 +111,8 @@ public sealed class MultiAssetCampaignTests : IDisposable
               aave.oracles.STETH.deviation: [0.5 %]
             """);
         var results = CellRunner.Run(new ScenarioPlan(campaign), [0, 1]).OrderBy(result => result.Cell);
-        var liquidated = results.Select(r => r.At(campaign.IndexOfMeasure("aave.liquidated"), 0, campaign.Statistics.Count).Value);
+        var liquidated =
+            results.Select(r => r.At(campaign.IndexOfMeasure("aave.liquidated"), 0, campaign.Statistics.Count).Value);
 
         Assert.Equal([true, false], liquidated.Select(amount => amount > 0));
         Assert.True(FeedbackAttribution.HasFeedbackLoop(campaign));
@@ -118,7 +121,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [Fact]
     public void An_attack_needs_an_attack_asset_and_then_borrows()
     {
-        const string Lender = "kind: cdp-lending, oracles: {ETH: eth-feed, STETH: twap}, routers: {ETH: eth-pool, STETH: steth-pool}";
+        const string Lender = "kind: cdp-lending, oracles: {ETH: eth-feed, STETH: twap}" + Routers;
         const string Attack = "  stress: [{attack: twap-manipulation, target: twap, lending: aave, budget: 900M USD, "
             + "collateral: 5M USD, targetMultiple: 2, rational: false}]";
         Assert.Equal("MISSING_KEY", GetError(() => Load(Lender, Attack)).Code);
@@ -132,7 +135,8 @@ public sealed class MultiAssetCampaignTests : IDisposable
         "thresholdCut: 10 %, liquidationBonus: 9 %, ltv: 60 %, supplyCap: 1M USD")]
     [InlineData("compound-lending", "liquidationThreshold: 70 %, liquidationFactor: 80 %, borrowFactor: 60 %",
         "liquidationThreshold: 70 %, liquidationBonus: 25 %, ltv: 60 %")]
-    public void The_terms_of_an_asset_replace_those_of_a_lender_with_one_pair(string kind, string direct, string perAsset)
+    public void The_terms_of_an_asset_replace_those_of_a_lender_with_one_pair(
+        string kind, string direct, string perAsset)
     {
         const string Fall = "  stress: [{shock: price-jump, market: eth, size: -15 %}]";
         var expected = CampaignRuns.RunMeans(Load($"{Pair}{kind}, {direct}", Fall, OnePair));
@@ -141,15 +145,18 @@ public sealed class MultiAssetCampaignTests : IDisposable
         Assert.True(expected("aave.liquidated") > 0);
         Assert.All(["aave.liquidated", "aave.bonusPaid", "aave.capitalEfficiency", "aave.defended"],
             measure => Assert.Equal(expected(measure), actual(measure), 1e-6));
-        Assert.Throws<CampaignException>(() => Load($"{Pair}{kind}, {direct}, assets: {{WETH: {{{perAsset}}}}}", "", OnePair));
+        Assert.Throws<CampaignException>(
+            () => Load($"{Pair}{kind}, {direct}, assets: {{WETH: {{{perAsset}}}}}", "", OnePair));
     }
 
     [Fact]
     public void The_example_gives_the_same_bits_at_any_block_size()
     {
         var path = Path.Combine(Corpus.Root, "examples", "multi-asset-lending.yaml");
-        var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24"]) with { StressCases = StressCaseSet.None };
-        string Run(int blockPaths) => $"{CellResult.Hash([.. CellRunner.Run(new ScenarioPlan(campaign, blockPaths), [1])])}";
+        var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24"])
+            with { StressCases = StressCaseSet.None };
+        string Run(int blockPaths) =>
+            $"{CellResult.Hash([.. CellRunner.Run(new ScenarioPlan(campaign, blockPaths), [1])])}";
 
         Assert.Equal(Run(8), Run(64));
     }

@@ -18,7 +18,8 @@ public class MultiAssetCdpLendingTests
     private static readonly BookAccount Loop = new("loop", [new(0, 0, 4500, null, null), new(1, 4000, 0, 0.93, 0.02)]);
 
     /// <summary>1M USD of WETH against 640,000 USDC, which is a health factor of 1.25.</summary>
-    private static readonly BookAccount Long = new("long", [new(0, 500, 0, null, null), new(2, 0, 640_000, null, null)]);
+    private static readonly BookAccount Long =
+        new("long", [new(0, 500, 0, null, null), new(2, 0, 640_000, null, null)]);
 
     [Theory]
     [InlineData(1)]
@@ -96,7 +97,8 @@ public class MultiAssetCdpLendingTests
     [Theory]
     [InlineData("STETH", "salesOrder.STETH", 0.96 * MultiAssetRig.Spot)]
     [InlineData("ETH", "purchasesOrder.ETH", 1)]
-    public void Keepers_stop_where_the_price_impact_at_either_venue_equals_the_bonus(string thin, string order, double price)
+    public void Keepers_stop_where_the_price_impact_at_either_venue_equals_the_bonus(
+        string thin, string order, double price)
     {
         var rig = Create([Loop]).SetDepth(thin, 50e6).SetPrice("ETH", 1).SetPrice("STETH", 0.96).Step();
         Assert.Equal(50e6 * (Math.Sqrt(1.02) - 1), rig[order] * price, 1.0);
@@ -118,7 +120,8 @@ public class MultiAssetCdpLendingTests
     [Fact]
     public void A_rejected_price_freezes_only_the_accounts_that_hold_the_asset()
     {
-        var rig = Create([Loop, Long]).Set("oracleIsValid.STETH", 0).SetPrice("STETH", 0.5).SetPrice("ETH", 0.79).Step();
+        var rig = Create([Loop, Long]).Set("oracleIsValid.STETH", 0)
+            .SetPrice("STETH", 0.5).SetPrice("ETH", 0.79).Step();
         Assert.Equal(320_000, rig["liquidated"], 1e-6);
     }
 
@@ -134,7 +137,8 @@ public class MultiAssetCdpLendingTests
     [Fact]
     public void The_oracle_drives_the_contract_and_the_market_drives_the_loss()
     {
-        var blind = new MultiAssetRig(new PositionBook(Assets, [Loop]), ticks: 1).SetPrice("STETH", 0.8, oracleRatio: 1);
+        var blind = new MultiAssetRig(new PositionBook(Assets, [Loop]), ticks: 1)
+            .SetPrice("STETH", 0.8, oracleRatio: 1);
         Assert.Equal(0, blind.Step()["liquidated"]);
         Assert.Equal(1e6, blind["badDebt.STETH"], 1e-3);
 
@@ -160,7 +164,8 @@ public class MultiAssetCdpLendingTests
     [InlineData("assets.WETH.supplyCap", 2e6, 0.775)]
     [InlineData("assets.WETH.supplyCap", 0.5e6, 0.775 / 2)]
     [InlineData("assets.USDC.borrowCap", 160_000, 0.775 / 4)]
-    public void Limits_on_new_loans_change_the_capital_efficiency_but_not_the_book(string name, double value, double expected)
+    public void Limits_on_new_loans_change_the_capital_efficiency_but_not_the_book(
+        string name, double value, double expected)
     {
         var rig = Create([Long], (name, value)).Step();
         Assert.Equal(expected, rig["capitalEfficiency"], 1e-12);
@@ -243,7 +248,9 @@ public class MultiAssetCdpLendingTests
     private static MultiAssetRig Create(BookAccount[] accounts, params (string Name, double Value)[] settings) =>
         new(new PositionBook(Assets, accounts), ticks: 1000, settings);
 
-    /// <summary>Repays half of every debt for the same share of every collateral, until the account is healthy.</summary>
+    /// <summary>
+    /// Repays half of every debt for the same share of every collateral, until the account is healthy.
+    /// </summary>
     private static BookAccount Liquidate(
         PositionBook book, BookAccount account, double[] prices, ref double repaid, ref double badDebt)
     {
@@ -260,7 +267,8 @@ public class MultiAssetCdpLendingTests
             }
 
             var left = 1 - payment * (1 + bonus) / value.Collateral;
-            var holdings = account.Holdings.Select(h => h with { Supplied = h.Supplied * left, Borrowed = h.Borrowed / 2 });
+            var holdings =
+                account.Holdings.Select(h => h with { Supplied = h.Supplied * left, Borrowed = h.Borrowed / 2 });
             account = account with { Holdings = [.. holdings] };
         }
 

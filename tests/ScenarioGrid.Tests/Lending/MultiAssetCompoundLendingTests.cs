@@ -40,7 +40,8 @@ public class MultiAssetCompoundLendingTests
     public void A_rise_in_the_borrowed_token_causes_bad_debt_and_purchases()
     {
         var book = Book with { Assets = [Book.Assets[0], Book.Assets[1], Book.Assets[2] with { Factor = "USDC" }] };
-        var rig = new MultiAssetRig(MultiAssetRig.Specialise("compound-lending", book), ticks: 1).SetPrice("USDC", 2).Step();
+        var rig = new MultiAssetRig(MultiAssetRig.Specialise("compound-lending", book), ticks: 1)
+            .SetPrice("USDC", 2).Step();
 
         var proceeds = (1e6 + 600_000 / 1.05 + 400_000 / 1.1) / 2;
         Assert.Equal(proceeds, rig["purchasesOrder.USDC"], 1e-3);

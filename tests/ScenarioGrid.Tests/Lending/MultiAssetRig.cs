@@ -7,13 +7,17 @@ using ScenarioGrid.Testing;
 
 namespace ScenarioGrid.Tests.Lending;
 
-/// <summary>A pooled lender with several assets, connected to perfect oracles and to pools of a constant depth.</summary>
+/// <summary>
+/// A pooled lender with several assets, connected to perfect oracles and to pools of a constant depth.
+/// </summary>
 internal sealed class MultiAssetRig
 {
     /// <summary>Price of every factor's token at the start. Only returns matter, so it is not the book's.</summary>
     public const double Spot = 50;
 
-    /// <summary>The settings of the reference values: no interest, no limits on keepers and passive borrowers.</summary>
+    /// <summary>
+    /// The settings of the reference values: no interest, no limits on keepers and passive borrowers.
+    /// </summary>
     private static readonly (string Name, double Value)[] Frictionless =
     [
         ("policy", 0), ("rateSlope", 0), ("rateSlopeHigh", 0), ("rateElasticity", 0), ("closeFactorFull", 0.5),
@@ -44,7 +48,8 @@ internal sealed class MultiAssetRig
         }
 
         Lender = kind.Create(values);
-        Loans = (Lender as MultiAssetCdpLending)?.MultiAssetLoans ?? ((MultiAssetCompoundLending)Lender).MultiAssetLoans;
+        Loans = (Lender as MultiAssetCdpLending)?.MultiAssetLoans
+            ?? ((MultiAssetCompoundLending)Lender).MultiAssetLoans;
         _harness = new Harness(Lender, seconds: 3600, count: ticks);
         _depths = [.. Loans.Book.Factors.Select(_ => 1e18)];
         foreach (var factor in Loans.Book.Factors)
@@ -73,7 +78,8 @@ internal sealed class MultiAssetRig
     /// <summary>Returns a kind for a book in which each factor of the assets has an oracle and a venue.</summary>
     public static ComponentKind Specialise(string kind, PositionBook book, string? attackAsset = null)
     {
-        var factors = book.Assets.Select(asset => asset.Factor).Distinct().Where(name => name != BookAsset.DollarFactor);
+        var factors = book.Assets.Select(asset => asset.Factor).Distinct()
+            .Where(name => name != BookAsset.DollarFactor);
         var priced = book with { Pricing = new FactorPricing([.. factors], attackAsset) };
         return BuiltInComponents.Catalog.Components[kind].WithData([priced]);
     }
@@ -119,5 +125,6 @@ internal sealed class MultiAssetRig
         return this;
     }
 
-    private FactorMarket GetMarket(string factor) => Loans.PriceFactors.Markets[Loans.Book.Factors.ToList().IndexOf(factor)];
+    private FactorMarket GetMarket(string factor) =>
+        Loans.PriceFactors.Markets[Loans.Book.Factors.ToList().IndexOf(factor)];
 }

@@ -33,7 +33,8 @@ public class RealBookTests(ITestOutputHelper output)
     [InlineData(Aave, "STETH", -7, 30_975_736, 0)]
     [InlineData(Aave, "STETH", -10, 90_033_739, 276_730)]
     [InlineData(Aave, "STETH", -15, 164_311_305, 3_503_883)]
-    public void A_shock_gives_the_reference_values(string name, string target, int percent, double repaid, double badDebt)
+    public void A_shock_gives_the_reference_values(
+        string name, string target, int percent, double repaid, double badDebt)
     {
         var rig = new MultiAssetRig(Separate(Read(name), asset => asset.Name == target), ticks: 1);
         foreach (var factor in rig.Loans.Book.Factors.Where(factor => target == "all" || factor == target))
@@ -66,14 +67,18 @@ public class RealBookTests(ITestOutputHelper output)
     [InlineData(Aave, 10_000, 39_817_034, 0.0, 0.01)]
     [InlineData(Compound, 128, 148_368_293, null, 0.02)]
     [InlineData(Aave, 128, 39_817_034, null, 0.02)]
-    public void June_2022_gives_the_reference_values(string name, int rows, double repaid, double? badDebt, double tolerance)
+    public void June_2022_gives_the_reference_values(
+        string name, int rows, double repaid, double? badDebt, double tolerance)
     {
         var lines = File.ReadAllLines(Path.Combine(GetFolder(), "prices", "tokens-1h-2022-06.csv"));
         var columns = lines[0].Split(',').ToList();
         var book = Separate(
             ReducedBook.Create(Read(name), rows).Book, asset => asset.Factor == "ALT" && columns.Contains(asset.Name));
         var rig = new MultiAssetRig(book, ticks: lines.Length - 1);
-        var aliases = new Dictionary<string, string> { ["ETH"] = "WETH", ["BTC"] = "WBTC", ["STETH"] = "stETH", ["ALT"] = "LINK" };
+        var aliases = new Dictionary<string, string>
+        {
+            ["ETH"] = "WETH", ["BTC"] = "WBTC", ["STETH"] = "stETH", ["ALT"] = "LINK",
+        };
         double GetPrice(string line, string factor) => double.Parse(
             line.Split(',')[columns.IndexOf(aliases.GetValueOrDefault(factor, factor))], CultureInfo.InvariantCulture);
 
@@ -96,7 +101,7 @@ public class RealBookTests(ITestOutputHelper output)
         Assert.Equal(expected, actual, Math.Max(tolerance * expected, 1));
 
     private static PositionBook Separate(PositionBook book, Func<BookAsset, bool> hasOwnPrice) =>
-        book with { Assets = [.. book.Assets.Select(asset => hasOwnPrice(asset) ? asset with { Factor = asset.Name } : asset)] };
+        book with { Assets = [.. book.Assets.Select(a => hasOwnPrice(a) ? a with { Factor = a.Name } : a)] };
 
     private static string GetFolder()
     {

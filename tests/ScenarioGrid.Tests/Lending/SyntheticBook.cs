@@ -6,7 +6,8 @@ namespace ScenarioGrid.Tests.Lending;
 /// <summary>The generator of the synthetic book in examples/data. No real account is behind any of its rows.</summary>
 /// <remarks>
 /// Its shape follows public books of Aave v3 and Compound v2 in 2023: debts with a Pareto tail, loops of wstETH against
-/// WETH in e-mode, loops of stablecoins, and stablecoin debt against one or two volatile assets. All numbers are assumed.
+/// WETH in e-mode, loops of stablecoins, and stablecoin debt against one or two volatile assets.
+/// All numbers are assumed.
 /// </remarks>
 internal static class SyntheticBook
 {

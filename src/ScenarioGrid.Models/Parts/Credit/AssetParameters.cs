@@ -11,7 +11,7 @@ internal static class AssetParameters
     /// <summary>Adapts a lender's parameters to a book in which each factor has an oracle and a venue.</summary>
     /// <param name="book">The book.</param>
     /// <param name="changes">The parameters.</param>
-    /// <param name="replaced">The lender's parameters for a single collateral, each with the asset's counterpart.</param>
+    /// <param name="replaced">The lender's parameters for one collateral, and their counterparts.</param>
     public static void Adapt(
         PositionBook book, ParameterChanges changes, params ReadOnlySpan<(string Name, string PerAsset)> replaced)
     {

@@ -140,7 +140,8 @@ internal sealed class FactorBook
         }
 
         var debt = Sum.Assets.Aggregate(0.0, (sum, leg) => sum + leg.Borrowed);
-        var withinCaps = Sum.Assets.Aggregate(0.0, (sum, leg) => sum + Math.Min(leg.Borrowed, Terms[leg.Asset].BorrowCap));
+        var withinCaps =
+            Sum.Assets.Aggregate(0.0, (sum, leg) => sum + Math.Min(leg.Borrowed, Terms[leg.Asset].BorrowCap));
         return collateral > 0 && debt > 0 ? limit / collateral * (withinCaps / debt) : 0;
     }
 }

@@ -125,7 +125,9 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
         return cost;
     }
 
-    /// <summary>Orders the sale of an amount at the book's prices, for which keepers have paid the given cost.</summary>
+    /// <summary>
+    /// Orders the sale of an amount at the book's prices, for which keepers have paid the given cost.
+    /// </summary>
     public void Sell(Vec units, Vec cost, int i)
     {
         var tokens = units * TokensPerUnit[i];

@@ -154,7 +154,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.PublishUtilisation(debt, i);
     }
 
-    /// <summary>Adds the loss on open positions, given in units of debt, to the bad debt at the end of the run.</summary>
+    /// <summary>
+    /// Adds the loss on open positions, given in units of debt, to the bad debt at the end of the run.
+    /// </summary>
     protected void RecordUnrealisedLoss(Vec loss, int i)
     {
         var debtUnitPrice = DebtUnitPrice(i);

@@ -57,7 +57,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         /// <summary>The values of the parameters of the book's assets.</summary>
         public AddedParameters AssetSettings { get; init; } = AddedParameters.None;
 
-        /// <summary>The book of positions if each of its factors has an oracle and a venue, and otherwise null.</summary>
+        /// <summary>
+        /// The book of positions if each of its factors has an oracle and a venue, and otherwise null.
+        /// </summary>
         internal PositionBook? PricedBook => Borrowers.Positions is { Pricing: not null } book ? book : null;
 
         /// <summary>The book of positions, or null if there is none or it has several pairs.</summary>

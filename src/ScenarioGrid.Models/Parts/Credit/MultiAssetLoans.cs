@@ -240,8 +240,8 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     /// <summary>Ends a tick, sends its orders and publishes the market's measures.</summary>
     /// <remarks>
-    /// <paramref name="inventoryLoss"/> is the unrealised loss, in units of debt, on seized collateral that the protocol
-    /// holds. It counts as bad debt in the last tick.
+    /// <paramref name="inventoryLoss"/> is the unrealised loss, in units of debt, on seized collateral that the
+    /// protocol holds. It counts as bad debt in the last tick.
     /// </remarks>
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {

@@ -59,7 +59,8 @@ internal sealed class PairTerms(Loans.Parameters loans, PairBook book)
 
         if (GetThreshold(threshold) < MinThreshold)
         {
-            yield return ("assets", $"the threshold of {book.Collateral.Name} less its thresholdCut must be at least 1 %");
+            yield return ("assets",
+                $"the threshold of {book.Collateral.Name} less its thresholdCut must be at least 1 %");
         }
 
         if (LoanToValue > GetThreshold(threshold) + _terms.ThresholdCut)

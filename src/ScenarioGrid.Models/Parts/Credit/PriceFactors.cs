@@ -78,7 +78,9 @@ internal sealed class PriceFactors : Part
     /// <summary>True if an order has not been settled, or collateral moved in the latest tick.</summary>
     public FlagLane HasActivity { get; } = FlagLane.State(false);
 
-    /// <summary>Each oracle price divided by that of the previous tick, for the vector that is being advanced.</summary>
+    /// <summary>
+    /// Each oracle price divided by that of the previous tick, for the vector that is being advanced.
+    /// </summary>
     public ReadOnlySpan<Vec> GetMoves() => _moves;
 
     public void Start(int i)

@@ -73,7 +73,8 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
     /// <summary>Returns the paths on which the owners of a row have reason to act.</summary>
     public Mask WantsToAct(in RowPosition position, int i) => _isPassive
         ? false
-        : position.IsDue & position.IsActive & IsResponsive[position.Index, i] & (IsWeak(position) | IsStrong(position));
+        : position.IsDue & position.IsActive & IsResponsive[position.Index, i]
+            & (IsWeak(position) | IsStrong(position));
 
     /// <summary>Returns how far the logarithm of a row's health factor can change before anything happens.</summary>
     public Vec GetSlack(in RowPosition position, int i)
@@ -91,7 +92,9 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             : slack;
     }
 
-    /// <summary>Returns the paths on which the owners of a row react in this tick and get a transaction included.</summary>
+    /// <summary>
+    /// Returns the paths on which the owners of a row react in this tick and get a transaction included.
+    /// </summary>
     public Mask Reacts(in Tick tick, int row, Vec inclusionProbability, int i)
     {
         var reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
@@ -194,7 +197,9 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
     private double GetReleverageHealth(BookRow row) =>
         row.ChosenHealth >= p.ReleverageHealthFactor ? 2 * row.ChosenHealth - 1 : p.ReleverageHealthFactor;
 
-    /// <summary>Pays for a multiple of a row's collateral or debt. Owners without cash or sales stop responding.</summary>
+    /// <summary>
+    /// Pays for a multiple of a row's collateral or debt. Owners without cash or sales stop responding.
+    /// </summary>
     private void SpendCash(int row, Mask acts, Vec multiple, Vec unitPrice, int i)
     {
         var isExhausted = acts & (multiple >= RowCash[row, i] / unitPrice);
