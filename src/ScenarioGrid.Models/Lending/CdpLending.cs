@@ -80,8 +80,9 @@ public sealed class CdpLending : Component
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
 
         /// <summary>
-        /// Threshold for which the synthetic borrowers opened their positions. It defaults to liquidationThreshold
-        /// under current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// Threshold for which the synthetic borrowers opened their positions. It defaults to the liquidationThreshold
+        /// under current, or else in the scenario. With none, or if borrowersAdapt is true, the positions are built for
+        /// each configuration's own value.
         /// </summary>
         [Bounds(0.01, 0.999, AllowsNone = true), DefaultsToBaseValue("liquidationThreshold")]
         public Quantity<Fraction> BookThreshold { get; init; } = new(Quantity.None);

@@ -74,8 +74,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
 
         /// <summary>
-        /// Ratio for which the synthetic borrowers opened their positions. It defaults to minimumRatio under
-        /// current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// Ratio for which the synthetic borrowers opened their positions. It defaults to the minimumRatio
+        /// under current, or else in the scenario. With none, or if borrowersAdapt is true, the positions are built for
+        /// each configuration's own value.
         /// </summary>
         [Bounds(1.001, 10, AllowsNone = true), DefaultsToBaseValue("minimumRatio")]
         public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);

@@ -42,8 +42,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
 
         /// <summary>
-        /// Ratio for which the synthetic borrowers opened their positions. It defaults to liquidationRatio under
-        /// current, or else in the scenario. It is not used if borrowersAdapt is true.
+        /// Ratio for which the synthetic borrowers opened their positions. It defaults to the liquidationRatio
+        /// under current, or else in the scenario. With none, or if borrowersAdapt is true, the positions are built for
+        /// each configuration's own value.
         /// </summary>
         [Bounds(1.001, 10, AllowsNone = true), DefaultsToBaseValue("liquidationRatio")]
         public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);

@@ -124,8 +124,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(0, 2)] public Quantity<Fraction> BorrowerCash { get; init; } = new(0.3);
 
         /// <summary>
-        /// Share of the repayments under the policy sell that is raised by selling collateral (assumed; 78 % in Maker's
-        /// ETH-B vaults in 2021 and 2022). The rest is paid in cash, until borrowerCash is used up.
+        /// Share of the repayments under the policy sell that is raised by selling collateral (assumed; calibrate
+        /// finds 52 % in Maker's ETH-B vaults in 2021). The rest is paid in cash, until borrowerCash is used up.
         /// </summary>
         [Bounds(0, 1)] public Quantity<Fraction> SaleShare { get; init; } = new(1);
 
