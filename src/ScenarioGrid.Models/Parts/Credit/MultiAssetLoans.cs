@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>
@@ -98,14 +100,20 @@ internal sealed class MultiAssetLoans : LoanMarket
     }
 
     /// <summary>Returns the factors whose starting prices contradict each other.</summary>
-    public IEnumerable<string> CheckStart() =>
-        from factor in Book.Factors.Index()
-        let ratio = PriceFactors.MarketRatio.Row(factor.Index)[0]
-        let oracle = PriceFactors.Markets[factor.Index].OraclePrice.Span[0]
-        where !(oracle > 0 && ratio >= 1 - StartingPrices.MarketTolerance)
-        select FormattableString.Invariant($"the oracle of {factor.Item} starts at {oracle:G9} USD, but the market of ")
-            + FormattableString.Invariant($"its venue at {oracle * ratio:G9} USD; connect both to the same token, and ")
-            + "use a shock to change its price";
+    public IEnumerable<string> CheckStart()
+    {
+        foreach (var (index, factor) in Book.Factors.Index())
+        {
+            var ratio = PriceFactors.MarketRatio.Row(index)[0];
+            var oracle = PriceFactors.Markets[index].OraclePrice.Span[0];
+            if (!(oracle > 0 && ratio >= 1 - StartingPrices.MarketTolerance))
+            {
+                yield return string.Create(CultureInfo.InvariantCulture,
+                    $"the oracle of {factor} starts at {oracle:G9} USD, but the market of its venue at "
+                    + $"{oracle * ratio:G9} USD; connect both to the same token, and use a shock to change its price");
+            }
+        }
+    }
 
     /// <summary>Reads the prices of a tick and settles earlier orders. Call it first in each tick.</summary>
     public void ReadPrices(in Tick tick, int i)

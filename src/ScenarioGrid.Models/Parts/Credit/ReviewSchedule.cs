@@ -43,9 +43,9 @@ internal sealed class ReviewSchedule : Part
         RowClass[] own = [.. book.Rows.Select(RowClass.From)];
 
         // Rows with little margin are reviewed most often, so they gain most from a class of their own.
-        var special = book.Rows.Index().Where(row => row.Item.ChosenHealth > 1 && !watchesRises)
-            .GroupBy(row => own[row.Index].ToString())
-            .OrderByDescending(same => same.Sum(row => 1 / (row.Item.ChosenHealth - 0.99)))
+        var candidates = book.Rows.Index().Where(row => row.Item.ChosenHealth > 1 && !watchesRises)
+            .GroupBy(row => own[row.Index].ToString());
+        var special = candidates.OrderByDescending(same => same.Sum(row => 1 / (row.Item.ChosenHealth - 0.99)))
             .Take(MaxSpecialClasses).Select(same => own[same.First().Index])
             .OrderBy(rowClass => rowClass.Collaterals.Length + rowClass.Debts.Length);
         _classes = [.. special, new RowClass(all, all)];
