@@ -90,7 +90,8 @@ public partial class ReadmeTests
             }
         }
 
-        foreach (var file in words[1..].Where(IsFile).Where(f => !Repository.Exists(f)))
+        var inputs = words[1..].Where((_, index) => words[index] != "--out");
+        foreach (var file in inputs.Where(IsFile).Where(f => !Repository.Exists(f)))
         {
             yield return $"no file '{file}'";
         }

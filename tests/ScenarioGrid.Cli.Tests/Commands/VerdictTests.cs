@@ -132,6 +132,18 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Fact]
+    public async Task A_campaign_can_be_submitted_after_the_same_file_was_run_locally()
+    {
+        (await ConsoleRun.RunAsync("run", VerdictFile, "--runs", Runs)).Expect(ExitCode.LimitViolated);
+        await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
+        await using var cluster = await FakeCluster.StartForAsync(grid.Service);
+
+        var ended = await ConsoleRun.RunAsync("submit", VerdictFile, "--runs", Runs, "--cluster", cluster.Address);
+
+        Assert.NotEqual("verdict-01", ended.Expect(ExitCode.LimitViolated).OutLines[0]);
+    }
+
+    [Fact]
     public async Task An_interrupted_run_whose_cells_pass_so_far_is_incomplete()
     {
         using (var whole = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog))

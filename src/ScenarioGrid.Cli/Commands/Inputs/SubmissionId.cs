@@ -8,8 +8,8 @@ using ScenarioGrid.Storage;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>Keeps the id of a submitted campaign distinct from the ids of other runs on this machine.</summary>
-/// <remarks>A cluster and a folder of runs number campaigns independently. If both used one id for different campaign
-/// files, <c>show</c> and <c>report</c> would display the verdict of the wrong one.</remarks>
+/// <remarks>A cluster and a folder of runs number campaigns independently. If both used one id, the results could
+/// not be downloaded, and <c>show</c> and <c>report</c> would display the verdict of the wrong run.</remarks>
 internal static class SubmissionId
 {
     private const int HashLength = 8;
@@ -19,22 +19,21 @@ internal static class SubmissionId
     /// <param name="submission">The submission, with the id that the user asked for, if any.</param>
     /// <param name="campaign">The submitted campaign.</param>
     /// <param name="runsFolder">The folder of runs on this machine.</param>
-    /// <exception cref="CommandException">The requested id belongs to a local run of another campaign file.</exception>
+    /// <exception cref="CommandException">The requested id belongs to a local run.</exception>
     public static string? Choose(CampaignSubmission submission, Campaign campaign, string runsFolder)
     {
-        var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(submission.Text));
-        var otherRuns = RunFolder.ListIds(runsFolder)
+        var localRuns = RunFolder.ListIds(runsFolder)
             .Select(id => TryReadManifest(Path.Combine(runsFolder, id)))
             .OfType<RunManifest>()
-            .Where(run => run.Cluster is null && run.InputHash != inputHash);
+            .Where(run => run.Cluster is null);
         if (submission.Id is { } requested)
         {
-            CommonOptions.Require(otherRuns.All(run => run.Run != requested),
-                $"--id {requested}: {runsFolder} has a run of another campaign file with this id; choose another id");
+            CommonOptions.Require(localRuns.All(run => run.Run != requested),
+                $"--id {requested}: {runsFolder} has a local run with this id; choose another id");
             return requested;
         }
 
-        return otherRuns.All(run => run.Campaign != campaign.Name) ? null : FromContent(submission, campaign);
+        return localRuns.All(run => run.Campaign != campaign.Name) ? null : FromContent(submission, campaign);
     }
 
     /// <summary>Returns an id that depends only on what is submitted, and that no numbered run has.</summary>
