@@ -6,14 +6,16 @@ namespace ScenarioGrid.Engine.Reduction;
 /// <remarks>
 /// Holdings with their own threshold or bonus, as in e-mode, are summed apart from those with the asset's terms, so
 /// that a change of the asset's terms still applies to the right balances. Their terms are averaged by the amount
-/// supplied, which keeps the row's liquidation limit exact at all prices.
+/// supplied, which keeps the row's liquidation limit exact at all prices. Deposits that their owners do not use as
+/// collateral are also summed apart, because liquidators cannot seize them.
 /// </remarks>
 /// <param name="assetCount">The number of assets in the book.</param>
 internal sealed class AccountSum(int assetCount)
 {
     private const int OwnThreshold = 1;
     private const int OwnBonus = 2;
-    private const int TermCombinations = 4;
+    private const int NotCollateral = 4;
+    private const int TermCombinations = 8;
 
     private readonly HoldingSum?[] _sums = new HoldingSum?[assetCount * TermCombinations];
     private int _count;
@@ -25,6 +27,7 @@ internal sealed class AccountSum(int assetCount)
         foreach (ref readonly var holding in holdings)
         {
             var terms = (holding.Threshold is null ? 0 : OwnThreshold) | (holding.Bonus is null ? 0 : OwnBonus);
+            terms |= holding.Threshold == 0 ? NotCollateral : 0;
             ref var sum = ref _sums[holding.Asset * TermCombinations + terms];
             sum ??= new HoldingSum(holding);
             sum.Add(holding);

@@ -240,9 +240,15 @@ public sealed class CdpLending : Component
         }
 
         /// <inheritdoc/>
-        public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
-            Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
+        public IEnumerable<(string Parameter, string Message)> GetWarnings()
+        {
+            var warnings = Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
                 .Concat(AssetParameters.GetWarnings(Loans));
+            var isGapUnused = BorrowGap != DefaultBorrowGap && Loans.PricedBook is { } book
+                && !AssetParameters.UsesBorrowGap(book, Loans.AssetSettings);
+            const string Unused = "borrowGap has no effect, because every collateral has an ltv; set assets.NAME.ltv";
+            return isGapUnused ? warnings.Append(("borrowGap", Unused)) : warnings;
+        }
 
         /// <inheritdoc/>
         public void Adapt(ParameterChanges changes)

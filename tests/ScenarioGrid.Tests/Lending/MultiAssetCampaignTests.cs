@@ -25,6 +25,15 @@ public sealed class MultiAssetCampaignTests : IDisposable
         DAI,1,0,0,USD
         """;
 
+    private const string AssetsWithLimits = """
+        asset,price,ltv,threshold,bonus,follows
+        WETH,2000,0.75,0.8,0.05,ETH
+        wstETH,2500,0.7,0.75,0.07,STETH
+        DAI,1,0,0,0,USD
+        """;
+
+    private const string Crash = "  stress: [{shock: price-jump, market: eth, size: -50 %, fall: 0s, recovery: 0s}]";
+
     private const string OnePair = """
         account,asset,supplied,borrowed,threshold,bonus
         long,WETH,500,0,,
@@ -54,6 +63,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [InlineData("kind: cdp-lending, oracles: {USD: eth-feed}, routers: {}", "NO_EFFECT")]
     [InlineData("kind: cdp-lending, oracles: {ETH: eth-feed, STETH: x}" + Routers, "UNKNOWN_REF")]
     [InlineData("kind: cdp-lending, oracles: {ETH: steth-feed, STETH: steth-feed}" + Routers, "START")]
+    [InlineData("kind: cdp-lending, oracles: {ETH: usdc-feed, STETH: steth-feed}" + Routers, "START")]
     [InlineData(Pair + "cdp-lending", "RANGE")]
     [InlineData("kind: compound-lending, " + Slots, "RANGE")]
     [InlineData(Aave + ", oracle: eth-feed", "UNKNOWN_KEY")]
@@ -149,6 +159,58 @@ public sealed class MultiAssetCampaignTests : IDisposable
             () => Load($"{Pair}{kind}, {direct}, assets: {{WETH: {{{perAsset}}}}}", "", OnePair));
     }
 
+    [Theory]
+    [InlineData("long,USDC,900000,0,0,")]
+    [InlineData("long,USDT,900000,0,,")]
+    public void A_deposit_that_is_not_collateral_does_not_reduce_bad_debt(string deposit)
+    {
+        double GetBadDebt(string positions) => CampaignRuns.RunMeans(
+            Load(Aave + ", policy: passive", Crash, positions, Assets + "\nUSDT,1,0,0,USD"))("aave.badDebt");
+
+        var expected = GetBadDebt(OnePair);
+        Assert.True(expected > 140_000);
+        Assert.Equal(expected, GetBadDebt($"{OnePair}\n{deposit}"));
+    }
+
+    [Fact]
+    public void Merging_keeps_deposits_that_are_not_collateral_apart_from_e_mode_positions()
+    {
+        var accounts = Enumerable.Range(0, 300)
+            .Select(k => $"{k},WETH,500,0,,\n{k},DAI,0,640000,,\n{k},USDC,1000,0,{(k % 2 == 0 ? "0" : "0.9")},");
+        var positions = string.Join('\n', accounts.Prepend("account,asset,supplied,borrowed,threshold,bonus"));
+        var means = CampaignRuns.RunMeans(Load(Aave + ", policy: passive", "", positions));
+
+        Assert.Equal((300e6 * 0.775 + 150_000 * 0.875) / 300.15e6, means("aave.capitalEfficiency"), 1e-9);
+    }
+
+    [Theory]
+    [InlineData(Pair + "cdp-lending, liquidationThreshold: 85 %, assets: {WETH: {ltv: 75 %}}")]
+    [InlineData(Pair + "cdp-lending, assets: {WETH: {ltv: 75 %, thresholdCut: 3 %}}")]
+    public void An_ltv_that_equals_that_of_the_file_applies_when_the_threshold_changes(string lender)
+    {
+        var means = CampaignRuns.RunMeans(Load(lender, "", OnePair, AssetsWithLimits));
+        Assert.Equal(0.75, means("aave.capitalEfficiency"), 1e-9);
+    }
+
+    [Theory]
+    [InlineData(Aave + ", assets: {WETH: {ltv: 78 %}}", true)]
+    [InlineData(Aave + ", assets: {WETH: {ltv: 70 %}}", false)]
+    [InlineData(Pair + "compound-lending, assets: {WETH: {ltv: 78 %}}", true)]
+    [InlineData(Aave + ", borrowGap: 20 %", true)]
+    [InlineData(Aave + ", borrowGap: 20 %, assets: {WETH: {ltv: none}}", false)]
+    public void A_raised_ltv_and_an_unused_borrow_gap_give_a_warning(string lender, bool warns)
+    {
+        var campaign = Load(lender, "", OnePair, AssetsWithLimits);
+        Assert.Equal(warns, campaign.Warnings.Any(warning => warning.Code == "ASSUMPTION"));
+    }
+
+    [Fact]
+    public void A_small_debt_without_deposits_does_not_hide_the_utilisation_of_the_book()
+    {
+        var positions = OnePair + "\nlong,USDC,0,1000,,\nsaver,DAI,2563000,0,,";
+        Assert.Equal(0.25, CampaignRuns.RunMeans(Load(Aave, "", positions))("aave.utilisation"), 1e-4);
+    }
+
     [Fact]
     public void The_example_gives_the_same_bits_at_any_block_size()
     {
@@ -164,11 +226,11 @@ public sealed class MultiAssetCampaignTests : IDisposable
     private static Diagnostic GetError(Func<Campaign> load) =>
         Assert.Single(Assert.Throws<CampaignException>(load).Diagnostics);
 
-    private Campaign Load(string lender, string sections = "", string positions = Positions)
+    private Campaign Load(string lender, string sections = "", string positions = Positions, string assets = Assets)
     {
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(Path.Combine(_folder.FullName, "positions.csv"), positions);
-        File.WriteAllText(Path.Combine(_folder.FullName, "assets.csv"), Assets);
+        File.WriteAllText(Path.Combine(_folder.FullName, "assets.csv"), assets);
         File.WriteAllText(path, $$"""
             version: 1
             campaign: several-assets

@@ -8,6 +8,12 @@ internal static class AssetParameters
     /// <summary>Share of an asset's collateral on terms of its own above which campaigns get a warning.</summary>
     private const double MinShareForWarning = 0.05;
 
+    /// <summary>
+    /// Share of the debt without listed deposits from which a file counts as omitting depositors (assumed). Reserves
+    /// and old bad debt explain smaller amounts.
+    /// </summary>
+    private const double MaxUnfundedShare = 0.01;
+
     /// <summary>Adapts a lender's parameters to a book in which each factor has an oracle and a venue.</summary>
     /// <param name="book">The book.</param>
     /// <param name="changes">The parameters.</param>
@@ -24,15 +30,15 @@ internal static class AssetParameters
         var holdings = GetHoldings(book);
         var debt = 0.0;
         var deposits = 0.0;
-        var listsDepositors = true;
+        var unfunded = 0.0;
         foreach (var (index, asset) in book.Assets.Index())
         {
             var supplied = holdings[index].Sum(holding => holding.Supplied) * asset.Price;
             var borrowed = holdings[index].Sum(holding => holding.Borrowed) * asset.Price;
             var isAttackAsset = asset.Name == book.Pricing!.AttackAsset;
             debt += borrowed;
-            deposits += borrowed > 0 ? supplied : 0;
-            listsDepositors &= supplied >= borrowed;
+            deposits += borrowed > 0 ? Math.Max(supplied, borrowed) : 0;
+            unfunded += Math.Max(borrowed - supplied, 0);
             if (supplied + borrowed > 0 || isAttackAsset)
             {
                 // An attacker's collateral is one more position on the asset's own terms.
@@ -41,13 +47,15 @@ internal static class AssetParameters
             }
         }
 
-        LoanChecks.SetPoolDefaults(changes, listsDepositors && debt > 0 ? debt / deposits : null);
+        LoanChecks.SetPoolDefaults(changes, unfunded < MaxUnfundedShare * debt ? debt / deposits : null);
     }
 
     /// <summary>Adds the parameters of the two assets of a pair.</summary>
     public static void Adapt(PairBook book, ParameterChanges changes)
     {
-        Add(book.Collateral, [new Holding(0, Supplied: 1, Borrowed: 0, Threshold: null, Bonus: null)], changes);
+        // Without a default, a value that equals the file's limit still replaces the lender's parameter.
+        var collateral = book.Collateral with { LoanToValue = null };
+        Add(collateral, [new Holding(0, Supplied: 1, Borrowed: 0, Threshold: null, Bonus: null)], changes);
         Add(book.Debt, [new Holding(0, Supplied: 0, Borrowed: 1, Threshold: null, Bonus: null)], changes);
     }
 
@@ -89,6 +97,13 @@ internal static class AssetParameters
     /// <summary>Returns warnings about changed terms that have a narrower effect than their names suggest.</summary>
     public static IEnumerable<(string Parameter, string Message)> GetWarnings(Loans.Parameters loans)
     {
+        if (loans.Pair is { } pair)
+        {
+            return PairTerms.Find(loans)!.LoanToValue > pair.Collateral.LoanToValue
+                ? [WarnOfRaisedLimit(pair.Collateral)]
+                : [];
+        }
+
         if (loans.PricedBook is not { } book)
         {
             return [];
@@ -96,6 +111,19 @@ internal static class AssetParameters
 
         var holdings = GetHoldings(book);
         return book.Assets.SelectMany((asset, index) => GetWarnings(loans, asset, [.. holdings[index]]));
+    }
+
+    /// <summary>Returns true if the lender's borrowGap sets the loan-to-value limit of any position.</summary>
+    public static bool UsesBorrowGap(PositionBook book, AddedParameters settings)
+    {
+        var holdings = GetHoldings(book);
+        return book.Assets.Index().Any(entry =>
+        {
+            var terms = AssetTerms.Read(entry.Item, settings);
+            var thresholds = holdings[entry.Index].Where(holding => holding.Supplied > 0).Select(h => h.Threshold);
+            return (entry.Item.Name == book.Pricing!.AttackAsset ? thresholds.Append(null) : thresholds)
+                .Any(own => terms.GetThreshold(own) > 0 && (own is not null || terms.Ltv >= Quantity.None));
+        });
     }
 
     private static IEnumerable<(string Parameter, string Message)> GetWarnings(
@@ -125,6 +153,11 @@ internal static class AssetParameters
             yield return (ltv, Describe(ltv, ownThreshold));
         }
 
+        if (terms.Ltv < Quantity.None && terms.Ltv > original.Ltv)
+        {
+            yield return WarnOfRaisedLimit(asset);
+        }
+
         var bonus = AssetTerms.GetName(asset, nameof(terms.LiquidationBonus));
         if (terms.LiquidationBonus != asset.Bonus && ownBonus > MinShareForWarning)
         {
@@ -140,6 +173,14 @@ internal static class AssetParameters
                 + "above the present amount limits only attackers and the borrowers who act during the run; "
                 + "raise debt to evaluate a larger book");
         }
+    }
+
+    private static (string Parameter, string Message) WarnOfRaisedLimit(BookAsset asset)
+    {
+        var name = AssetTerms.GetName(asset, nameof(AssetTerms.Ltv));
+        return (name, $"{name} is above the limit in the file of assets, but the accounts of the book do not borrow "
+            + "up to it. It raises capitalEfficiency, and adds risk only through attackers and bots, "
+            + "so the change looks safer than it is in the long run");
     }
 
     private static bool IsAboveUsage(double cap, double original, double used) => cap != original && cap > used;

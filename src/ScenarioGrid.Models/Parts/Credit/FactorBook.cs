@@ -27,7 +27,9 @@ internal sealed class FactorBook
         Terms = [.. _book.Assets.Select(asset => AssetTerms.Read(asset, p.AssetSettings))];
         var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
             .OrderByDescending(row => row.Total.Debt).ToArray();
-        var byAsset = accounts.SelectMany(row => row.Assets).ToLookup(leg => leg.Asset);
+        var deposits = _book.Accounts.SelectMany(account => account.Holdings).Where(holding => !IsPledged(holding))
+            .Select(holding => new AssetLeg(holding.Asset, GetValue(holding), Borrowed: 0));
+        var byAsset = accounts.SelectMany(row => row.Assets).Concat(deposits).ToLookup(leg => leg.Asset);
         Sum = new BookRow(
             FactorLeg.Merge(accounts.SelectMany(row => row.Legs)),
             [.. _book.Assets.Select((_, asset) => AddAssetLegs(asset, byAsset[asset]))], accounts.Length);
@@ -52,7 +54,10 @@ internal sealed class FactorBook
     /// <summary>The attackers' loan, if there is an attack asset, and then the accounts by descending debt.</summary>
     public BookRow[] Rows { get; }
 
-    /// <summary>The sum of all accounts. It has one asset leg for each asset of the book.</summary>
+    /// <summary>
+    /// The sum of all accounts. It has one asset leg for each asset of the book, which includes the deposits that are
+    /// not pledged.
+    /// </summary>
     public BookRow Sum { get; }
 
     /// <summary>The index of the asset that attackers pledge, or -1.</summary>
@@ -86,9 +91,13 @@ internal sealed class FactorBook
 
     private double GetDebt(Holding holding) => holding.Borrowed * _book.Assets[holding.Asset].Price * _scale;
 
+    private bool IsPledged(Holding holding) =>
+        Terms[holding.Asset].IsPledged(_book.Assets[holding.Asset], holding.Threshold);
+
     private BookRow CreateRow(BookAccount account, int source, bool hasAdapted)
     {
-        var held = account.Holdings.Where(holding => holding.Supplied + holding.Borrowed > 0).ToArray();
+        var held = account.Holdings.Select(holding => IsPledged(holding) ? holding : holding with { Supplied = 0 })
+            .Where(holding => holding.Supplied + holding.Borrowed > 0).ToArray();
         var ownLimit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * _book.GetThreshold(h));
         var limit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * Terms[h.Asset].GetThreshold(h.Threshold));
         var debt = held.Aggregate(0.0, (sum, h) => sum + GetDebt(h));
@@ -130,7 +139,8 @@ internal sealed class FactorBook
     {
         var limit = 0.0;
         var collateral = 0.0;
-        foreach (var holding in _book.Accounts.SelectMany(account => account.Holdings).Where(h => h.Supplied > 0))
+        var holdings = _book.Accounts.SelectMany(account => account.Holdings);
+        foreach (var holding in holdings.Where(holding => holding.Supplied > 0 && IsPledged(holding)))
         {
             var terms = Terms[holding.Asset];
             var value = GetValue(holding);

@@ -21,6 +21,12 @@ internal sealed class MultiAssetLoans : LoanMarket
 {
     private const int KeeperDraw = 0;
 
+    /// <summary>
+    /// Largest starting price of a market relative to its oracle (assumed). It allows for a token that has accrued
+    /// staking rewards and is priced by the feed of its underlying token.
+    /// </summary>
+    private const double MaxMarketRatio = 1.5;
+
     private readonly Loans.Parameters _p;
     private readonly Vec[] _collateralRatios;
 
@@ -104,9 +110,10 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         foreach (var (index, factor) in Book.Factors.Index())
         {
-            var ratio = PriceFactors.MarketRatio.Row(index)[0];
-            var oracle = PriceFactors.Markets[index].OraclePrice.Span[0];
-            if (!(oracle > 0 && ratio >= 1 - StartingPrices.MarketTolerance))
+            var market = PriceFactors.Markets[index];
+            var oracle = market.OraclePrice.Span[0];
+            var ratio = PriceFactors.MarketRatio.Row(index)[0] / (oracle * market.TokensPerUnit.Span[0]);
+            if (!(oracle > 0 && ratio is >= 1 - StartingPrices.MarketTolerance and <= MaxMarketRatio))
             {
                 yield return string.Create(CultureInfo.InvariantCulture,
                     $"the oracle of {factor} starts at {oracle:G9} USD, but the market of its venue at "

@@ -11,8 +11,8 @@ internal sealed class PairTerms(Loans.Parameters loans, PairBook book)
     private readonly AssetTerms _terms = Read(book, loans.AssetSettings);
     private readonly AssetTerms _original = Read(book, AddedParameters.None);
 
-    /// <summary>The loan-to-value limit, or null if the campaign does not change it.</summary>
-    public double? LoanToValue => _terms.Ltv < Quantity.None ? FindChange(terms => terms.Ltv) : null;
+    /// <summary>The loan-to-value limit, or null if the campaign does not set it.</summary>
+    public double? LoanToValue => _terms.Ltv < Quantity.None ? _terms.Ltv : null;
 
     /// <summary>The liquidation bonus, or null if the campaign does not change it.</summary>
     public double? Bonus => FindChange(terms => terms.LiquidationBonus);
@@ -70,7 +70,8 @@ internal sealed class PairTerms(Loans.Parameters loans, PairBook book)
     }
 
     private static AssetTerms Read(PairBook book, AddedParameters settings) =>
-        AssetTerms.Read(book.Collateral, settings) with { BorrowCap = AssetTerms.Read(book.Debt, settings).BorrowCap };
+        AssetTerms.Read(book.Collateral with { LoanToValue = null }, settings)
+            with { BorrowCap = AssetTerms.Read(book.Debt, settings).BorrowCap };
 
     private double? FindChange(Func<AssetTerms, double> getTerm) =>
         getTerm(_terms) == getTerm(_original) ? null : getTerm(_terms);
