@@ -63,17 +63,19 @@ internal sealed class DebtorTable
     private static AccountValue Evaluate(ReadOnlySpan<Entry> entries, State state)
     {
         var collateral = 0.0;
+        var pledged = 0.0;
         var limit = 0.0;
         var debt = 0.0;
         foreach (ref readonly var entry in entries)
         {
             var supplied = entry.Supplied * state.Prices[entry.Asset];
             collateral += supplied;
+            pledged += entry.IsPledged ? supplied : 0;
             limit += supplied * Math.Max(entry.Threshold - state.Cuts[entry.Asset], 0);
             debt += entry.Borrowed * state.Prices[entry.Asset];
         }
 
-        return new AccountValue(collateral, limit, debt);
+        return new AccountValue(collateral, limit, debt) { Pledged = pledged };
     }
 
     private void Add(PositionBook book, BookAccount account, bool isLiquidatable)
@@ -83,7 +85,9 @@ internal sealed class DebtorTable
         for (var index = 0; index < account.Holdings.Count; index++)
         {
             var holding = account.Holdings[index];
-            _entries[next++] = new Entry(holding.Asset, holding.Supplied, holding.Borrowed, book.GetThreshold(holding));
+            var isPledged = book.Assets[holding.Asset].IsPledged(holding.Threshold);
+            _entries[next++] =
+                new Entry(holding.Asset, isPledged, holding.Supplied, holding.Borrowed, book.GetThreshold(holding));
             _debtorsByAsset[holding.Asset].Add(debtor);
         }
 
@@ -120,7 +124,7 @@ internal sealed class DebtorTable
         return risks;
     }
 
-    private readonly record struct Entry(int Asset, double Supplied, double Borrowed, double Threshold);
+    private readonly record struct Entry(int Asset, bool IsPledged, double Supplied, double Borrowed, double Threshold);
 
     /// <summary>The price of each asset, and the amount by which its thresholds are lowered.</summary>
     private readonly record struct State(double[] Prices, double[] Cuts);

@@ -101,7 +101,7 @@ public static class CampaignOverrides
     private static SpecNode CopyWithChanges(
         SpecNode node, SpecNode? parent, string segment, string path, Dictionary<string, SpecNode> changes)
     {
-        node = changes.Remove(path, out var change) ? change : node;
+        node = changes.Remove(path, out var change) ? Replace(node, change) : node;
         var copy = node.CopyUnder(parent, segment);
         if (node is SpecMap map)
         {
@@ -134,6 +134,12 @@ public static class CampaignOverrides
 
         return copy;
     }
+
+    /// <summary>Returns the new value of a node. A table is located at the value that named its files.</summary>
+    private static SpecNode Replace(SpecNode node, SpecNode change) =>
+        change is SpecScalar scalar && Table.ParseReference(scalar.Text) is not null
+            ? new SpecScalar(null, "", node.File, node.Line, node.Column, scalar.Text, isPlain: true, textColumn: 0)
+            : change;
 
     /// <summary>Adds the maps that an instance needs for a nested setting such as "aave.assets.WETH.ltv".</summary>
     private static void AddMissingMaps(SpecMap map, string path, Dictionary<string, SpecNode> changes)

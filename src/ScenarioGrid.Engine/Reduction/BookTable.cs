@@ -24,7 +24,8 @@ internal static class BookTable
     private const int MaxMergedAccounts = 100_000_000;
 
     /// <summary>One holding for each combination of its own or the asset's threshold and bonus.</summary>
-    private const int MaxHoldingsPerAsset = 4;
+    /// <remarks>An own threshold of 0 is a third case, because such a deposit is not collateral.</remarks>
+    private const int MaxHoldingsPerAsset = 6;
 
     /// <summary>A bound on amounts and prices, under which their products and sums are finite.</summary>
     private const double MaxAmount = 1e60;

@@ -104,7 +104,7 @@ internal sealed class JointShocks
             var holding = account.Holdings[index];
             var prices = _prices.AsSpan(holding.Asset * Groups, Groups);
             var cuts = _thresholdCuts.AsSpan(holding.Asset * Groups, Groups);
-            if (holding.Supplied > 0)
+            if (holding.Supplied > 0 && _assets[holding.Asset].IsPledged(holding.Threshold))
             {
                 var supplied = Vector256.Create(holding.Supplied);
                 var threshold = Vector256.Create(holding.Threshold ?? _assets[holding.Asset].Threshold);

@@ -6,12 +6,15 @@ namespace ScenarioGrid.Kernel.Positions;
 /// <param name="Debt">The value of all borrowed assets.</param>
 public readonly record struct AccountValue(double Collateral, double LiquidationLimit, double Debt)
 {
+    /// <summary>The part of <see cref="Collateral"/> that liquidators can seize.</summary>
+    public double Pledged { get; init; } = Collateral;
+
     /// <summary>The liquidation limit divided by the debt. It is infinite without debt.</summary>
     public double HealthFactor => Debt > 0 ? LiquidationLimit / Debt : double.PositiveInfinity;
 
     /// <summary>True if the health factor is below 1.</summary>
     public bool IsLiquidatable => LiquidationLimit < Debt;
 
-    /// <summary>The debt in excess of the collateral, or 0.</summary>
-    public double DebtAboveCollateral => Math.Max(Debt - Collateral, 0);
+    /// <summary>The debt in excess of the pledged assets, or 0.</summary>
+    public double DebtAboveCollateral => Math.Max(Debt - Pledged, 0);
 }

@@ -21,4 +21,12 @@ public sealed record BookAsset(string Name, double Price, double Threshold, doub
 
     /// <summary>The maximum number of tokens that may be borrowed, or null if there is no cap.</summary>
     public double? BorrowCap { get; init; }
+
+    /// <summary>Returns true if liquidators can seize a position in the asset.</summary>
+    /// <remarks>
+    /// Aave cannot seize a deposit that is not collateral. Compound v2 can, which its file of assets shows by a bonus
+    /// for an asset with a threshold of 0.
+    /// </remarks>
+    /// <param name="ownThreshold">The position's own threshold, or null.</param>
+    public bool IsPledged(double? ownThreshold) => ownThreshold is null ? Threshold > 0 || Bonus > 0 : ownThreshold > 0;
 }

@@ -26,6 +26,7 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
     {
         ArgumentNullException.ThrowIfNull(account);
         var collateral = 0.0;
+        var pledged = 0.0;
         var limit = 0.0;
         var debt = 0.0;
         for (var index = 0; index < account.Holdings.Count; index++)
@@ -33,10 +34,11 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
             var holding = account.Holdings[index];
             var supplied = holding.Supplied * prices[holding.Asset];
             collateral += supplied;
+            pledged += Assets[holding.Asset].IsPledged(holding.Threshold) ? supplied : 0;
             limit += supplied * GetThreshold(holding);
             debt += holding.Borrowed * prices[holding.Asset];
         }
 
-        return new AccountValue(collateral, limit, debt);
+        return new AccountValue(collateral, limit, debt) { Pledged = pledged };
     }
 }

@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
@@ -75,6 +76,13 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [InlineData(Aave + ", assets: {WETH: {liquidationThreshold: 97 %}}", "RANGE")]
     public void An_invalid_lender_gives_one_error(string lender, string code) =>
         Assert.Equal(code, GetError(() => Load(lender)).Code);
+
+    [Fact]
+    public void An_error_about_a_book_is_located_in_the_campaign_file()
+    {
+        var error = GetError(() => Load(Pair + "cdp-lending"));
+        Assert.Equal(("campaign.yaml", 19), (Path.GetFileName(error.File), error.Line));
+    }
 
     [Fact]
     public void A_sweep_cuts_the_threshold_of_e_mode_positions()
@@ -170,6 +178,18 @@ public sealed class MultiAssetCampaignTests : IDisposable
         var expected = GetBadDebt(OnePair);
         Assert.True(expected > 140_000);
         Assert.Equal(expected, GetBadDebt($"{OnePair}\n{deposit}"));
+    }
+
+    [Theory]
+    [InlineData(null, 0.08, 0)]
+    [InlineData(null, 0, 500)]
+    [InlineData(0.0, 0.08, 500)]
+    public void A_deposit_with_a_threshold_of_0_covers_debt_only_if_it_can_be_seized(
+        double? ownThreshold, double bonus, double expected)
+    {
+        BookAccount account = new("a", [new(0, 900, 0, ownThreshold, null), new(1, 0, 500, null, null)]);
+        PositionBook book = new([new("USDT", 1, 0, bonus, "USD"), new("DAI", 1, 0, 0, "USD")], [account]);
+        Assert.Equal(expected, book.Evaluate(account, book.GetPrices()).DebtAboveCollateral);
     }
 
     [Fact]

@@ -62,16 +62,6 @@ internal sealed record AssetTerms
     /// <summary>Returns the liquidation threshold of a position, given its own threshold or null.</summary>
     public double GetThreshold(double? own) => Math.Max((own ?? LiquidationThreshold) - ThresholdCut, 0);
 
-    /// <summary>Returns true if liquidators can seize a position in the asset.</summary>
-    /// <remarks>
-    /// Aave cannot seize a deposit that is not collateral. Compound v2 can, which its file of assets shows by a bonus
-    /// for an asset with a threshold of 0. Lowering a threshold to 0 does not release the collateral.
-    /// </remarks>
-    /// <param name="asset">The asset, with the terms of the book.</param>
-    /// <param name="own">The position's own threshold, or null.</param>
-    public bool IsPledged(BookAsset asset, double? own) =>
-        own is null ? asset.Threshold > 0 || LiquidationThreshold > 0 || LiquidationBonus > 0 : own > 0;
-
     /// <summary>Returns the loan-to-value limit of a position, given its own threshold or null.</summary>
     /// <param name="own">The position's own threshold, or null.</param>
     /// <param name="borrowGap">The lender's usual distance between the threshold and the limit.</param>

@@ -91,8 +91,17 @@ internal sealed class FactorBook
 
     private double GetDebt(Holding holding) => holding.Borrowed * _book.Assets[holding.Asset].Price * _scale;
 
-    private bool IsPledged(Holding holding) =>
-        Terms[holding.Asset].IsPledged(_book.Assets[holding.Asset], holding.Threshold);
+    /// <summary>
+    /// Returns true if liquidators can seize a holding. A campaign's terms can make an asset collateral, but lowering
+    /// its threshold to 0 does not release it.
+    /// </summary>
+    private bool IsPledged(Holding holding)
+    {
+        var asset = _book.Assets[holding.Asset];
+        var terms = Terms[holding.Asset];
+        var changed = asset with { Threshold = terms.LiquidationThreshold, Bonus = terms.LiquidationBonus };
+        return asset.IsPledged(holding.Threshold) || changed.IsPledged(holding.Threshold);
+    }
 
     private BookRow CreateRow(BookAccount account, int source, bool hasAdapted)
     {
