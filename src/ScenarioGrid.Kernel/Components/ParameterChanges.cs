@@ -15,6 +15,11 @@ public sealed class ParameterChanges
     public void SetDefault(string name, double value) =>
         Replace(name, parameter => parameter with { Default = value, IsDefaultFromData = true });
 
+    /// <summary>Widens the range of a parameter so that it includes a value from the data, in base units.</summary>
+    /// <exception cref="ArgumentException">The kind has no such parameter.</exception>
+    public void ExtendRange(string name, double value) => Replace(
+        name, known => known with { Low = Math.Min(known.Low, value), High = Math.Max(known.High, value) });
+
     /// <summary>Rejects a parameter that has no effect with this data, and removes its default stress case.</summary>
     /// <param name="name">Name of the parameter in campaign files.</param>
     /// <param name="reason">The end of the sentence "NAME has no effect here, because ...".</param>

@@ -243,7 +243,8 @@ public sealed class CdpLending : Component
         public IEnumerable<(string Parameter, string Message)> GetWarnings()
         {
             var warnings = Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
-                .Concat(AssetParameters.GetWarnings(Loans));
+                .Concat(AssetParameters.GetWarnings(Loans))
+                .Concat(AssetParameters.WarnOfIdleDeposits(Loans.PricedBook));
             var isGapUnused = BorrowGap != DefaultBorrowGap && Loans.PricedBook is { } book
                 && !AssetParameters.UsesBorrowGap(book, Loans.AssetSettings);
             const string Unused = "borrowGap has no effect, because every collateral has an ltv; set assets.NAME.ltv";

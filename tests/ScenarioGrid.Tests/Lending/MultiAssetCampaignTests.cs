@@ -224,6 +224,24 @@ public sealed class MultiAssetCampaignTests : IDisposable
         Assert.Equal(warns, campaign.Warnings.Any(warning => warning.Code == "ASSUMPTION"));
     }
 
+    [Theory]
+    [InlineData(Aave)]
+    [InlineData(Pair + "cdp-lending")]
+    public void The_pool_holds_all_deposits_even_if_little_is_borrowed(string lender)
+    {
+        var means = CampaignRuns.RunMeans(Load(lender, "", OnePair + "\nsaver,DAI,640000000,0,,"));
+        Assert.Equal(0.001, means("aave.utilisation"), 1e-6);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("\nsaver,USDC,9000000,0,,", true)]
+    public void Deposits_that_attackers_cannot_borrow_give_a_warning(string deposit, bool warns)
+    {
+        var campaign = Load(Aave + ", attackAsset: WETH", "", OnePair + deposit);
+        Assert.Equal(warns, campaign.Warnings.Any(warning => warning.Code == "ASSUMPTION"));
+    }
+
     [Fact]
     public void A_small_debt_without_deposits_does_not_hide_the_utilisation_of_the_book()
     {

@@ -14,6 +14,9 @@ internal static class AssetParameters
     /// </summary>
     private const double MaxUnfundedShare = 0.01;
 
+    /// <summary>Deposits of an asset without loans, as a share of all debt, that matter to an attack.</summary>
+    private const double MinIdleShare = 0.1;
+
     /// <summary>Adapts a lender's parameters to a book in which each factor has an oracle and a venue.</summary>
     /// <param name="book">The book.</param>
     /// <param name="changes">The parameters.</param>
@@ -111,6 +114,28 @@ internal static class AssetParameters
 
         var holdings = GetHoldings(book);
         return book.Assets.SelectMany((asset, index) => GetWarnings(loans, asset, [.. holdings[index]]));
+    }
+
+    /// <summary>Returns a warning if large deposits are outside the pool from which attackers borrow.</summary>
+    public static IEnumerable<(string Parameter, string Message)> WarnOfIdleDeposits(PositionBook? book)
+    {
+        if (book?.Pricing?.AttackAsset is not { } attackAsset)
+        {
+            yield break;
+        }
+
+        var holdings = GetHoldings(book);
+        var debt = book.Assets.Select((asset, index) => holdings[index].Sum(h => h.Borrowed) * asset.Price).Sum();
+        bool IsIdle(BookAsset asset, int index) => asset.Name != attackAsset && asset.BorrowCap != 0
+            && holdings[index].All(holding => holding.Borrowed == 0)
+            && holdings[index].Sum(holding => holding.Supplied) * asset.Price > MinIdleShare * debt;
+
+        if (book.Assets.Where(IsIdle).FirstOrDefault() is { } idle)
+        {
+            yield return (FactorPricing.AttackAssetKey, $"no account borrows {idle.Name}, so attackers cannot borrow "
+                + "its deposits. If the protocol lends it, lower initialUtilisation to include them; otherwise set "
+                + "its borrowCap to 0 in the file of assets");
+        }
     }
 
     /// <summary>Returns true if the lender's borrowGap sets the loan-to-value limit of any position.</summary>

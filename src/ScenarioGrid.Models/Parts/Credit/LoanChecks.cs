@@ -88,8 +88,8 @@ internal static class LoanChecks
         changes.SetDefault("mintCapacity", 0);
         if (utilisation is { } known)
         {
-            var lowest = changes.Parameters.First(parameter => parameter.Name == "initialUtilisation").Low;
-            changes.SetDefault("initialUtilisation", Math.Max(known, lowest));
+            changes.ExtendRange("initialUtilisation", known);
+            changes.SetDefault("initialUtilisation", known);
         }
     }
 
