@@ -147,10 +147,12 @@ public class BookExposureTests
     {
         double Price(Holding h) => Assets[h.Asset].Price * (1 + move(Assets[h.Asset]));
         double Threshold(Holding h) => Math.Max(0, (h.Threshold ?? Assets[h.Asset].Threshold) - cut(Assets[h.Asset]));
+        double Pledged(Holding h) =>
+            (h.Threshold ?? Assets[h.Asset].Threshold + Assets[h.Asset].Bonus) > 0 ? h.Supplied : 0;
         double Debt(BookAccount a) => a.Holdings.Sum(h => h.Borrowed * Price(h));
 
         var unhealthy = book.Accounts.Where(a => a.Holdings.Sum(h => h.Supplied * Price(h) * Threshold(h)) < Debt(a));
-        var shortfall = book.Accounts.Sum(a => Math.Max(0, Debt(a) - a.Holdings.Sum(h => h.Supplied * Price(h))));
+        var shortfall = book.Accounts.Sum(a => Math.Max(0, Debt(a) - a.Holdings.Sum(h => Pledged(h) * Price(h))));
         return new DebtAtRisk(unhealthy.Sum(Debt), shortfall, unhealthy.Count());
     }
 
