@@ -60,7 +60,7 @@ public sealed class Backtest
     /// <param name="run">Runs the campaigns.</param>
     /// <param name="leaveOneOut">
     /// Whether to run each event again with the responsive share fitted to the other events. This is skipped if the
-    /// borrowers are passive, or if fewer than two events have debt at risk.
+    /// borrowers are passive, or if the other events of some event have no debt at risk.
     /// </param>
     public async Task<BacktestResult> RunAsync(CampaignBatchRunner run, bool leaveOneOut)
     {
@@ -69,7 +69,7 @@ public sealed class Backtest
         EventScore[] scores = [.. runs.Select((done, index) => new EventScore(_events[index], done,
             ReadForecast(_campaigns[index], done.Results[0]), ReadForecast(_campaigns[index], done.Results[^1])))];
         scores = [.. scores.Select(score => score with { BaselineCrps = ScoreBaseline(score, scores) })];
-        if (leaveOneOut && !IsPassive && scores.Count(score => score.Passive.Mean > 0) >= 2)
+        if (leaveOneOut && !IsPassive && scores.All(score => Others(score, scores).Any(HasDebtAtRisk)))
         {
             scores = await AddLeaveOneOutAsync(scores, run);
         }
@@ -79,19 +79,31 @@ public sealed class Backtest
 
     /// <summary>
     /// Scores the forecast that needs no model: the liquidated shares of the other events, each equally likely, times
-    /// this event's debt.
+    /// this event's debt. Returns NaN if there are fewer than two other events.
     /// </summary>
+    /// <remarks>
+    /// The plain CRPS of a few values overstates that of their distribution, which would inflate the skill. This is the
+    /// fair score of C. Ferro, "Fair scores for ensemble forecasts", Q. J. R. Meteorol. Soc. 140 (2014).
+    /// </remarks>
     private static double ScoreBaseline(EventScore score, EventScore[] all)
     {
         double[] errors =
             [.. Others(score, all).Select(other => other.Actual / other.Debt * score.Debt - score.Actual)];
-        return errors.Length == 0
-            ? double.NaN
-            : new ContinuousRankedProbabilityScore().Evaluate(new Sample(errors)).Value;
+        if (errors.Length < 2)
+        {
+            return double.NaN;
+        }
+
+        var plain = new ContinuousRankedProbabilityScore().Evaluate(new Sample(errors)).Value;
+        var spread = errors.Average(Math.Abs) - plain;
+        return Math.Max(0, plain - spread / (errors.Length - 1));
     }
 
+    private static bool HasDebtAtRisk(EventScore score) => score.Passive.Mean > 0;
+
+    /// <summary>Returns the events that share no time with an event, and so cannot contain its outcome.</summary>
     private static IEnumerable<EventScore> Others(EventScore score, EventScore[] all) =>
-        all.Where(other => !ReferenceEquals(other, score));
+        all.Where(other => other.Event.End <= score.Event.Start || other.Event.Start >= score.Event.End);
 
     private async Task<EventScore[]> AddLeaveOneOutAsync(EventScore[] scores, CampaignBatchRunner run)
     {

@@ -23,7 +23,7 @@ public sealed record BacktestResult(Campaign Campaign, string Lender, IReadOnlyL
     /// <summary>The debt that was liquidated in all events, in dollars.</summary>
     public double Actual => Events.Sum(score => score.Actual);
 
-    /// <summary>The mean CRPS of the no-model baseline, or NaN if there is only one event.</summary>
+    /// <summary>The mean CRPS of the no-model baseline, or NaN if an event has no baseline.</summary>
     public double BaselineCrps => Events.Average(score => score.BaselineCrps);
 
     /// <summary>The hash of the results of all runs.</summary>

@@ -25,7 +25,7 @@ public sealed record BacktestScores
 
     /// <summary>
     /// One minus the CRPS divided by that of the baseline. Its interval reflects the limited number of events. It has
-    /// no data if there is only one event or the baseline has no error.
+    /// no data if an event has no baseline, or the baseline has no error.
     /// </summary>
     public required Estimate Skill { get; init; }
 
@@ -36,7 +36,7 @@ public sealed record BacktestScores
         ArgumentNullException.ThrowIfNull(select);
         var predicted = events.Sum(score => select(score).Mean);
         var actual = events.Sum(score => score.Actual);
-        var relativeCrps = events.Count < 2
+        var relativeCrps = events.Any(score => double.IsNaN(score.BaselineCrps))
             ? Estimate.NoData
             : RatioEstimator.Compute(events.Select(score => (select(score).Crps, score.BaselineCrps)));
         return new BacktestScores

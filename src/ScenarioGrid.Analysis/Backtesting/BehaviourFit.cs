@@ -16,8 +16,13 @@ namespace ScenarioGrid.Analysis.Backtesting;
 /// </remarks>
 /// <param name="Events">The totals of each event, in order of time.</param>
 /// <param name="OracleDelay">The time in seconds until a market price applies to the lender.</param>
-public sealed record BehaviourFit(IReadOnlyList<EventBehaviour> Events, double OracleDelay)
+/// <param name="CloseFactor">The share of an account's debt that one liquidation closes.</param>
+public sealed record BehaviourFit(IReadOnlyList<EventBehaviour> Events, double OracleDelay, double CloseFactor)
 {
+    /// <summary>Whether the fit assumes that accounts are closed whole, although most were closed in part.</summary>
+    public bool ContradictsCloseFactor =>
+        CloseFactor == 1 && Events.Sum(totals => totals.ClosedInPart) > Events.Sum(totals => totals.ClosedWhole);
+
     /// <summary>The probability that an account at risk is rescued. It has no data if no debt was at risk.</summary>
     public Estimate ResponsiveShare { get; } =
         FitResponsiveShare(Events.Select(totals => (totals.Event.Liquidated, totals.DebtAtRisk)));
@@ -29,8 +34,12 @@ public sealed record BehaviourFit(IReadOnlyList<EventBehaviour> Events, double O
     /// <summary>Fits the behaviour.</summary>
     /// <param name="events">The events, in order of time.</param>
     /// <param name="oracleDelay">The time in seconds until a market price applies to the lender.</param>
-    public static BehaviourFit Compute(IEnumerable<RecordedEvent> events, double oracleDelay) =>
-        new([.. events.Select(recorded => EventBehaviour.Compute(recorded, oracleDelay))], oracleDelay);
+    /// <param name="closeFactor">The share of an account's debt that one liquidation closes.</param>
+    public static BehaviourFit Compute(IEnumerable<RecordedEvent> events, double oracleDelay, double closeFactor)
+    {
+        var totals = events.Select(recorded => EventBehaviour.Compute(recorded, oracleDelay, closeFactor));
+        return new([.. totals], oracleDelay, closeFactor);
+    }
 
     /// <summary>Estimates the responsive share from the debt that was liquidated and at risk in each event.</summary>
     internal static Estimate FitResponsiveShare(IEnumerable<(double Liquidated, double AtRisk)> events) =>

@@ -33,7 +33,7 @@ public sealed record EventScore(RecordedEvent Event, EventRun Run, Forecast Fore
     /// <summary>The debt that was liquidated, in dollars.</summary>
     public double Actual { get; } = Event.Liquidated;
 
-    /// <summary>The CRPS of the no-model baseline, or NaN if there is no other event.</summary>
+    /// <summary>The CRPS of the no-model baseline, or NaN if there are fewer than two other events.</summary>
     public double BaselineCrps { get; init; } = double.NaN;
 
     /// <summary>The forecast after a fit to the other events, or null if none was made.</summary>

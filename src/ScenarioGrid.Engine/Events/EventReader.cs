@@ -16,6 +16,9 @@ public sealed class EventReader
     /// <summary>The multiple of the opening debt above which a liquidation cannot be in dollars.</summary>
     private const double MaxDebtMultiple = 100;
 
+    /// <summary>The multiple of the book's total above which an action must be in base units (assumed).</summary>
+    private const double MaxActionMultiple = 1000;
+
     private static readonly string[] Extensions = [".csv", ".parquet"];
     private static readonly PositionFileOptions BookOptions = new() { AcceptUnderwater = true };
     private static readonly TimeFormat[] TimeFormats = [TimeFormat.Iso(), .. TimeFormat.Candidates("unix-s")];
@@ -56,7 +59,7 @@ public sealed class EventReader
         foreach (var (earlier, later) in events.Zip(events.Skip(1)).Where(pair => pair.Second.Start < pair.First.End))
         {
             problems.Warn(later.Folder, 1, 1, "OVERLAPPING_EVENTS", $"this event overlaps {earlier.Name}; standard "
-                + "errors and leave-one-out scores assume that events are independent");
+                + "errors and intervals assume that events are independent");
         }
 
         return problems.HasErrors ? null : events;
@@ -76,16 +79,27 @@ public sealed class EventReader
             .. Directory.GetDirectories(path).Where(child => !Path.GetFileName(child).StartsWith('.'))
                 .Order(StringComparer.Ordinal),
         ];
-        static bool IsEvent(string folder) => Find(folder, PositionsFile) is not null;
+        static bool IsEvent(string folder) => FindAll(folder, PositionsFile).Length > 0;
         return !IsEvent(path) && children.Any(IsEvent) ? children : [path];
     }
 
-    private static string? Find(string folder, string name) =>
-        Extensions.Select(extension => Path.Combine(folder, name + extension)).FirstOrDefault(File.Exists);
+    private static string[] FindAll(string folder, string name) =>
+        [.. Extensions.Select(extension => Path.Combine(folder, name + extension)).Where(File.Exists)];
+
+    private string? Find(string name)
+    {
+        var paths = FindAll(_folder, name);
+        if (paths.Length > 1)
+        {
+            _problems.Add(_folder, 1, 1, "EVENT_FOLDER", $"the event has {name}.csv and {name}.parquet; remove one");
+        }
+
+        return paths.FirstOrDefault();
+    }
 
     private string? Require(string name, string advice = "")
     {
-        var path = Find(_folder, name);
+        var path = Find(name);
         if (path is null)
         {
             _problems.Add(_folder, 1, 1, "MISSING_FILE", $"the event has no {name}.csv or {name}.parquet{advice}");
@@ -120,7 +134,7 @@ public sealed class EventReader
         return opening with
         {
             Liquidations = ReadLiquidations(liquidations, opening),
-            Actions = Find(_folder, "actions") is { } actions ? ReadActions(actions, opening) : null,
+            Actions = Find("actions") is { } actions ? ReadActions(actions, opening) : null,
         };
     }
 
@@ -162,7 +176,7 @@ public sealed class EventReader
 
     private FactorPrices? ReadFactor(string factor, bool isOnlyFactor)
     {
-        var ownFile = SafeName.IsValid(factor) ? Find(_folder, $"prices-{factor}") : null;
+        var ownFile = SafeName.IsValid(factor) ? Find($"prices-{factor}") : null;
         if ((ownFile ?? Require("prices", $" with the prices of {factor}")) is not { } path)
         {
             return null;
@@ -201,7 +215,9 @@ public sealed class EventReader
 
     private void CheckSpot(FactorPrices prices, PositionBook book, string assetsFile)
     {
-        var asset = book.Assets.FirstOrDefault(asset => asset.Name == prices.Factor && asset.Factor == prices.Factor);
+        // A wrapped token, such as WETH, has the price of its factor. Other assets may only move with it.
+        var asset = book.Assets.FirstOrDefault(
+            asset => asset.Factor == prices.Factor && (asset.Name == asset.Factor || asset.Name == $"W{asset.Factor}"));
         if (asset is not null && Math.Abs(asset.Price / prices.Spot - 1) > MaxSpotDifference)
         {
             _problems.Warn(assetsFile, 1, 1, "EVENT_SPOT", FormattableString.Invariant(
@@ -239,21 +255,58 @@ public sealed class EventReader
             liquidations.Add(new RecordedLiquidation(account ?? "", debt ?? 0));
         }
 
+        CheckLiquidations(path, liquidations, opening);
         return liquidations;
+    }
+
+    private void CheckLiquidations(string path, List<RecordedLiquidation> liquidations, RecordedEvent opening)
+    {
+        if (!_problems.HasErrors && liquidations.Sum(liquidation => liquidation.Debt) > opening.ComputeDebt())
+        {
+            _problems.Warn(path, 1, 1, "EVENT_TOTAL", "more debt was liquidated than the opening book has; check that "
+                + "the amounts are in dollars, and that both files cover the same accounts");
+        }
+
+        CheckAccounts(path, liquidations.ConvertAll(liquidation => liquidation.Account), opening.Book);
+    }
+
+    /// <summary>Warns if a file seems to write the identifiers of accounts differently from the book.</summary>
+    private void CheckAccounts(string path, List<string> accounts, PositionBook book)
+    {
+        var known = book.Accounts.Select(account => account.Id).ToHashSet(StringComparer.Ordinal);
+        if (!_problems.HasErrors && accounts.Count > 0 && !accounts.Exists(known.Contains))
+        {
+            _problems.Warn(path, 1, 1, "EVENT_ACCOUNTS", "no account in this file is in the opening book; unless all "
+                + "were opened during the event, write the identifiers as in the file of positions");
+        }
     }
 
     private List<RecordedAction> ReadActions(string path, RecordedEvent opening)
     {
         var actions = new List<RecordedAction>();
+        var tokens = opening.Book.Accounts.SelectMany(account => account.Holdings).Sum(holding => holding.Supplied);
+        var debt = opening.ComputeDebt();
         using var file = ColumnFile.Open(path, path, [Time, Account, CollateralChange, DebtChange], _problems);
         while (file?.Read(mayBeEmpty: true) == true)
         {
             CheckTime(file, opening);
-            actions.Add(new RecordedAction(
-                file.RequiredText(Account) ?? "", file.Number(CollateralChange) ?? 0, file.Number(DebtChange) ?? 0));
+            actions.Add(new RecordedAction(file.RequiredText(Account) ?? "",
+                ReadChange(file, CollateralChange, tokens, "tokens"), ReadChange(file, DebtChange, debt, "dollars")));
         }
 
+        CheckAccounts(path, actions.ConvertAll(action => action.Account), opening.Book);
         return actions;
+    }
+
+    private static double ReadChange(ColumnFile file, FileColumn column, double bookTotal, string unit)
+    {
+        var change = file.Number(column) ?? 0;
+        if (Math.Abs(change) > MaxActionMultiple * bookTotal)
+        {
+            file.Invalid(column, "BASE_UNITS", $"this is far more than the total of all accounts; write it in {unit}");
+        }
+
+        return change;
     }
 
     private static void CheckTime(ColumnFile file, RecordedEvent opening)

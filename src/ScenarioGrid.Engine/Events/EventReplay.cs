@@ -20,6 +20,9 @@ public sealed class EventReplay
     private const string ReplayKind = "replay-market";
     private const int MaxNameLength = 56;
 
+    /// <summary>The relative difference up to which a setting equals a rounded value in a file.</summary>
+    private const double RuleTolerance = 1e-3;
+
     /// <summary>The keys that evaluate a campaign. The caller sets its own.</summary>
     private static readonly string[] CriterionKeys = ["measures", "costs", "objectives", "limits"];
 
@@ -97,6 +100,12 @@ public sealed class EventReplay
         if (MatchMarkets(recorded, problems) is not { } markets)
         {
             return null;
+        }
+
+        if (recorded.Prices[0].Table.Series.BarSeconds is var bar && Campaign.TickSeconds > bar)
+        {
+            problems.Warn(_file, 1, 1, "BACKTEST_TICK", "the tick is longer than the recorded bars, so the replay can "
+                + $"miss liquidations; use --set 'scenario.tick={QuantityFormat.Exact(bar, Second.Info)}'");
         }
 
         var book = ReducedBook.Create(recorded.Book, ReducedBook.MaxRows);
@@ -273,7 +282,24 @@ public sealed class EventReplay
                 $"each event's book replaces these settings of {Lender.Name}: {string.Join(", ", replaced)}");
         }
 
+        WarnIfRulesDiffer(kind, name => instance.TryGet(name, out _) && !replaced.Contains(name), problems);
         return replaced.ConvertAll(name => GetPath(Lender.Name, name));
+    }
+
+    /// <summary>Warns of the campaign's settings that override a rule which an event's book records.</summary>
+    private void WarnIfRulesDiffer(ComponentKind withBook, Func<string, bool> isSet, DiagnosticBag problems)
+    {
+        foreach (var parameter in withBook.Parameters.Where(known => known.IsDefaultFromData && isSet(known.Name)))
+        {
+            var recorded = parameter.Default;
+            var value = Lender.Values[Lender.Kind.IndexOf(parameter.Name)];
+            if (Math.Abs(value - recorded) > RuleTolerance * recorded)
+            {
+                problems.Warn(_file, 1, 1, "BACKTEST_RULES", FormattableString.Invariant(
+                    $"{Lender.Name}.{parameter.Name} is {value:G4}, but an event's book gives {recorded:G4}; ")
+                    + "remove the setting to replay each event under its own rules");
+            }
+        }
     }
 
     private string CreateName(RecordedEvent recorded, string suffix)

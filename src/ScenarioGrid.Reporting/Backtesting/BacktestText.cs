@@ -73,7 +73,7 @@ public sealed class BacktestText(BacktestResult result)
     {
         if (!result.Scores.Skill.HasData)
         {
-            return "The skill is undefined, because it needs events with different liquidated shares.";
+            return "The skill is undefined, because it needs three separate events, and different liquidated shares.";
         }
 
         var sentence = $"The forecasts are {CompareWithBaseline(result.Scores.Skill)} the no-model baseline.";

@@ -59,6 +59,12 @@ public sealed class BehaviourText(BehaviourFit fit)
                 : "BOUNDARY_FIT: at least the debt at risk was liquidated; check the thresholds and --oracle-delay";
         }
 
+        if (fit.ContradictsCloseFactor)
+        {
+            yield return "PARTIAL_LIQUIDATIONS: most liquidated accounts lost only a part of their debt, and the fit "
+                + "counts the rest as rescued; if the lender has a close factor, give it, as in --close-factor 50%";
+        }
+
         var withoutActions = fit.Events.Count(totals => totals.Event.Actions is null);
         if (!fit.SaleShare.HasData)
         {
@@ -77,7 +83,8 @@ public sealed class BehaviourText(BehaviourFit fit)
         var delay = QuantityFormat.Exact(fit.OracleDelay, Second.Info);
         string[] lines =
         [
-            $"# Borrower behaviour fitted to {Window}, with an oracle delay of {delay}.",
+            $"# Borrower behaviour fitted to {Window}.",
+            $"# The oracle delay is {delay}, and the close factor is {FormatShare(fit.CloseFactor)}.",
             "# It describes this lender's borrowers in that period. Standard errors treat each event as a cluster.",
             .. GetWarnings().Select(warning => $"# {warning}"),
             "scenario:",

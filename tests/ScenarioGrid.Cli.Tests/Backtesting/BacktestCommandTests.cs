@@ -66,8 +66,9 @@ public sealed class BacktestCommandTests : IDisposable
             Assert.Equal(expected.DebtsAtRisk.Sum(), actual.Number("passive"), 0.01);
             Assert.Equal(1, actual.Number("predicted") / (0.2 * expected.DebtsAtRisk.Sum()), 0.06);
             Assert.Equal(1, actual.Number("crps") / ComputeCrps(outcomes, expected.Actual), 0.12);
-            var baseline = All.Except([expected]).Select(other => (other.Actual / other.Debt * expected.Debt, 0.5));
-            Assert.Equal(ComputeCrps([.. baseline], expected.Actual), actual.Number("baselineCrps"), 0.01);
+            var baseline = All.Except([expected]).Select(other => other.Actual / other.Debt * expected.Debt).ToList();
+            var fair = baseline.Average(x => Math.Abs(x - expected.Actual)) - Math.Abs(baseline[0] - baseline[1]) / 2;
+            Assert.Equal(fair, actual.Number("baselineCrps"), 0.01);
         }
 
         Assert.Equal((3, 1), (json.Number("coverage"), json.Number("tiesAtZero")));
@@ -89,6 +90,27 @@ public sealed class BacktestCommandTests : IDisposable
             Assert.Equal(1 - unrescued, json.Column("leaveOneOut.responsiveShare")[index], 1e-9);
             Assert.Equal(unrescued, json.Column("leaveOneOut.predicted")[index] / left.DebtsAtRisk.Sum(), 0.025);
         }
+    }
+
+    [Fact]
+    public async Task A_copy_of_an_event_is_left_out_with_the_event()
+    {
+        Directory.Move(LateFall.Write(_temp.Path), _temp["copy"]);
+
+        var json = await RunAsync([LateFall, Calm], _temp["copy"], "--paths", "8");
+
+        Assert.Equal([1, 1, 0.79], json.Column("leaveOneOut.responsiveShare").Select(share => Math.Round(share, 9)));
+        Assert.Equal(JsonValueKind.Null, json.GetProperty("skill").ValueKind);
+    }
+
+    [Theory]
+    [InlineData("BACKTEST_TICK", "scenario.tick=2h")]
+    [InlineData("BACKTEST_RULES", "vaults.liquidationRatio=1.4")]
+    public async Task A_setting_that_departs_from_the_record_causes_a_warning(string code, string setting)
+    {
+        var result = await ConsoleRun.RunAsync([.. CreateArguments([LateFall]), "--set", setting, "--paths", "8"]);
+
+        Assert.Contains(code, result.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -47,6 +47,64 @@ public sealed class BehaviourCalibrationTests : IDisposable
     }
 
     [Fact]
+    public async Task Debt_that_a_partial_liquidation_leaves_does_not_count_as_rescued()
+    {
+        // The health factor falls to 0.98. It is 1.09 after half of the debt is closed.
+        var passive = new GeneratedEvent(0, [1100, 980, 980, 980], [(2e6, 1000)]) { Liquidations = [(1, 1e6)] };
+        var folder = passive.Write(_temp.Path);
+
+        var withFactor = await RunJsonAsync("calibrate", folder, "--close-factor", "50%");
+        var without = await ConsoleRun.RunAsync("calibrate", folder);
+
+        Assert.Equal(0, withFactor.Number("responsiveShare.value"), 1e-9);
+        Assert.Contains("PARTIAL_LIQUIDATIONS", without.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Partial_liquidations_end_when_the_collateral_is_gone()
+    {
+        var crash = new GeneratedEvent(0, [1100, 500, 500, 500], [(2e6, 1000)]);
+
+        var json = await RunJsonAsync("calibrate", crash.Write(_temp.Path), "--close-factor", "0.5");
+
+        Assert.Equal(1.3e6 / 1.13, json.Column("debtAtRisk")[0], 0.01);
+    }
+
+    [Theory]
+    [InlineData(2, 2e7, "EVENT_TOTAL")]
+    [InlineData(77, 1e6, "EVENT_ACCOUNTS")]
+    public async Task Liquidations_that_do_not_match_the_book_cause_a_warning(int account, double debt, string code)
+    {
+        var folder = (First with { Liquidations = [(account, debt)] }).Write(_temp.Path);
+
+        var result = await ConsoleRun.RunAsync("calibrate", folder);
+
+        Assert.Contains(code, result.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_file_in_two_formats_is_rejected()
+    {
+        var folder = First.Write(_temp.Path);
+        await File.WriteAllTextAsync(Path.Combine(folder, "liquidations.parquet"), "");
+
+        var result = await ConsoleRun.RunAsync("calibrate", folder);
+
+        Assert.Contains("EVENT_FOLDER", result.Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_output_does_not_replace_a_campaign()
+    {
+        File.Copy(Example, _temp["campaign.yaml"]);
+
+        var result = await ConsoleRun.RunAsync("calibrate", First.Write(_temp.Path), "--out", _temp["campaign.yaml"]);
+
+        result.Expect(ExitCode.Usage);
+        Assert.Equal(await File.ReadAllTextAsync(Example), await File.ReadAllTextAsync(_temp["campaign.yaml"]));
+    }
+
+    [Fact]
     public async Task A_campaign_can_include_the_fitted_behaviour()
     {
         First.Write(_temp["events"]);
@@ -70,6 +128,7 @@ public sealed class BehaviourCalibrationTests : IDisposable
     [InlineData("liquidations.csv", ",1000000", ",1e24", "liquidations.csv:2:4", "BASE_UNITS")]
     [InlineData("liquidations.csv", ",debt", ",amount", "liquidations.csv:1:1", "MISSING_COLUMN")]
     [InlineData("actions.csv", "-100000", "much", "actions.csv:3:4", "NOT_A_NUMBER")]
+    [InlineData("actions.csv", "1,100,0", "1,1e20,0", "actions.csv:4:3", "BASE_UNITS")]
     [InlineData("positions.csv", "3,DAI", "3,DIA", "positions.csv:7:2", "UNKNOWN_ASSET")]
     [InlineData("prices.csv", ",1200\n", ",-1\n", "prices.csv", "SERIES")]
     public async Task A_bad_cell_gives_one_error_with_its_place(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Text.Json;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Cli.Arguments;
@@ -27,18 +28,26 @@ internal sealed class BehaviourCalibrationCommand
         DefaultValueFactory = _ => "0s",
     };
 
+    private readonly Option<string> _closeFactor = new("--close-factor")
+    {
+        Description = "Share of an account's debt that one liquidation closes, such as 50% for Compound",
+        HelpName = "share",
+        DefaultValueFactory = _ => "100%",
+    };
+
     /// <summary>The options that apply only to events.</summary>
-    public IEnumerable<Option> Options => [_lender, _oracleDelay];
+    public IEnumerable<Option> Options => [_lender, _oracleDelay, _closeFactor];
 
     public void Run(ParseResult parsed, string[] paths, CalibrationOutput output)
     {
         var lender = parsed.GetValue(_lender)!;
         CommonOptions.CheckName(lender);
         var delay = TimeoutOption.Parse(parsed.GetValue(_oracleDelay)!, _oracleDelay.Name).TotalSeconds;
+        var closeFactor = ParseCloseFactor(parsed.GetValue(_closeFactor)!);
         var problems = new DiagnosticBag();
         var events = EventReader.ReadAll(paths, problems);
         Terminal.WriteWarnings(problems.Warnings);
-        var fit = BehaviourFit.Compute(events ?? throw new CommandException(problems), delay);
+        var fit = BehaviourFit.Compute(events ?? throw new CommandException(problems), delay, closeFactor);
         CommonOptions.Require(fit.ResponsiveShare.HasData, "NO_DEBT_AT_RISK: no account of the opening books would "
             + "have been liquidated at these prices, so there is no behaviour to fit; add events with larger moves");
         var text = new BehaviourText(fit);
@@ -55,11 +64,23 @@ internal sealed class BehaviourCalibrationCommand
         }, json => WriteJson(json, fit, text));
     }
 
+    private static double ParseCloseFactor(string text)
+    {
+        var isPercentage = text.EndsWith('%');
+        var isNumber = double.TryParse(
+            isPercentage ? text[..^1] : text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number);
+        var share = isPercentage ? number / 100 : number;
+        CommonOptions.Require(isNumber && share is >= 0.05 and <= 1,
+            $"--close-factor is {Diagnostic.Quote(text)}; write a share from 5% to 100%");
+        return share;
+    }
+
     private static void WriteJson(Utf8JsonWriter json, BehaviourFit fit, BehaviourText text)
     {
         json.WriteString("from", DateTime.UnixEpoch.AddSeconds(fit.Events.Min(totals => totals.Event.Start)));
         json.WriteString("to", DateTime.UnixEpoch.AddSeconds(fit.Events.Max(totals => totals.Event.End)));
         json.WriteNumber("oracleDelay", fit.OracleDelay);
+        json.WriteNumber("closeFactor", fit.CloseFactor);
         foreach (var (name, estimate) in text.Fitted)
         {
             json.WriteStartObject(name);

@@ -31,6 +31,8 @@ internal sealed class CalibrationOutput
             file != "-" || !IsJson(parsed), "--out - and --json both write to standard output; give --out a file");
         CommonOptions.Require(file is null or "-" || Path.GetExtension(file).ToUpperInvariant() is ".YAML" or ".YML",
             "--out must end in .yaml or .yml, so that a campaign can include the file");
+        CommonOptions.Require(file is null or "-" || !IsCampaign(file),
+            $"--out would replace the campaign {file}; write another file, and list it under 'include'");
     }
 
     /// <summary>Writes the YAML file if one was requested, and prints the results.</summary>
@@ -65,6 +67,10 @@ internal sealed class CalibrationOutput
             ? "Add --out FILE.yaml to write a file that a campaign can include."
             : $"Wrote {file}. List it under 'include' in a campaign.");
     }
+
+    /// <summary>Returns true if a file has the top-level key that an included file cannot have.</summary>
+    private static bool IsCampaign(string file) => new FileInfo(file) is { Exists: true, Length: > 0 }
+        && File.ReadLines(file).Any(line => line.StartsWith("campaign:", StringComparison.Ordinal));
 
     private bool IsJson(ParseResult parsed) => parsed.GetValue(_json) || parsed.GetValue(_format) == "json";
 }

@@ -85,7 +85,7 @@ internal sealed class BacktestCommand
             if (leaveOneOut && result.LeaveOneOut is null)
             {
                 terminal.WriteMessage("there are no leave-one-out scores; they need borrowers who are not passive, "
-                    + "and two events with debt at risk");
+                    + "and two separate events with debt at risk");
             }
 
             if (parsed.GetValue(_json) || parsed.GetValue(_output) == "json")
