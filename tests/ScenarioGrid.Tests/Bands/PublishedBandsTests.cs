@@ -121,7 +121,8 @@ public class PublishedBandsTests
         double initialMargin, bool isExpected)
     {
         var campaign = CampaignRuns.Read(
-            "october-2025", FormattableString.Invariant($"perps.initialMargin={100 * initialMargin} %"));
+            "october-2025", FormattableString.Invariant($"perps.initialMargin={100 * initialMargin} %"),
+            "perps.tradersAdapt=true");
         var series = CampaignRuns.RecordSeries(campaign, ["feed.price", "perps.adlNotional", "perps.insuranceDraw"],
             ("flight.severity", 1));
         var last = campaign.Ticks - 1;

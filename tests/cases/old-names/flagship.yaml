@@ -35,7 +35,7 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: main-feed, router: router, debt: 250M USD, cohorts: 16, borrowersAdapt: true}
     loans: {kind: cdp-lending, chain: validity, oracle: wrapped-feed, router: wrapped-pool, debt: 60M USD, cohorts: 16}
     perps: {kind: perpetual-margin, chain: optimistic, oracle: perps-feed, router: perps-book, openInterest: 150M USD,
-            architecture: cross, leverage: 3}
+            architecture: cross, leverage: 3, tradersAdapt: true}
     guard: {kind: outflow-guard, watched: bridge, targets: bridge, reaction: 1h, hold: 12h}
   correlations:
     - {between: [eth, btc], correlation: 0.84}

@@ -56,7 +56,7 @@ public class SlotTests
 
     [Theory]
     [InlineData("sweep: {vaults.oracle: [twap, pool]}", "with vaults.oracle = pool: vaults.oracle: 'pool' is a "
-        + "constant-product-venue, which has no output 'age' that a cdp-lending needs; oracle takes ")]
+        + "constant-product-venue, which has no output that a cdp-lending reads; oracle takes ")]
     [InlineData("sweep: {vaults.oracle: [twap, nobody]}", "nobody")]
     [InlineData("presets: {other: {vaults.oracle: pool}}", "with vaults.oracle = pool: ")]
     [InlineData("current: {vaults.oracle: eth}", "with vaults.oracle = eth: ")]
