@@ -27,7 +27,12 @@ internal static class ExposurePrinter
         Terminal.WriteLine();
         terminal.WriteParagraph(text.Shock is { } shock
             ? StyledText.Bold(shock)
-            : StyledText.Faint("Use --shock ETH=-30% for another move, and --json or --html FILE for all rows."));
+            : StyledText.Faint("Use --shock all=-30% for another move, and --json or --html FILE for all rows. "
+                + "To simulate the book, start with 'scenariogrid init --positions FILE --assets FILE'."));
+        if (text.UnmovedFactors is { } note)
+        {
+            terminal.WriteParagraph(note);
+        }
     }
 
     private static FormattedTable Shorten(FormattedTable table) => table.Rows.Count <= MaxRows

@@ -130,8 +130,9 @@ public static class CampaignFile
             Catalog = catalog,
             Text = text,
             Tables = tables,
-            Warnings = problems.Warnings,
         };
+        UnusedStressChecks.Warn(campaign, system, problems);
+        campaign = campaign with { Warnings = problems.Warnings };
         StartChecks.Check(campaign, system, problems);
         return problems.HasErrors ? null : campaign;
     }

@@ -128,7 +128,8 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
         }
         else if (firstTakesPrecedence)
         {
-            problems.Warn(first, "INCLUDE_OVERRIDE", $"{difference}; the value here is used");
+            problems.Warn(first, "INCLUDE_OVERRIDE",
+                $"{difference}; the value here is used, so remove it if the included one should apply");
         }
         else
         {

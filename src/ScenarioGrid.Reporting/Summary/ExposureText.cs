@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -26,6 +27,22 @@ public sealed class ExposureText(BookExposure exposure)
         ? $"After {DescribeMoves(shock)}: {Describe(exposure.AfterShock)}"
         : null;
 
+    /// <summary>A note on the volatile assets that the requested shock leaves unchanged, or null.</summary>
+    public string? UnmovedFactors
+    {
+        get
+        {
+            var unmoved = exposure.Assets.Zip(exposure.Shock?.Moves ?? [])
+                .Where(pair => pair.First.Supplied + pair.First.Borrowed > 0)
+                .GroupBy(pair => pair.First.Asset.Factor, pair => pair.Second)
+                .Where(factor => factor.Key != BookAsset.DollarFactor && factor.All(move => move == 0))
+                .Select(factor => factor.Key).ToList();
+            return unmoved.Count == 0
+                ? null
+                : $"Assets that follow {Prose.List(unmoved)} keep their prices. To move them too, name them or 'all'.";
+        }
+    }
+
     /// <summary>The totals of each asset, largest first.</summary>
     public FormattedTable Assets => new(
         "Assets, in USD",
@@ -48,7 +65,7 @@ public sealed class ExposureText(BookExposure exposure)
 
     /// <summary>The liquidatable debt after moves of the price factors.</summary>
     public FormattedTable PriceMoves => Tabulate(
-        "Liquidatable debt in USD after a price move (all: every asset that does not follow USD)", "factor",
+        "Liquidatable debt in USD at the prices after a move (all: every asset that does not follow USD)", "factor",
         exposure.PriceMoves, ShownMoves, FormatMove);
 
     /// <summary>The debt above collateral after moves of the price factors.</summary>
@@ -120,7 +137,7 @@ public sealed class ExposureText(BookExposure exposure)
         Amount(account.Value.Debt),
         Percent(account.Value.Debt / exposure.Debt),
         QuantityFormat.Number(account.Value.HealthFactor),
-        account.LiquidationMove is { } move ? FormatMove(Math.Round(move, 3)) : "none",
+        account.LiquidationMove is { } move ? FormatMove(Math.Round(move, 3)) : "never",
     ];
 
     private string[] FormatBand(HealthBand band) =>

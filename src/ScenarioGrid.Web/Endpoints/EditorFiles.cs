@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Web.Endpoints;
@@ -106,6 +107,30 @@ internal sealed class EditorFiles : IDisposable
         }
     }
 
+    /// <summary>Writes a campaign for the uploaded book. The files are recognised by words in their names.</summary>
+    /// <exception cref="GridException">A file is missing, ambiguous or invalid.</exception>
+    public async Task<string> CreateCampaignAsync(CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            var positions = FindUpload("position") ?? throw CreateUploadError("position");
+            var assets = FindUpload("asset") ?? throw CreateUploadError("asset");
+            var files = new StarterFiles(positions, assets, FindUpload("markets"));
+            var problems = new DiagnosticBag();
+            var book = PositionFiles.Read(GetPath(positions), GetPath(assets), files.Options, problems);
+            var markets = files.Markets is null ? null : GetPath(files.Markets);
+            var text = book is null ? null : StarterCampaign.Create(book, files, markets, problems);
+            var folder = _uploads.FullName + Path.DirectorySeparatorChar;
+            return text ?? throw new GridException(
+                GridErrorCode.Invalid, problems.ToString().Replace(folder, "", StringComparison.Ordinal));
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
     public void Dispose()
     {
         _lock.Dispose();
@@ -115,6 +140,17 @@ internal sealed class EditorFiles : IDisposable
     private static bool IsValidName(string name) =>
         Encoding.UTF8.GetByteCount(name) is > 0 and <= MaxNameBytes && name[0] is not ('.' or ' ')
         && name[^1] is not ('.' or ' ') && name.All(c => char.IsLetterOrDigit(c) || " ._-+,()".Contains(c));
+
+    private static GridException CreateUploadError(string word) =>
+        new(GridErrorCode.Invalid, $"Add exactly one input file that has '{word}' in its name.");
+
+    private string? FindUpload(string word) =>
+        List().Where(name => name.Contains(word, StringComparison.OrdinalIgnoreCase)).ToList() switch
+        {
+            [] => null,
+            [var only] => only,
+            _ => throw CreateUploadError(word),
+        };
 
     private string GetPath(string name) => IsValidName(name)
         ? Path.Combine(_uploads.FullName, name)

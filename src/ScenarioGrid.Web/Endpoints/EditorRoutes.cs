@@ -98,6 +98,8 @@ internal static class EditorRoutes
             await files.SaveAsync(name, length, http.Request.Body, http.RequestAborted);
             return Results.NoContent();
         });
+        app.MapPost("/try/starter", async (CancellationToken cancellationToken) =>
+            Results.Text(await files.CreateCampaignAsync(cancellationToken)));
         app.MapDelete("/try/files/{name}", (string name) =>
         {
             files.Remove(name);

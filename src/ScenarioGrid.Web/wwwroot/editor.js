@@ -168,8 +168,11 @@
   const create = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
 
   const mark = ({ file, line, column, text }, kind) => {
+    const label = kind === 'error' ? '' : 'Warning: ';
+    const item = Object.assign(document.createElement('li'), { className: kind });
+    list.append(item);
     if (file) {
-      list.append(create('li', `${kind === 'error' ? '' : 'Warning: '}${file}:${line}: ${text}`));
+      item.textContent = `${label}${file}:${line}: ${text}`;
       return;
     }
     const at = Math.max(0, line - 1);
@@ -178,14 +181,12 @@
     marker.textContent = kind === 'error' ? '\u2717' : '!';
     marker.title = text;
     editor.setGutterMarker(at, 'marks', marker);
-    const item = document.createElement('li');
     const link = document.createElement('button');
     link.type = 'button';
-    link.textContent = `Line ${line}: ${text.length > 200 ? text.slice(0, 200) + '\u2026' : text}`;
+    link.textContent = `${label}Line ${line}: ${text.length > 500 ? text.slice(0, 500) + '\u2026' : text}`;
     link.title = text;
     link.addEventListener('click', () => { editor.focus(); editor.setCursor(at, Math.max(0, column - 1)); });
     item.append(link);
-    list.append(item);
   };
 
   // --- Input files ---
@@ -230,8 +231,21 @@
     await check();
   };
 
+  const writeCampaign = async () => {
+    const error = files.querySelector('p');
+    try {
+      const response = await fetch('/try/starter', { method: 'POST' });
+      const text = await response.text();
+      error.textContent = response.ok ? '' : text;
+      if (response.ok) editor.setValue(text);
+    } catch {
+      error.textContent = 'The server could not be reached.';
+    }
+  };
+
   if (files) {
     files.hidden = false;
+    document.getElementById('starter').addEventListener('click', writeCampaign);
     files.querySelector('input').addEventListener('change', upload);
   }
 

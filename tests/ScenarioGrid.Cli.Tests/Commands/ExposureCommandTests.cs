@@ -30,6 +30,16 @@ public sealed class ExposureCommandTests : IDisposable
         Assert.Equal(["WETH", "DAI"], json["shock"]!.AsArray().Select(move => (string?)move!["asset"]));
     }
 
+    [Theory]
+    [InlineData("DAI=+5%", true)]
+    [InlineData("WETH=-5%", false)]
+    public async Task A_shock_names_the_factors_that_it_leaves_unchanged(string shock, bool isUnchanged)
+    {
+        var ended = await ConsoleRun.RunAsync([.. Command, "--shock", shock]);
+
+        Assert.Equal(isUnchanged, ended.Expect(ExitCode.Ok).Out.Contains("follow ETH", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task The_tables_are_printed_and_the_page_has_four_charts_and_escapes_names()
     {

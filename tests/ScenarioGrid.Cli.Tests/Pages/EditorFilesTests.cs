@@ -127,6 +127,23 @@ public sealed class EditorFilesTests : IDisposable
         (await ConsoleRun.RunAsync("validate", _folder["new/campaign.yaml"])).Expect(ExitCode.Ok);
     }
 
+    [Fact]
+    public async Task A_campaign_is_written_for_the_uploaded_book_and_errors_hide_the_private_folder()
+    {
+        await using var site = await PageSite.StartAsync();
+        await UploadAsync(site, "positions.csv", BookCampaign.Positions);
+        using var missing = await site.Client.PostAsync("/try/starter", null);
+        await UploadAsync(site, "assets.csv", "asset\nWETH");
+        using var invalid = await site.Client.PostAsync("/try/starter", null);
+        await UploadAsync(site, "assets.csv", await File.ReadAllTextAsync(_folder["assets.csv"]));
+        using var written = await site.Client.PostAsync("/try/starter", null);
+
+        Assert.Contains("'asset'", await missing.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("assets.csv:1:", await invalid.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        var result = await CheckAsync(site, await written.Content.ReadAsStringAsync());
+        Assert.Contains("200M USD", result, StringComparison.Ordinal);
+    }
+
     private static async Task UploadAsync(PageSite site, string name, string text)
     {
         using var content = new StringContent(text);

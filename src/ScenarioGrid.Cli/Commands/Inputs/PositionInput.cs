@@ -10,6 +10,12 @@ namespace ScenarioGrid.Cli.Commands.Inputs;
 /// <summary>The arguments that name a file of positions and its file of assets, and describe their layout.</summary>
 internal sealed class PositionInput
 {
+    private readonly Option<string> _positionsOption = new("--positions")
+    {
+        Description = "File of a lender's positions (CSV or Parquet), for which to write the campaign",
+        HelpName = "file",
+    };
+
     private readonly Argument<string> _positions = new("positions")
     {
         Description = "File of positions (CSV or Parquet), with one row per account and asset",
@@ -58,8 +64,42 @@ internal sealed class PositionInput
         CommonOptions.AddTo(command, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater);
     }
 
+    /// <summary>Adds the arguments to a command for which a book is optional, and is named by an option.</summary>
+    public void AddAsOptionsTo(Command command)
+    {
+        _assets.Required = false;
+        CommonOptions.AddTo(
+            command, _positionsOption, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater);
+    }
+
+    /// <summary>Returns true if the options name a book.</summary>
+    /// <exception cref="CommandException">An option is given without both files.</exception>
+    public bool IsGiven(ParseResult parsed)
+    {
+        Option[] options = [_positionsOption, _assets, _columns, _assetColumns, _ignored, _units, _acceptUnderwater];
+        var given = Array.Find(options, option => parsed.GetResult(option) is { Implicit: false });
+        var hasFiles = parsed.GetValue(_positionsOption) is not null && parsed.GetValue(_assets) is not null;
+        CommonOptions.Require(given is null || hasFiles, "a book needs both --positions FILE and --assets FILE");
+        return hasFiles;
+    }
+
     /// <summary>Returns the path of the file of positions.</summary>
-    public string GetPath(ParseResult parsed) => parsed.GetRequiredValue(_positions);
+    public string GetPath(ParseResult parsed) =>
+        parsed.GetValue(_positionsOption) ?? parsed.GetRequiredValue(_positions);
+
+    /// <summary>Returns the path of the file of assets.</summary>
+    public string GetAssetsPath(ParseResult parsed) => parsed.GetRequiredValue(_assets);
+
+    /// <summary>Returns the options for reading the files.</summary>
+    public PositionFileOptions GetOptions(ParseResult parsed) => new()
+    {
+        Columns = ParseHeaders(parsed, _columns),
+        AssetColumns = ParseHeaders(parsed, _assetColumns),
+        IgnoreColumns = parsed.GetValue(_ignored) ?? [],
+        Units = parsed.GetValue(_units) is { } units ? Enum.Parse<AmountUnits>(units, ignoreCase: true) : default,
+        AcceptUnderwater = parsed.GetValue(_acceptUnderwater),
+        IsFromCommandLine = true,
+    };
 
     /// <summary>Reads the book.</summary>
     /// <param name="parsed">The command line.</param>
@@ -67,16 +107,8 @@ internal sealed class PositionInput
     /// <exception cref="CommandException">An option or a file is invalid.</exception>
     public PositionBook Read(ParseResult parsed, DiagnosticBag problems)
     {
-        var options = new PositionFileOptions
-        {
-            Columns = ParseHeaders(parsed, _columns),
-            AssetColumns = ParseHeaders(parsed, _assetColumns),
-            IgnoreColumns = parsed.GetValue(_ignored) ?? [],
-            Units = parsed.GetValue(_units) is { } units ? Enum.Parse<AmountUnits>(units, ignoreCase: true) : default,
-            AcceptUnderwater = parsed.GetValue(_acceptUnderwater),
-            IsFromCommandLine = true,
-        };
-        var assets = parsed.GetRequiredValue(_assets);
+        var options = GetOptions(parsed);
+        var assets = GetAssetsPath(parsed);
         CommonOptions.Require(GetPath(parsed).Length > 0 && assets.Length > 0, "the name of a file is empty");
         var book = PositionFiles.Read(GetPath(parsed), assets, options, problems);
         Terminal.WriteWarnings(problems.Warnings);

@@ -1,0 +1,54 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The warning about stress on a market, venue or oracle to which no result is connected.</summary>
+/// <remarks>A configuration passes such a stress without having been tested by it.</remarks>
+internal static class UnusedStressChecks
+{
+    /// <summary>Reports each unused instance that is the target of a shock or of a user-defined stress case.</summary>
+    public static void Warn(Campaign campaign, BoundScenario system, DiagnosticBag problems)
+    {
+        var stressCases = campaign.StressCases;
+        var hasVariableWiring = campaign.Sweep.Axes.Concat(stressCases.Axes)
+            .Any(axis => axis.Target is AxisTarget.Slot or AxisTarget.Substitute);
+        if (hasVariableWiring || campaign.Limits.Count == 0)
+        {
+            return;
+        }
+
+        var uncertain = stressCases.Axes.Where(axis => stressCases.IsUserDefined && axis.Target == AxisTarget.Instance);
+        var stressed = campaign.Shocks.Select(shock => shock.Target).Concat(uncertain.Select(axis => axis.Owner));
+        var unused = campaign.Instances.Select(instance => instance.Name).Except(FindUsed(campaign));
+        foreach (var name in unused.Intersect(stressed))
+        {
+            problems.Warn(system.Locations[name], "NO_EFFECT", $"the stress on {name} tests nothing, because no "
+                + $"protocol, limit or objective uses {name}; connect it, or remove it and its stress");
+        }
+    }
+
+    /// <summary>Returns the protocols, the instances that are judged, and all that these reach through slots.</summary>
+    private static HashSet<string> FindUsed(Campaign campaign)
+    {
+        var judged = campaign.Limits.Select(limit => limit.Measure)
+            .Concat(campaign.Objectives.Select(objective => objective.Measure))
+            .SelectMany(measure => campaign.Measures[measure].GetMeasuredTerms(measure))
+            .Select(measure => campaign.Measures[measure].Instance).ToHashSet();
+        var roots = campaign.Instances.Where((instance, index) =>
+            judged.Contains(index) || instance.Kind.Family is not (Family.Markets or Family.Venues or Family.Oracles));
+        var slots = campaign.Instances.ToLookup(instance => instance.Name, instance => instance.Slots.Values);
+        var open = new Stack<string>(roots.Select(instance => instance.Name));
+        var used = new HashSet<string>(StringComparer.Ordinal);
+        while (open.TryPop(out var name))
+        {
+            if (used.Add(name))
+            {
+                slots[name].SelectMany(lists => lists).SelectMany(targets => targets).ToList().ForEach(open.Push);
+            }
+        }
+
+        return used;
+    }
+}

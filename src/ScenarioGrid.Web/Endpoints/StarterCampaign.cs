@@ -1,0 +1,227 @@
+using System.Globalization;
+using System.Text.Json;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Positions;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Web.Endpoints;
+
+/// <summary>Writes a first campaign for a lender's book, with a market, an oracle and a venue for each price factor.
+/// </summary>
+/// <remarks>The text marks every value that the files do not determine as assumed.</remarks>
+public sealed class StarterCampaign
+{
+    /// <summary>The depth at 2 % as a share of the value that follows a factor (assumed).</summary>
+    private const double DepthShare = 0.01;
+
+    private const double MinDepth = 10_000;
+    private const double MaxDepth = 20e6;
+
+    /// <summary>The tolerated new bad debt as a share of all debt (assumed).</summary>
+    private const double LimitShare = 0.01;
+
+    private readonly BookExposure _exposure;
+    private readonly StarterFactor[] _factors;
+    private readonly StarterFiles _files;
+
+    private StarterCampaign(BookExposure exposure, StarterFactor[] factors, StarterFiles files)
+    {
+        _exposure = exposure;
+        _factors = factors;
+        _files = files;
+    }
+
+    /// <summary>Returns the text of the campaign, or null after reporting an error.</summary>
+    /// <param name="book">The book, with one row per account.</param>
+    /// <param name="files">The names of the input files, relative to the campaign.</param>
+    /// <param name="marketsPath">The path from which to read the file of markets, or null if there is none.</param>
+    /// <param name="problems">The collector of errors.</param>
+    /// <exception cref="IOException">The file of markets cannot be read.</exception>
+    public static string? Create(PositionBook book, StarterFiles files, string? marketsPath, DiagnosticBag problems)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        ArgumentNullException.ThrowIfNull(problems);
+        var exposure = new BookExposure(book);
+        var markets = marketsPath is null ? [] : ReadMarkets(marketsPath, files.Markets!, problems);
+        var factors = StarterFactor.Find(exposure.Assets, markets, problems);
+        if (factors.Length == 0)
+        {
+            problems.Add(files.Assets, 1, 1, "NO_EFFECT", "every asset that an account holds follows USD, so no price "
+                + "can move; in the column 'follows', give a factor of its own to each asset that may lose its peg");
+        }
+
+        return problems.HasErrors ? null : new StarterCampaign(exposure, factors, files).Format();
+    }
+
+    private static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
+    {
+        using var stream = File.OpenRead(path);
+        var bytes = new byte[SpecText.MaxBytes + 1];
+        var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        var root = SpecReader.Read(name, bytes.AsSpan(0, length), problems);
+        if (GetChild(GetChild(root, "scenario"), "instances") is SpecMap { Entries.Count: > 0 } instances)
+        {
+            return instances.Entries;
+        }
+
+        if (root is not null)
+        {
+            problems.Add(root, "MISSING_KEY", "the file has no scenario.instances; write it with 'calibrate --out'");
+        }
+
+        return [];
+    }
+
+    private static SpecNode? GetChild(SpecNode? node, string key) =>
+        node is SpecMap map && map.TryGet(key, out var child) ? child : null;
+
+    private static string Quote(string text) =>
+        SafeName.IsValid(text) && char.IsAsciiLetter(text[0]) ? text : JsonSerializer.Serialize(text);
+
+    private static string FormatMap(IEnumerable<KeyValuePair<string, string>> pairs) =>
+        $"{{{string.Join(", ", pairs.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"))}}}";
+
+    private static string Dollars(double value) =>
+        $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
+
+    private static string FormatFactor(StarterFactor factor)
+    {
+        var value = factor.Assets.Sum(total => total.Supplied + total.Borrowed);
+        var depth = Dollars(Math.Clamp(DepthShare * value, MinDepth, MaxDepth));
+        var links = $"chain: chain, market: {Quote(factor.Market)}";
+        return $$"""
+
+                # {{Quote(factor.Name)}}: accounts supply or owe {{Dollars(value)}} that follow it.
+            {{FormatMarket(factor)}}
+                {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, heartbeat: 1h, deviation: 0.5 %}  # ASSUMED
+                {{factor.Prefix}}-venue: {kind: aggregator-venue, {{links}}, depthAt2Percent: {{depth}}}  # ASSUMED
+            """;
+    }
+
+    private static string FormatMarket(StarterFactor factor)
+    {
+        var price = factor.Assets[0].Asset.Price.ToString("G6", CultureInfo.InvariantCulture) + " USD";
+        var peg = $"spot: {price}, par: {price}, runSpeed: 0 /yr";
+        return factor switch
+        {
+            { FittedMarket: { } name } => $"    # Its market, {Quote(name)}, is in the included file.",
+            { Underlying: { } underlying } => $"    # ASSUMED from its name to be pegged to {Quote(underlying.Name)}.\n"
+                + $"    {factor.Prefix}: {{kind: peg-market, underlying: {Quote(underlying.Market)}, {peg}}}",
+            _ => $"    {factor.Prefix}: {{kind: merton-jump-market, spot: {price}, volatility: 80 %/yr}}  # ASSUMED",
+        };
+    }
+
+    private static string FormatStress(StarterFactor factor)
+    {
+        var jump = $"shock: price-jump, market: {Quote(factor.Market)}";
+        var move = factor.Underlying is null
+            ? $"at: 6h, name: {factor.Prefix}-crash, {jump}, size: -30 %, fall: 12h"
+            : $"at: 12h, name: {factor.Prefix}-depeg, {jump}, size: -7 %, fall: 2h";
+        var flight = $"name: {factor.Prefix}-flight, shock: liquidity-flight, venue: {factor.Prefix}-venue";
+        return $"    - {{{move}}}\n    - {{at: 6h, {flight}, fraction: 50 %, halfLife: 2h}}";
+    }
+
+    private string Format()
+    {
+        string[] lines =
+        [
+            FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(), .. FormatOptions(),
+            .. FormatCorrelations(), "  stress:  # ASSUMED", .. _factors.Select(FormatStress), FormatQuestion(), "",
+        ];
+        return string.Join('\n', lines).ReplaceLineEndings("\n");
+    }
+
+    private string FormatHeader()
+    {
+        var include = _files.Markets is { } markets ? $"include: [{Quote(markets)}]\n" : "";
+        return $$"""
+            # yaml-language-server: $schema=./scenariogrid.schema.json
+            # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
+            # replace depthAt2Percent by, for example, depth: {file: quotes.csv, sell: WETH, buy: USDC}.
+            version: 1
+            campaign: my-lender
+            description: >-
+              Does the lender get through a crash, and would a lower liquidation threshold help? This is a first draft,
+              in which the depth of the venues, the oracles, the crash and the limit are ASSUMED.
+            {{include}}seed: 1
+            paths: 384
+            scenario:
+              horizon: 24h
+              tick: 6m
+              instances:
+                chain: {kind: proof-of-stake-chain, market: {{Quote(FindGasToken().Market)}}}  # ASSUMED
+            """;
+    }
+
+    private StarterFactor FindGasToken() => Array.Find(_factors, factor => factor.Prefix == "eth") ?? _factors[0];
+
+    private string FormatLender() => $"""
+
+            lending:
+              kind: cdp-lending  # the rules of Aave and Compound v2
+              chain: chain
+              oracles: {FormatSlots("feed")}
+              routers: {FormatSlots("venue")}  # where liquidators sell the collateral
+              policy: passive  # borrowers do not defend their positions
+              positions:
+                file: {Quote(_files.Positions)}
+                assets: {Quote(_files.Assets)}
+        """;
+
+    private string FormatSlots(string suffix) =>
+        FormatMap(_factors.Select(factor => KeyValuePair.Create(factor.Name, $"{factor.Prefix}-{suffix}")));
+
+    private IEnumerable<string> FormatOptions()
+    {
+        var options = _files.Options;
+        var ignored = string.Join(", ", options.IgnoreColumns.Select(Quote));
+        string?[] lines =
+        [
+            options.Columns.Count > 0 ? $"columns: {FormatMap(options.Columns)}" : null,
+            options.AssetColumns.Count > 0 ? $"assetColumns: {FormatMap(options.AssetColumns)}" : null,
+            options.IgnoreColumns.Count > 0 ? $"ignoreColumns: [{ignored}]" : null,
+            options.Units == AmountUnits.Base ? "units: base" : null,
+            options.Units == AmountUnits.Tokens ? "units: tokens" : null,
+            options.AcceptUnderwater ? "acceptUnderwater: true" : null,
+        ];
+        return lines.OfType<string>().Select(line => $"        {line}");
+    }
+
+    private string[] FormatCorrelations()
+    {
+        var free = Array.FindAll(_factors, factor => factor.Underlying is null);
+        var pairs =
+            from first in free.Index()
+            from second in free.Skip(first.Index + 1)
+            where first.Item.FittedMarket is null || second.FittedMarket is null
+            select $"    - {{between: [{Quote(first.Item.Market)}, {Quote(second.Market)}], correlation: 0.7}}";
+        string[] lines = ["  correlations:  # ASSUMED", .. pairs];
+        return lines.Length > 1 ? lines : [];
+    }
+
+    private string FormatQuestion()
+    {
+        var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
+            .Where(total => total.Supplied > 0).MaxBy(total => total.Supplied);
+        var cut = collateral is null ? null : Quote($"lending.assets.{collateral.Asset.Name}.thresholdCut");
+        var sweep = cut is null ? "" : $$"""
+            sweep:  # percentage points off the threshold of the largest volatile collateral
+              {{cut}}: [0 %, 2 %, 5 %]
+            current: {{{cut}}: 0 %}
+
+            """;
+        var limit = Dollars(_exposure.AtStart.DebtAboveCollateral + LimitShare * _exposure.Debt);
+        return $"""
+            {sweep}objectives:
+              robustness: minimise lending.badDebt.es99
+              efficiency: maximise lending.capitalEfficiency.mean
+              disruption: minimise lending.liquidatableAtStart.mean
+            limits:
+              - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any debt already above collateral
+            """;
+    }
+}

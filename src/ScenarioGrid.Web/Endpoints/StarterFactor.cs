@@ -1,0 +1,79 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Web.Endpoints;
+
+/// <summary>A price factor of a <see cref="StarterCampaign"/>.</summary>
+/// <param name="Name">The name in the column <c>follows</c>.</param>
+/// <param name="Assets">The assets that follow it and that an account holds, largest first.</param>
+internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> Assets)
+{
+    /// <summary>The name of its market in the file of markets, or null if the market is assumed.</summary>
+    public string? FittedMarket { get; private init; }
+
+    /// <summary>The factor to which it is assumed to be pegged, or null.</summary>
+    public StarterFactor? Underlying { get; private init; }
+
+    /// <summary>The name with which the names of its instances begin.</summary>
+    public string Prefix =>
+        string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
+
+    /// <summary>The name of its market.</summary>
+    public string Market => FittedMarket ?? Prefix;
+
+    /// <summary>Returns the factors of a book, largest first.</summary>
+    /// <param name="assets">The totals of the book's assets.</param>
+    /// <param name="markets">The instances of the file of markets. Each must have the name of a factor or an asset.
+    /// </param>
+    /// <param name="problems">Receives an error for each market that cannot be assigned to a factor.</param>
+    public static StarterFactor[] Find(
+        IEnumerable<AssetExposure> assets, IEnumerable<SpecEntry> markets, DiagnosticBag problems)
+    {
+        var factors = assets.Where(total => total.Supplied + total.Borrowed > 0)
+            .Where(total => total.Asset.Factor != BookAsset.DollarFactor)
+            .OrderByDescending(total => total.Supplied + total.Borrowed)
+            .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
+            .ToArray();
+        foreach (var market in markets)
+        {
+            Assign(factors, market, problems);
+        }
+
+        return Array.ConvertAll(factors, factor => factor with { Underlying = factor.FindUnderlying(factors) });
+    }
+
+    private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
+    {
+        bool Matches(string name) => name.Equals(market.Key, StringComparison.OrdinalIgnoreCase);
+        var index = Array.FindIndex(factors, factor => Matches(factor.Name));
+        if (index < 0)
+        {
+            index = Array.FindIndex(factors, factor => factor.Assets.Any(total => Matches(total.Asset.Name)));
+        }
+
+        if (index < 0)
+        {
+            var names = string.Join(", ", factors.Select(factor => factor.Prefix));
+            problems.Add(market.Value, "UNKNOWN_REF", $"the market {Diagnostic.Quote(market.Key)} is not named after a "
+                + $"price factor of the book ({names}); remove it, or rename it with 'calibrate --name'");
+        }
+        else if (factors[index].FittedMarket is { } other)
+        {
+            problems.Add(market.Value, "DUPLICATE", $"the markets {other} and {market.Key} both describe the price "
+                + $"factor {factors[index].Name}; remove one, or give their assets separate factors in 'follows'");
+        }
+        else
+        {
+            factors[index] = factors[index] with { FittedMarket = market.Key };
+        }
+    }
+
+    /// <summary>Returns the factor with the shortest name in which this name ends, such as ETH for STETH.</summary>
+    private StarterFactor? FindUnderlying(StarterFactor[] factors) => FittedMarket is not null
+        ? null
+        : factors.Where(other => other.Name.Length >= 3 && other.Name.Length < Name.Length)
+            .Where(other => Name.EndsWith(other.Name, StringComparison.OrdinalIgnoreCase))
+            .MinBy(other => other.Name.Length);
+}
