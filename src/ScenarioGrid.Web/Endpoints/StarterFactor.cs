@@ -16,9 +16,9 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The factor to which it is assumed to be pegged, or null.</summary>
     public StarterFactor? Underlying { get; private init; }
 
-    /// <summary>The name with which the names of its instances begin.</summary>
-    public string Prefix =>
-        string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
+    /// <summary>The name with which the names of its instances begin. It starts with a letter.</summary>
+    public string Prefix => (char.IsAsciiLetter(Name[0]) ? "" : "token-")
+        + string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
 
     /// <summary>The name of its market.</summary>
     public string Market => FittedMarket ?? Prefix;
@@ -47,7 +47,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
     {
         bool Matches(string name) => name.Equals(market.Key, StringComparison.OrdinalIgnoreCase);
-        var index = Array.FindIndex(factors, factor => Matches(factor.Name));
+        var index = Array.FindIndex(factors, factor => Matches(factor.Name) || Matches(factor.Prefix));
         if (index < 0)
         {
             index = Array.FindIndex(factors, factor => factor.Assets.Any(total => Matches(total.Asset.Name)));

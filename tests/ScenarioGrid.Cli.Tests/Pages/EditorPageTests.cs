@@ -61,8 +61,11 @@ public class EditorPageTests
         BookCampaign.Write(folder);
         await picker.SetInputFilesAsync(folder["positions.csv"]);
         await Expect(page.Locator("#inputs")).ToContainTextAsync("200M USD");
+        await page.GetByText("Write a campaign for my book").ClickAsync();
+        await Expect(page.Locator("#facts")).ToContainTextAsync("3 configurations \u00d7 384 paths");
         await site.AssertHealthyAsync(page, "try-files");
 
+        await ReplaceAsync(page, "[^]*", BookCampaign.Text);
         await page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true }).ClickAsync();
         await page.WaitForURLAsync("**/runs/book-01");
         await Expect(page.FrameLocator("iframe").Locator("#input-data"))
