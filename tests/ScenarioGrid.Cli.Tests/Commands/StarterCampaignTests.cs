@@ -72,7 +72,9 @@ public sealed class StarterCampaignTests : IDisposable
     {
         var campaign = (await ConsoleRun.RunAsync([.. Command, "--dir", _folder.Path])).Expect(ExitCode.Ok).OutLines[0];
         var text = await File.ReadAllTextAsync(campaign);
-        await File.WriteAllTextAsync(campaign, text.Replace("BTC: btc-v", "BTC: eth-v", StringComparison.Ordinal));
+        text = text.Replace("BTC: btc-venue", "BTC: other", StringComparison.Ordinal).Replace(
+            "  instances:", "  instances:\n    other: {kind: aggregator-venue, market: btc}", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(campaign, text);
 
         var warnings = (await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines;
 
