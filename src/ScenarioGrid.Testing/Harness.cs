@@ -83,9 +83,14 @@ public sealed class Harness
         var kind = KindLookup.Find(other);
         foreach (var lane in _lanes.Where(l => l.Route?[..l.Route.LastIndexOf('.')] == slot))
         {
-            var name = lane.Route![(slot.Length + 1)..];
-            var portInfo = kind.FindPort(name)
-                ?? throw new ArgumentException($"{kind.Name} has no port '{name}'.", nameof(other));
+            var route = Route.Parse(lane.Route!);
+            if (route.IsOptional && kind.FindPort(route.Port) is null)
+            {
+                continue;
+            }
+
+            var portInfo = kind.FindPort(route.Port)
+                ?? throw new ArgumentException($"{kind.Name} has no port '{route.Port}'.", nameof(other));
             var port = (Lane)portInfo.Read(other);
             if (lane.Kind == LaneKind.Push)
             {

@@ -205,7 +205,8 @@ public sealed class Wiring
         var targetName = GetSlotTargets(spec, slot)[source.Item];
         if (info.Route.IsOptional && !SupportsPort(other.Kind, info))
         {
-            if (!FitsSlot(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
+            // At the end of a longer route, the other instance is not the one in the slot.
+            if (info.Route.Slots.Count == 1 && !FitsSlot(other.Kind, spec.Kind.Slots.First(s => s.Name == slot)))
             {
                 _errors.Add(new WiringError(spec.Name, slot, targetName, "WRONG_KIND",
                     $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no output that "

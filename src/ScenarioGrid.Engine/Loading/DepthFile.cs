@@ -26,6 +26,15 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
     /// <summary>The lowest accepted impact. Noise can make the impact of a small quote slightly negative.</summary>
     private const double MinImpact = -0.01;
 
+    /// <summary>The largest plausible depth of one side, in dollars. It equals the largest value of a pool.</summary>
+    private const double MaxDepth = PoolTicks.MaxValue;
+
+    /// <summary>The largest accepted difference between the impact and the loss that the amounts imply.</summary>
+    private const double MaxImpactDifference = 0.005;
+
+    /// <summary>The period within which quotes are assumed to have the same market price, in seconds.</summary>
+    private const double PricePeriod = 3600;
+
     private static readonly DataKey Pair = new("pair", "the pair whose order book is used, such as BTC-USD");
     private static readonly DataKey Sell = new("sell", "the token sold in the quotes that are used");
     private static readonly DataKey Buy = new("buy", "the token bought in the quotes that are used");
@@ -69,13 +78,26 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         try
         {
             var reader = new DepthFile(keys, file);
-            return isBook ? reader.ReadBook() : reader.ReadQuotes();
+            var read = isBook ? reader.ReadBook() : reader.ReadQuotes();
+            return read is not null && reader.CheckSize(read.Depth) ? read : null;
         }
         catch (ArgumentException e)
         {
             keys.Error("DEPTH", $"{file.Name}: {e.Message}; check that amounts are in whole tokens");
             return null;
         }
+    }
+
+    private bool CheckSize(MarketDepth depth)
+    {
+        var size = Math.Max(depth.Bids.Sum(band => band.Size), depth.Asks.Sum(band => band.Size));
+        if (size > MaxDepth)
+        {
+            keys.Error("BASE_UNITS", $"{file.Name} has a depth of {QuantityFormat.Text(size, Usd.Info)}, which no "
+                + "market has; give amounts in whole tokens and not in base units, and check the dollar price");
+        }
+
+        return size <= MaxDepth;
     }
 
     private ImportedDepth? ReadBook()
@@ -156,12 +178,12 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         }
 
         var selection = new RowSelection(keys, file, (Sell, SellColumn), (Buy, BuyColumn));
-        var quotes = new List<ImpactQuote>();
+        var rows = new List<QuoteRow>();
         while (selection.Read())
         {
-            if (ReadQuote() is { } quote)
+            if (ReadQuote(selection.Time) is { } row)
             {
-                quotes.Add(quote);
+                rows.Add(row);
             }
         }
 
@@ -170,6 +192,8 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
             return null;
         }
 
+        CheckImpacts(rows);
+        var quotes = rows.ConvertAll(row => row.Quote);
         var price = file.Has(Bought)
             ? ReadQuotePrice(selection.ValueOf(BuyColumn))
             : keys.Positive(Price, UsdPerToken.Info);
@@ -177,7 +201,7 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
     }
 
     /// <summary>Reads a quote. Its size is in the bought token if the file has it, and else in the sold one.</summary>
-    private ImpactQuote? ReadQuote()
+    private QuoteRow? ReadQuote(double time)
     {
         var impact = file.Text(Impact).EndsWith('%') ? file.Fraction(Impact) : file.Number(Impact);
         if (impact is < MinImpact or >= 1)
@@ -187,7 +211,31 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
 
         var sold = file.Positive(Sold);
         var size = file.Has(Bought) ? file.Positive(Bought) / (1 - impact) : sold;
-        return size is { } value && impact is { } loss ? new ImpactQuote(value, loss) : null;
+        return size is { } value && impact is { } loss && sold is { } tokens
+            ? new QuoteRow(file.Line, time, new ImpactQuote(value, loss), value / tokens)
+            : null;
+    }
+
+    /// <summary>Warns if the largest tenth of the quotes implies another market price than the smallest ones.</summary>
+    private void CheckImpacts(List<QuoteRow> rows)
+    {
+        var differences =
+            from period in rows.GroupBy(row => Math.Floor(row.Time / PricePeriod))
+            let bySize = period.OrderBy(row => row.Quote.Size).ToList()
+            from row in bySize.Skip(1)
+            orderby row.Quote.Size descending
+            select (Row: row, Ratio: row.MarketPrice / bySize[0].MarketPrice);
+        var largest = differences.Take(rows.Count / 10 + 1).OrderBy(difference => difference.Ratio).ToList();
+        if (largest.Count == 0 || Math.Abs(largest[largest.Count / 2].Ratio - 1) <= MaxImpactDifference)
+        {
+            return;
+        }
+
+        var (median, ratio) = largest[largest.Count / 2];
+        var implied = QuantityFormat.Text(1 - (1 - median.Quote.Impact) * ratio, Fraction.Info);
+        keys.Problems.Warn(file.Name, median.Line, 1, "INCONSISTENT_IMPACT", "impact is "
+            + $"{QuantityFormat.Text(median.Quote.Impact, Fraction.Info)}, but sold and bought imply {implied} against "
+            + "the smallest quote of that hour; impact is used, and must be the average loss as a fraction");
     }
 
     private ImportedDepth Fit(List<ImpactQuote> quotes)
@@ -234,6 +282,9 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         keys.Require(QuotePrice);
         return null;
     }
+
+    /// <summary>A quote with the price without impact that it implies, in units of its size per token sold.</summary>
+    private sealed record QuoteRow(int Line, double Time, ImpactQuote Quote, double MarketPrice);
 
     private sealed record BookRow(int Line, double Time, double Distance, double Bids, double Asks);
 }

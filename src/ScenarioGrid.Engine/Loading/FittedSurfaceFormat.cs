@@ -62,7 +62,8 @@ internal sealed class FittedSurfaceFormat : IDataFormat
         if (fitted.Count is < SurfaceFit.ParameterCount or > MaxQuotes)
         {
             keys.Error("QUOTE_COUNT", $"{fitted.Count} of {quotes.Count} quotes lie within minExpiry, maxExpiry and "
-                + $"maxDeviations, but a fit needs {SurfaceFit.ParameterCount} to {MaxQuotes}; change these keys");
+                + $"maxDeviations, but a fit needs {SurfaceFit.ParameterCount} to {MaxQuotes}; change these keys, "
+                + "or check the unit of the prices or volatilities");
             return null;
         }
 

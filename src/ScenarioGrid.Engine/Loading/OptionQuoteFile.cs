@@ -57,6 +57,7 @@ internal sealed class OptionQuoteFile
             keys.Require(PriceUnit);
         }
 
+        (hasVolatilities ? Volatilities : Prices).WarnIfRedundant(file, keys);
         var reader = new OptionQuoteFile(keys, file);
         return keys.HasErrors ? null : reader.ReadRows(keys);
     }
@@ -66,7 +67,7 @@ internal sealed class OptionQuoteFile
         var rows = new List<Row>();
         while (_selection.Read())
         {
-            rows.Add(new Row(_file.Line, _selection.Time, ReadQuote()));
+            rows.Add(new Row(_file.Line, _selection.Time, _file.Text(OptionType), ReadQuote()));
         }
 
         if (!_selection.Validate())
@@ -79,6 +80,14 @@ internal sealed class OptionQuoteFile
         {
             keys.Problems.Warn(_file.Name, first.Line, 1, "UNUSED_QUOTES", $"{skipped.Count} of {rows.Count} quotes "
                 + "are not used, starting with this one; they lack a bid, an ask or an implied volatility");
+        }
+
+        var repeated = rows.Where(row => row.Quote is not null)
+            .GroupBy(row => row with { Line = 0 }).FirstOrDefault(group => group.Count() > 1);
+        if (repeated?.ToList() is [var original, var copy, ..])
+        {
+            keys.Problems.Warn(_file.Name, copy.Line, 1, "DUPLICATE_ROW", $"this quote repeats line {original.Line}, "
+                + "and has twice the weight in the fit; remove all repeated quotes");
         }
 
         return [.. rows.Select(row => row.Quote).OfType<VolatilityQuote>()];
@@ -135,7 +144,7 @@ internal sealed class OptionQuoteFile
             : _file.Invalid(Prices.LastIn(_file), "OUT_OF_RANGE", "no option is worth this much, so check priceUnit");
     }
 
-    private sealed record Row(int Line, double Time, VolatilityQuote? Quote);
+    private sealed record Row(int Line, double Time, string Type, VolatilityQuote? Quote);
 
     /// <summary>The columns of a quantity that is given as a bid and an ask, or as one value.</summary>
     private sealed class QuoteColumns(string single, string bid, string ask)
@@ -147,6 +156,15 @@ internal sealed class OptionQuoteFile
         public FileColumn[] All => [_single, _bid, _ask];
 
         public bool AreIn(ColumnFile file) => file.Has(_single) || (file.Has(_bid) && file.Has(_ask));
+
+        public void WarnIfRedundant(ColumnFile file, DataFileKeys keys)
+        {
+            if (file.Has(_single) && (file.Has(_bid) || file.Has(_ask)))
+            {
+                keys.Warn("UNUSED_COLUMN", $"{file.Name}: {_single.Name} is used instead of {_bid.Name} and "
+                    + $"{_ask.Name}; list the columns that are not wanted under ignoreColumns");
+            }
+        }
 
         public FileColumn LastIn(ColumnFile file) => file.Has(_single) ? _single : _ask;
 

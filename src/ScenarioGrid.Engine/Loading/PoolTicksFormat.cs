@@ -84,7 +84,7 @@ internal sealed class PoolTicksFormat : IDataFormat
     private static PoolTicks ToTicks(double[] values)
     {
         var edgeCount = values.Length / 2;
-        var ticks = new PoolTicks(values.AsSpan(1, edgeCount), values.AsSpan(1 + edgeCount));
+        var ticks = new PoolTicks(values.AsSpan(1, edgeCount), values.AsSpan(1 + edgeCount)) { BasePrice = values[0] };
         if (ticks.Value is < PoolTicks.MinValue or > PoolTicks.MaxValue || !double.IsFinite(values[0]))
         {
             throw new ArgumentException($"the pool is worth {QuantityFormat.Text(ticks.Value, Usd.Info)} at a price of "

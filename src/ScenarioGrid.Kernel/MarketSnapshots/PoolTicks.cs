@@ -66,6 +66,9 @@ public sealed class PoolTicks : IInputData
     /// <summary>The liquidity in dollars at the current price.</summary>
     public double CurrentLiquidity { get; }
 
+    /// <summary>The current dollar price of the base token, or null if it is not known.</summary>
+    public double? BasePrice { get; init; }
+
     /// <summary>The dollar value of both reserves at the current price.</summary>
     public double Value { get; }
 }

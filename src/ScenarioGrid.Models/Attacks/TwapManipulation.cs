@@ -45,6 +45,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// The parameter passThrough is the share of the move that the attacker expects that oracle to follow.
 /// </para>
 /// <para>
+/// If the oracle has a rate limit (maxHourlyChange), T is at most what that limit allows during the hold. The attacker
+/// does not extend the hold, so test a longer holdTime too. The rate limit of the lender's oracle bounds the loan.
+/// </para>
+/// <para>
 /// The venue must leave the price in place until the next tick (arbitrageTiming next-tick). If arbitrage acts within
 /// the tick, the oracle never sees the manipulated price and the attacker loses the cost of the attack.
 /// </para>
@@ -58,10 +62,20 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private const double MaxSecurityMargin = 1e6;
 
     private const int ProposalDraw = 1;
+    private const double SecondsPerHour = 3600;
+
+    /// <summary>Bound on the log of the move that a rate limit allows, which keeps it finite.</summary>
+    private const double MaxLogMove = 100;
 
     private int _onsetTick;
     private int _holdTicks;
     private bool _isWaiting;
+
+    /// <summary>Largest factor by which the target oracle can move during the hold.</summary>
+    private double _maxOracleMove;
+
+    /// <summary>Largest factor by which the lender's oracle can move during the hold.</summary>
+    private double _maxLenderMove;
 
     public sealed record Parameters : IConstrainedParameters
     {
@@ -144,6 +158,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Maximum change per tick in the log price that the oracle records. 0 means no limit.</summary>
     public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit");
 
+    /// <summary>Rate limit of the target oracle, as a change of the log price per hour. 0 means no limit.</summary>
+    public Lane<Number> OracleRateLimit { get; } = Lane.Input<Number>("target.hourlyLogLimit?", fallback: 0);
+
+    /// <summary>Rate limit of the lender's oracle, as a change of the log price per hour. 0 means no limit.</summary>
+    public Lane<Number> LenderRateLimit { get; } = Lane.Input<Number>("lending/oracle.hourlyLogLimit?", fallback: 0);
+
+    /// <summary>True if orders cannot move the venue's spot price beyond its table of depth.</summary>
+    public FlagLane IsSpotBounded { get; } = FlagLane.Input("target/venue.isSpotBounded?", fallback: false);
+
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", fallback: 0);
 
@@ -214,6 +237,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     public Lane<Usd> MinimumLiquidity { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart()
+    {
+        if (IsSpotBounded[0].Any)
+        {
+            yield return "the target oracle reads an aggregator-venue, whose price cannot leave its table of depth, so "
+                + "the attack would be understated; let the oracle read a pool or an order-book-venue";
+        }
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotManipulation.Trader.Sales.Spot[i]);
@@ -228,6 +261,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
         var isSingleBlock = p.Push.Regime == ArbitrageRegime.SingleBlock;
         _holdTicks = isSingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
+
+        // A median starts to move only when half of its window is manipulated.
+        var isMedian = OracleAveraging.Span[0] == (double)Averaging.Median;
+        var idleTicks = isMedian ? Math.Floor(0.5 * OracleWindow.Span[0] / tick.Seconds) : 0;
+        var movingHours = Math.Max(_holdTicks - idleTicks, 1) * tick.Seconds / SecondsPerHour;
+        _maxOracleMove = GetMaxMove(OracleRateLimit.Span[0], movingHours);
+        _maxLenderMove = GetMaxMove(LenderRateLimit.Span[0], movingHours);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -238,6 +278,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
         }
     }
+
+    private static double GetMaxMove(double hourlyLogLimit, double hours) =>
+        hourlyLogLimit > 0 ? LaneMath.Exp(Math.Min(hourlyLogLimit * hours, MaxLogMove)) : double.PositiveInfinity;
 
     private void Act(in Tick tick, int i)
     {
@@ -347,8 +390,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
-    private PushEstimate Estimate(int i, Vec price, double multiple, in VenueDepth venue, in Tick tick)
+    private PushEstimate Estimate(int i, Vec price, double wantedMultiple, in VenueDepth venue, in Tick tick)
     {
+        var multiple = Math.Clamp(wantedMultiple, 1 / _maxOracleMove, _maxOracleMove);
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
         var spotMultiple = ManipulationPlan.RequiredSpotMultiple(
             OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
@@ -366,7 +410,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
     private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
     {
-        var lenderMultiple = 1 + p.PassThrough * (multiple - 1);
+        var lenderMultiple = Vec.Clamp(1 + p.PassThrough * (multiple - 1), 1 / _maxLenderMove, _maxLenderMove);
         var posted = PostableTokens(i, price * lenderMultiple);
         var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
         return (loan, posted);

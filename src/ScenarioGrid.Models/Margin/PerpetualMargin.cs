@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
@@ -64,9 +64,6 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 {
     private const int KeeperDraw = 0;
     private const double FundingPeriodsPerYear = 1095;
-
-    /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
-    private const int TwoPercentDepthIndex = 3;
 
     /// <summary>Lower bound of a liquidation order's limit price, as a share of the venue's spot price.</summary>
     private const double MinLimitRatio = 0.01;
@@ -305,7 +302,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public Lane<PerYear> FundingRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <inheritdoc/>
-    public override IEnumerable<string> CheckStart() => StartingPrices.Check(Accounts.OraclePrice.Span[0], p.Positions);
+    public override IEnumerable<string> CheckStart() =>
+        StartingPrices.Check(Accounts.OraclePrice.Span[0], Accounts.Valuation.NamedMarketPrice.Span[0], p.Positions);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -457,9 +455,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
         if ((tokensToBuy > 0).Any)
         {
-            var quoteReserve = Purchases.EquivalentReserve(i, TwoPercentDepthIndex);
-            Purchases.Order[i] = Vec.Where(tokensToBuy > 0,
-                ConstantProduct.AmountIn(tokensToBuy, quoteReserve, quoteReserve / Sales.Spot[i], 1 - Sales.Fee[i]));
+            var asks = Purchases.Ladder(i, stackalloc Vec[LiquidityLadder.ExtendedMemorySize]);
+            Purchases.Order[i] = Vec.Where(tokensToBuy > 0, asks.AmountIn(tokensToBuy) / (1 - Sales.Fee[i]));
         }
     }
 
@@ -567,10 +564,10 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// </summary>
     private Vec CapacityUntilPrice(Vec limitPrice, bool isSale, int i)
     {
-        var spot = Sales.Spot[i];
-        var sqrtPriceRatio = Vec.Sqrt(spot / Vec.Max(limitPrice, MinLimitRatio * spot));
-        return isSale
-            ? Sales.EquivalentReserve(i, TwoPercentDepthIndex) * (sqrtPriceRatio - 1) / (1 - Sales.Fee[i])
-            : Purchases.EquivalentReserve(i, TwoPercentDepthIndex) / spot * (1 - sqrtPriceRatio);
+        var price = Vec.Max(limitPrice, MinLimitRatio * Sales.Spot[i]);
+        Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
+        var ladder = isSale ? Sales.Ladder(i, memory) : Purchases.Ladder(i, memory);
+        var input = ladder.InputUntilPrice(price);
+        return isSale ? input / (1 - Sales.Fee[i]) : ladder.AmountOut(input);
     }
 }

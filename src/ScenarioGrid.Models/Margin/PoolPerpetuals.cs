@@ -229,7 +229,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
     /// <inheritdoc/>
-    public override IEnumerable<string> CheckStart() => StartingPrices.Check(OraclePrice.Span[0], p.Positions);
+    public override IEnumerable<string> CheckStart() =>
+        StartingPrices.Check(OraclePrice.Span[0], Valuation.NamedMarketPrice.Span[0], p.Positions);
 
     protected override void Start(in Tick tick, int i)
     {

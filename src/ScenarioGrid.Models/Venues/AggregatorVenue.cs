@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// <para>
 /// The spot price is the market price, moved by the consumed depth after the tick's refill. It never leaves the range
-/// of the table, so use a pool to study the manipulation of an oracle.
+/// of the table, so <c>twap-manipulation</c> rejects this venue.
 /// </para>
 /// <para>
 /// Source: Obizhaeva and Wang (2013) for resilience; Alfonsi, Fruth and Schied (2010) for a general shape. The defaults
@@ -125,6 +125,9 @@ public sealed class AggregatorVenue : Venue
 
     /// <summary>Largest value of orders that the venue left unfilled in one tick.</summary>
     [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Always true, because orders cannot move the spot price beyond the depth. Attacks read it.</summary>
+    public FlagLane IsSpotBounded { get; } = FlagLane.Output(true);
 
     /// <summary>Depth of the bids that sellers have consumed, before scaling.</summary>
     public Lane<Usd> ConsumedBids { get; } = Lane.State<Usd>();

@@ -58,6 +58,9 @@ public sealed class ConcentratedLiquidityVenue : Venue
     /// <summary>Number of standard deviations at which the bell shape is truncated.</summary>
     private const double BellEnd = 3;
 
+    /// <summary>Largest accepted ratio between the prices of the market and of a file of ticks (assumed).</summary>
+    private const double MaxPriceRatio = 3;
+
     private readonly Parameters _p;
     private readonly LiquidityGrid _grid;
     private readonly double _baseAtAnchor;
@@ -208,6 +211,21 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     /// <summary>Initial market price, converted at the current price of the quote token.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart()
+    {
+        // A wrong base token or quote price gives a wrong value, which matters unless the campaign sets the liquidity.
+        var market = VenuePorts.MarketPrice.Span[0];
+        if (_p.Ticks is { BasePrice: { } price } ticks && _p.Liquidity.Value == ticks.Value
+            && Math.Max(price / market, market / price) > MaxPriceRatio)
+        {
+            yield return FormattableString.Invariant(
+                $"the ticks price the base token at {price:G6} USD, but its market starts at {market:G6} USD; ")
+                + "check base, the decimals, quotePrice and the market's spot, or set liquidity to use only the "
+                + "shape of this pool";
+        }
+    }
 
     protected override void Start(in Tick tick, int i)
     {

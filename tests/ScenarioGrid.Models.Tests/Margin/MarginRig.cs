@@ -124,6 +124,7 @@ internal sealed class MarginRig
             var pathPrice = price(path);
             ClearingHouse.Accounts.OraclePrice.Span[path] = pathPrice;
             ClearingHouse.Sales.Spot.Span[path] = pathPrice;
+            ClearingHouse.Purchases.Spot.Span[path] = pathPrice;
             ClearingHouse.Sales.AveragePrice.Span[path] = pathPrice * (1 - _slippage);
             ClearingHouse.Purchases.AveragePrice.Span[path] = pathPrice * (1 + _slippage);
             ClearingHouse.Sales.Reserve.Span[path] = Depth / pathPrice;

@@ -135,6 +135,23 @@ public readonly ref struct LiquidityLadder
         return total;
     }
 
+    /// <summary>Returns the net input for an output, which must be less than all liquidity can pay.</summary>
+    public Vec AmountIn(Vec output)
+    {
+        var total = Vec.Zero;
+        for (var bin = 0; bin < _liquidity.Length; bin++)
+        {
+            var u = _knots[bin];
+            var liquidity = _liquidity[bin];
+            var isLast = bin == _liquidity.Length - 1;
+            var binOutput = isLast ? output : Vec.Min(output, liquidity * (1 / u - 1 / _knots[bin + 1]));
+            total += Vec.Where((binOutput > 0) & (liquidity > 0), binOutput * u * u / (1 - binOutput * u / liquidity));
+            output -= binOutput;
+        }
+
+        return total;
+    }
+
     /// <summary>Returns u after a net input. It is unchanged for no input, and infinite beyond all liquidity.</summary>
     public Vec RootAfter(Vec input)
     {

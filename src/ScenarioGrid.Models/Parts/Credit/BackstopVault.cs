@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Parameters of <see cref="BackstopVault"/>.</summary>
-public sealed record BackstopVaultParameters : PartParameters
+public sealed record BackstopVaultParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>
     /// Initial equity of a backstop vault, such as Hyperliquid's HLP. It takes over positions that the venue cannot
@@ -28,6 +28,19 @@ public sealed record BackstopVaultParameters : PartParameters
 
     /// <summary>Largest distance from the market price at which the backstop vault trades (assumed).</summary>
     [Bounds(0, 0.9)] public Quantity<Fraction> BackstopMaxSlippage { get; init; } = new(0.02);
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> GetWarnings()
+    {
+        if (InitialBackstop <= 0 && this != new BackstopVaultParameters())
+        {
+            yield return ("initialBackstop", "initialBackstop is 0 USD, so there is no backstop vault and its other "
+                + "parameters have no effect; set it to the vault's equity");
+        }
+    }
 }
 
 /// <summary>A vault that takes over positions which the venue cannot absorb, and carries their market risk.</summary>

@@ -21,9 +21,23 @@ internal static class StartingPrices
     public static IEnumerable<string> Check(string source, double price, BookAsset asset, double tolerance) =>
         Check(source, price, asset.Name, asset.Price, tolerance);
 
-    /// <summary>Returns an error if the oracle does not start at the mark price of a perpetual book.</summary>
-    public static IEnumerable<string> Check(double oraclePrice, PerpetualBook? book) =>
-        book is null ? [] : Check("the oracle", oraclePrice, "the token", book.MarkPrice, OracleTolerance);
+    /// <summary>Returns an error if the oracle or the market does not start at a perpetual book's price.</summary>
+    /// <param name="oraclePrice">The starting price of the oracle.</param>
+    /// <param name="marketPrice">The starting price of the market, or 0 if none is connected.</param>
+    /// <param name="book">The positions, or null if there are none.</param>
+    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, PerpetualBook? book)
+    {
+        if (book is null)
+        {
+            return [];
+        }
+
+        var errors = Check("the oracle", oraclePrice, "the token", book.MarkPrice, OracleTolerance);
+        const string Market = "the market in which positions are closed";
+        return marketPrice > 0
+            ? errors.Concat(Check(Market, marketPrice, "the token", book.MarkPrice, MarketTolerance))
+            : errors;
+    }
 
     private static IEnumerable<string> Check(
         string source, double price, string name, double bookPrice, double tolerance)

@@ -103,6 +103,12 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// <summary>True while a shock or a guardian has halted the oracle.</summary>
     public FlagLane IsHalted { get; } = FlagLane.Output();
 
+    /// <summary>
+    /// Largest change of the log price in an hour, published for attack models. It is 0 without a rate limit.
+    /// </summary>
+    [Bounds(0)] public Lane<Number> HourlyLogLimit { get; } =
+        Lane.Output<Number>(p.MaxHourlyChange.IsNone ? 0 : LaneMath.Log1p(p.MaxHourlyChange));
+
     /// <summary>Age of the data on which the price is based.</summary>
     [Bounds(0)] public Lane<Second> Age { get; } = Lane.Output<Second>(0, Aggregation.Max);
 

@@ -56,6 +56,15 @@ public sealed class FittedSurfaceFormatTests : IDisposable
         Assert.Equal(["INPUT_DATA", "UNUSED_QUOTES"], _folder.Problems.Warnings.Select(w => w.Code).Order());
     }
 
+    [Fact]
+    public void Repeated_quotes_and_redundant_columns_cause_warnings()
+    {
+        var quotes = Enumerable.Range(90, 20).Select(k => $"2026-01-01,2026-01-31,100,{k},put,0.5,0.6,0.7");
+        _folder.Write([$"{Contract},iv,iv_bid,iv_ask", .. quotes, $"{Put},0.5,0.6,0.7"]);
+        Bind("");
+        Assert.Equal(["DUPLICATE_ROW", "UNUSED_COLUMN"], _folder.Problems.Warnings.Select(w => w.Code).Order());
+    }
+
     [Theory]
     [InlineData($"{Contract},iv {Put},55", "", "OUT_OF_RANGE", 2)]
     [InlineData($"{Contract},iv_bid,iv_ask {Put},0.6,0.5", "", "CROSSED_QUOTE", 2)]

@@ -2,6 +2,7 @@ using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.Models.Venues;
@@ -17,6 +18,9 @@ internal sealed class MarketDataFolder : IDisposable
 
     public string Path { get; } = Directory.CreateTempSubdirectory("market-data").FullName;
 
+    /// <summary>The initial price of the campaign's market, in dollars.</summary>
+    public int Spot { get; set; } = (int)Price;
+
     /// <summary>The errors and warnings of the last campaign.</summary>
     public DiagnosticBag Problems { get; private set; } = new();
 
@@ -25,6 +29,14 @@ internal sealed class MarketDataFolder : IDisposable
 
     public static double Figure(Campaign campaign, string name) =>
         campaign.Inputs.Single().Summary.Figures.Single(figure => figure.Name == name).Value;
+
+    public static Func<string, double> Means(Campaign campaign)
+    {
+        var result = CellRunner.Run(new ScenarioPlan(campaign), [0]).Single();
+        Assert.Null(result.Error);
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;
+    }
 
     public static T Create<T>(Campaign campaign)
         where T : Component
@@ -70,7 +82,7 @@ internal sealed class MarketDataFolder : IDisposable
               horizon: 6h
               tick: 10m
               instances:
-                eth: {kind: gbm-market, spot: 2000 USD, volatility: 50 %/yr}
+                eth: {kind: gbm-market, spot: {{Spot}} USD, volatility: 50 %/yr}
                 subject: {market: eth, {{subject}}}
             {{rest}}
             """;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Simulation;
 using static ScenarioGrid.Tests.Engine.Loading.MarketDataFolder;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
@@ -72,6 +71,16 @@ public sealed class MarketDepthFormatTests : IDisposable
         Assert.Equal("DEPTH_FIT", Assert.Single(_folder.Problems.Warnings).Code);
     }
 
+    [Theory]
+    [InlineData("0.05", 0)]
+    [InlineData("0.0005", 1)]
+    public void An_impact_that_contradicts_the_amounts_causes_a_warning(string impact, int warnings)
+    {
+        _folder.Write("sold,bought,impact", "1,2000,0", $"1000,1.9e6,{impact}");
+        Bind("");
+        Assert.Equal(warnings, _folder.Problems.Warnings.Count(warning => warning.Code == "INCONSISTENT_IMPACT"));
+    }
+
     [Fact]
     public void The_latest_book_is_used_with_a_warning_unless_a_time_is_selected()
     {
@@ -95,6 +104,8 @@ public sealed class MarketDepthFormatTests : IDisposable
     [InlineData(Quotes, "", "MISSING_KEY", 9)]
     [InlineData("sold,impact 5,0.1 50,4.57", "price: 1 USD", "OUT_OF_RANGE", 3)]
     [InlineData("sold,bought,impact 1e18,2e21,0.01", "", "DEPTH", 9)]
+    [InlineData("sold,bought,impact 1e18,2e12,0.01", "", "BASE_UNITS", 9)]
+    [InlineData("within_bps,bids_quote 200,18e12", "", "BASE_UNITS", 9)]
     [InlineData("sold,within_bps 1,2", "", "MISSING_COLUMN", 1)]
     public void Bad_input_gives_one_error_with_its_line(string rows, string keys, string code, int line)
     {
@@ -133,6 +144,7 @@ public sealed class MarketDepthFormatTests : IDisposable
     {
         _folder.CopyRealData("depth-2023-11-20.csv");
         var campaign = Bind($"sell: {token}, buy: USDC");
+        Assert.DoesNotContain(_folder.Problems.Warnings, warning => warning.Code == "INCONSISTENT_IMPACT");
         double[] impacts = [.. new[] { 1e6, 5e6, 1e7, 2e7, 5e7, 1e8 }.Select(size => 100 * Impact(campaign, size))];
         Assert.All(percent.Zip(impacts), pair => Assert.InRange(pair.Second / pair.First, 0.9, 1.15));
     }
@@ -160,14 +172,6 @@ public sealed class MarketDepthFormatTests : IDisposable
 
     private static double Impact(Campaign campaign, double dollars) =>
         1 - Trade(campaign, isSale: true, dollars / Price) / dollars;
-
-    private static Func<string, double> Means(Campaign campaign)
-    {
-        var result = CellRunner.Run(new ScenarioPlan(campaign), [0]).Single();
-        Assert.Null(result.Error);
-        var mean = campaign.Statistics.ToList().IndexOf("mean");
-        return measure => result.At(campaign.IndexOfMeasure(measure), mean, campaign.Statistics.Count).Value;
-    }
 
     private Campaign Bind(string keys, string rest = "") =>
         _folder.Bind($"kind: aggregator-venue, fee: 0 bps, depth: {{file: data.csv, {keys}}}", rest);

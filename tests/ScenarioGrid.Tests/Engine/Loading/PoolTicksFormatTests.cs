@@ -20,7 +20,7 @@ public sealed class PoolTicksFormatTests : IDisposable
     private const string RealFile = "uniswap-v3-wbtc-weth-3000-2026-04-24.csv";
     private const string RealRoot = "45887223173673484794471506077387121";
 
-    private readonly MarketDataFolder _folder = new();
+    private readonly MarketDataFolder _folder = new() { Spot = 1 };
 
     public void Dispose() => _folder.Dispose();
 
@@ -146,6 +146,7 @@ public sealed class PoolTicksFormatTests : IDisposable
     private void AssertSwapsMatch(string[] lines, bool isBaseToken0)
     {
         var quotePrice = isBaseToken0 ? 2300 : 77_000;
+        _folder.Spot = isBaseToken0 ? 77_000 : 2300;
         var campaign = Bind($"base: token{(isBaseToken0 ? 0 : 1)}, decimals0: 8, decimals1: 18, "
             + $"quotePrice: {quotePrice} USD, sqrtPriceX96: {RealRoot}");
         var pool = new IntegerPool(lines, BigInteger.Parse(RealRoot, CultureInfo.InvariantCulture));
