@@ -46,6 +46,7 @@ public enum FindingCode
     FixedPushSize,
     PauseOutlastsHorizon,
     DecisionOutlastsHorizon,
+    PriceRecovers,
     NoChainHalt,
     NoLiquidityFlight,
     OptimumAtLowestValue,

@@ -21,6 +21,7 @@ internal static class FindingRules
         new BlockedAttackRule(),
         new FixedPushSizeRule(),
         new HorizonTooShortRule(),
+        new PriceRecoveryRule(),
         new MissingStressRule(),
         new BoundaryOptimumRule(),
     ];

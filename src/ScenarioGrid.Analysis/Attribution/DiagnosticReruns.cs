@@ -113,7 +113,7 @@ public static class DiagnosticReruns
     private static int[] SelectMeasures(Campaign campaign)
     {
         var prices = Enumerable.Range(0, campaign.Measures.Count).Where(m =>
-            campaign.Instances[campaign.Measures[m].Instance].Kind.Stage == Stage.Market
+            campaign.Instances[campaign.Measures[m].Instance].Kind.Family == Family.Markets
                 && campaign.Measures[m].Port.Name == WellKnownNames.Ports.Price);
         return [.. campaign.Objectives.Select(o => o.Measure)
             .Concat(campaign.Limits.Select(limit => limit.Measure))

@@ -81,7 +81,7 @@ public sealed class PathRecording
 
     /// <summary>Returns true if a port of an instance is a market price.</summary>
     public bool IsPrice(int instance, PortInfo port) =>
-        port.Name == WellKnownNames.Ports.Price && _campaign.Instances[instance].Kind.Stage == Stage.Market;
+        port.Name == WellKnownNames.Ports.Price && _campaign.Instances[instance].Kind.Family == Family.Markets;
 
     /// <summary>Returns true if a measure refers to a port of an instance in this cell.</summary>
     public bool IsMeasured(int measure, int instance, PortInfo port) =>

@@ -50,9 +50,14 @@ public sealed class ComponentKind
     public Type Type { get; private set; }
 
     /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
-    public Stage Stage => Type.IsDefined(typeof(DerivedOracleAttribute), inherit: false)
-        ? Stage.DerivedOracle
-        : Family.GetStage();
+    public Stage Stage => Family switch
+    {
+        Family.Markets when HasDerivedPrice => Stage.DerivedMarket,
+        Family.Oracles when HasDerivedPrice => Stage.DerivedOracle,
+        _ => Family.GetStage(),
+    };
+
+    private bool HasDerivedPrice => Type.IsDefined(typeof(DerivedPriceAttribute), inherit: false);
 
     /// <summary>
     /// Parameters of the kind and of its parts, sorted by name, followed by those that were added for the data.

@@ -7,6 +7,7 @@ namespace ScenarioGrid.Kernel.Components;
 public enum Stage
 {
     Market,
+    DerivedMarket,
     Chain,
     Service,
     Staking,

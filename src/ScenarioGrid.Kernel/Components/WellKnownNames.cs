@@ -16,6 +16,9 @@ public static class WellKnownNames
         /// <summary>The shock that withdraws liquidity from a venue.</summary>
         public const string LiquidityFlight = "liquidity-flight";
 
+        /// <summary>The shock that moves a price and lets it recover.</summary>
+        public const string PriceJump = "price-jump";
+
         /// <summary>The monitor of service levels.</summary>
         public const string ServiceLevel = "service-level";
     }
@@ -86,6 +89,9 @@ public static class WellKnownNames
 
         /// <summary>Time for which an attack holds a manipulated price.</summary>
         public const string HoldTime = "holdTime";
+
+        /// <summary>Half-life with which a shock fades.</summary>
+        public const string Recovery = "recovery";
 
         /// <summary>Rule by which an attack chooses its size.</summary>
         public const string Sizing = "sizing";

@@ -54,14 +54,15 @@ public enum PegBackingType
 /// one millionth.
 /// </para>
 /// <para>
-/// The underlying is another market, whose price is read from the previous tick. To peg the token to one unit of the
-/// underlying, set par to the underlying's initial price.
+/// The underlying is another market, whose price is read in the same tick. If it is itself a pegged token, its price is
+/// one tick old, so peg all tokens to the original asset. To peg the token to one unit of the underlying, set par to
+/// the underlying's initial price.
 /// </para>
 /// <para>Source: mean reversion: L. S. Ornstein and G. E. Uhlenbeck (1930); run: D. W. Diamond and P. H. Dybvig, "Bank
 /// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form. The feedback loop of
 /// minting was derived for this project. The defaults describe USDC in March 2023.</para>
 /// </remarks>
-[Component("peg-market", Family.Markets)]
+[Component("peg-market", Family.Markets), DerivedPrice]
 public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
     public sealed record Parameters
@@ -166,10 +167,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     private double _years;
     private double _sqrtYears;
 
-    /// <summary>
-    /// Price of the asset to which the token is pegged, in the previous tick. Without an underlying market, it is one
-    /// dollar.
-    /// </summary>
+    /// <summary>Price of the asset to which the token is pegged, or one dollar without an underlying market.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
     /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>

@@ -21,7 +21,7 @@ internal static class FindingText
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
         FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
-        FindingCode.UncalibratedBehaviour => finding.Code,
+        FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
         FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
@@ -47,6 +47,7 @@ internal static class FindingText
                 + "choose the most profitable price move within its budget.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
+            FindingCode.PriceRecovers => DescribeRecovery(findings),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
@@ -101,6 +102,10 @@ internal static class FindingText
         $"A decision by {finding.Subject} takes "
         + $"{QuantityFormatter.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
+
+    private static string DescribeRecovery(IReadOnlyList<Finding> findings) =>
+        $"Prices recover after {FormatNames([.. findings.Select(finding => finding.Subject!)])}, which can hide the "
+        + "bad debt of accounts that were not liquidated in time. Also run the campaign with recovery: 0s.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
     {

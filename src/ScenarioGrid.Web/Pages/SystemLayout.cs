@@ -9,7 +9,7 @@ internal static class SystemLayout
     /// <summary>The last stage of each layer, in execution order.</summary>
     private static readonly (Stage LastStage, string Name)[] Layers =
     [
-        (Stage.Market, "Markets"),
+        (Stage.DerivedMarket, "Markets"),
         (Stage.Rollup, "Chains and infrastructure"),
         (Stage.Governance, "Bridges and governance"),
         (Stage.DerivedOracle, "Oracles"),

@@ -137,6 +137,16 @@ public sealed class MultiAssetCampaignTests : IDisposable
     }
 
     [Fact]
+    public void A_loop_of_a_pegged_token_survives_a_jump_of_the_underlying()
+    {
+        const string Peg = "kind: peg-market, underlying: eth, par: 2500 USD, spot: 2500 USD";
+        const string Rise = "  stress: [{at: 10m, shock: price-jump, market: eth, size: 15 %}]";
+        var means = CampaignRuns.RunMeans(Load(Aave + ", policy: passive", Rise, stakedMarket: Peg));
+
+        Assert.Equal(0, means("aave.liquidated"));
+    }
+
+    [Fact]
     public void An_attack_needs_an_attack_asset_and_then_borrows()
     {
         const string Lender = "kind: cdp-lending, oracles: {ETH: eth-feed, STETH: twap}" + Routers;
@@ -264,7 +274,9 @@ public sealed class MultiAssetCampaignTests : IDisposable
     private static Diagnostic GetError(Func<Campaign> load) =>
         Assert.Single(Assert.Throws<CampaignException>(load).Diagnostics);
 
-    private Campaign Load(string lender, string sections = "", string positions = Positions, string assets = Assets)
+    private Campaign Load(
+        string lender, string sections = "", string positions = Positions, string assets = Assets,
+        string stakedMarket = "kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr")
     {
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(Path.Combine(_folder.FullName, "positions.csv"), positions);
@@ -278,7 +290,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
               tick: 1m
               instances:
                 eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
-                steth: {kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr}
+                steth: { {{stakedMarket}} }
                 usdc: {kind: gbm-market, spot: 1 USD, volatility: 1 %/yr}
                 eth-pool: {kind: constant-product-venue, market: eth, liquidity: 900M USD}
                 steth-pool: {kind: constant-product-venue, market: steth, liquidity: 900M USD,
