@@ -12,6 +12,10 @@ namespace ScenarioGrid.Analysis.Exposure;
 public sealed record AccountExposure(
     string Id, AccountValue Value, string? MainCollateral, string MainDebt, double? LiquidationMove)
 {
+    /// <summary>The smallest move of a single asset at which the health factor is 1, or null if there is none or the
+    /// account is already liquidatable.</summary>
+    public AssetMove? NearestMove { get; init; }
+
     /// <summary>Describes an account that has debt.</summary>
     internal static AccountExposure Compute(PositionBook book, BookAccount account)
     {
@@ -19,24 +23,37 @@ public sealed record AccountExposure(
         var value = book.Evaluate(account, prices);
         var collateral = account.Holdings.MaxBy(holding => holding.Supplied * prices[holding.Asset]);
         var debt = account.Holdings.MaxBy(holding => holding.Borrowed * prices[holding.Asset]);
+        var common = value.IsLiquidatable
+            ? 0
+            : SolveMove(book, account, asset => asset.Factor != BookAsset.DollarFactor);
         return new AccountExposure(
             account.Id, value, value.Collateral > 0 ? book.Assets[collateral.Asset].Name : null,
-            book.Assets[debt.Asset].Name, value.IsLiquidatable ? 0 : ComputeLiquidationMove(book, account));
+            book.Assets[debt.Asset].Name, common)
+        {
+            NearestMove = value.IsLiquidatable ? null : FindNearestMove(book, account),
+        };
     }
 
-    /// <summary>Solves <c>stable + (1 + move) * volatile = 0</c>, where each term is a liquidation limit minus a debt.
+    private static AssetMove? FindNearestMove(PositionBook book, BookAccount account) => account.Holdings
+        .Select(holding => book.Assets[holding.Asset].Name)
+        .Select(name => SolveMove(book, account, asset => asset.Name == name) is { } move
+            ? new AssetMove(name, move)
+            : null)
+        .OfType<AssetMove>()
+        .MinBy(candidate => Math.Abs(candidate.Move));
+
+    /// <summary>Solves <c>fixed + (1 + move) * moving = 0</c>, where each term is a liquidation limit minus a debt.
     /// </summary>
-    private static double? ComputeLiquidationMove(PositionBook book, BookAccount account)
+    private static double? SolveMove(PositionBook book, BookAccount account, Func<BookAsset, bool> moves)
     {
-        double ComputeMargin(bool isStable)
+        double ComputeMargin(bool isMoving)
         {
-            var prices = book.Assets.Select(
-                asset => (asset.Factor == BookAsset.DollarFactor) == isStable ? asset.Price : 0);
+            var prices = book.Assets.Select(asset => moves(asset) == isMoving ? asset.Price : 0);
             var value = book.Evaluate(account, [.. prices]);
             return value.LiquidationLimit - value.Debt;
         }
 
-        var priceRatio = -ComputeMargin(isStable: true) / ComputeMargin(isStable: false);
+        var priceRatio = -ComputeMargin(isMoving: false) / ComputeMargin(isMoving: true);
         return priceRatio > 0 && double.IsFinite(priceRatio) ? priceRatio - 1 : null;
     }
 }

@@ -16,7 +16,8 @@ public sealed class BookExposure
     private static readonly double[] DepegMoves =
         [-0.2, -0.15, -0.12, -0.1, -0.07, -0.05, -0.03, -0.02, -0.01, 0, 0.01, 0.02, 0.03, 0.05, 0.1];
 
-    private static readonly double[] Cuts = [0, 0.01, 0.02, 0.03, 0.05, 0.1];
+    /// <summary>Cuts of a threshold: from 0 to 10 points in steps of 1.</summary>
+    private static readonly double[] Cuts = [.. Enumerable.Range(0, 11).Select(step => step / 100.0)];
 
     /// <summary>Analyses a book.</summary>
     /// <param name="book">A book with one row per account and some debt.</param>

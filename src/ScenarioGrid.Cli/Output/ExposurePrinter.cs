@@ -21,10 +21,11 @@ internal static class ExposurePrinter
         FormattedTable[] tables =
         [
             Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
-            Shorten(text.Depegs), Shorten(text.ThresholdCuts),
+            Shorten(text.Depegs), Shorten(text.DepegShortfalls), Shorten(text.ThresholdCuts),
         ];
         Array.ForEach(tables, terminal.WriteTable);
         Terminal.WriteLine();
+        terminal.WriteParagraph(StyledText.Faint(ExposureText.Assumptions));
         terminal.WriteParagraph(text.Shock is { } shock
             ? StyledText.Bold(shock)
             : StyledText.Faint("Use --shock all=-30% for another move, and --json or --html FILE for all rows. "

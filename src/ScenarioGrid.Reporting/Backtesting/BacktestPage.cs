@@ -14,8 +14,7 @@ public sealed class BacktestPage : IDocumentView
     private const string Definitions = "Coverage counts the events whose actual amount is within the 5-95 % range. "
         + "Ratio is the predicted amount divided by the actual one. CRPS is the continuous ranked probability score. "
         + "Skill is 1 minus the CRPS divided by that of the baseline, which applies the liquidated shares of the other "
-        + "events to an event's debt. Leave-one-out fits the share of responsive borrowers to the other events. "
-        + "Only liquidated debt is scored. Bad debt and auction results are not.";
+        + "events to an event's debt. Leave-one-out fits the share of responsive borrowers to the other events.";
 
     /// <param name="result">The forecasts and scores.</param>
     /// <param name="warnings">The warnings about the campaign and the events.</param>

@@ -11,6 +11,9 @@ public sealed class BacktestText(BacktestResult result)
 {
     private const string Absent = "-";
 
+    /// <summary>With fewer events, one of them always has at least half of the liquidations.</summary>
+    private const int MinEventsForDominance = 3;
+
     /// <summary>One row per event.</summary>
     public FormattedTable Events => new(
         $"Debt of {result.Lender} that was liquidated in each event, in USD",
@@ -49,8 +52,9 @@ public sealed class BacktestText(BacktestResult result)
                 FormattableString.Invariant($"The actual amount was within the 5-95 % range in {scores.Coverage} of ")
                     + $"{Prose.Count(result.Events.Count, "event")}.{ties}",
                 $"In total, {FormatAmount(scores.Predicted)} USD were predicted and {FormatAmount(result.Actual)} USD "
-                    + "were liquidated.",
+                    + "were liquidated." + DescribeDominantEvent(),
                 DescribeSkill(),
+                "Only liquidated debt is scored. This does not validate bad debt, auction results or price impact.",
             ];
         }
     }
@@ -76,11 +80,28 @@ public sealed class BacktestText(BacktestResult result)
             return "The skill is undefined, because it needs three separate events, and different liquidated shares.";
         }
 
-        var sentence = $"The forecasts are {CompareWithBaseline(result.Scores.Skill)} the no-model baseline.";
+        var comparison = CompareWithBaseline(result.Scores.Skill);
         return result.LeaveOneOut is { } leaveOneOut
-            ? $"{sentence} If the campaign was fitted to these events, rely on the leave-one-out forecasts instead, "
-                + $"which are {CompareWithBaseline(leaveOneOut.Skill)} it."
-            : sentence;
+            ? "With borrowers fitted to the other events (leave-one-out), the forecasts are "
+                + $"{CompareWithBaseline(leaveOneOut.Skill)} the no-model baseline. The campaign's own forecasts are "
+                + $"{comparison} it, which is evidence only if the campaign was not fitted to these events."
+            : $"The forecasts are {comparison} the no-model baseline. This is evidence only if the campaign was not "
+                + "fitted to these events.";
+    }
+
+    /// <summary>Returns the totals without an event that has most of the liquidations, since errors can cancel.
+    /// </summary>
+    private string DescribeDominantEvent()
+    {
+        var largest = result.Events.MaxBy(score => score.Actual)!;
+        if (result.Events.Count < MinEventsForDominance || largest.Actual <= result.Actual / 2)
+        {
+            return "";
+        }
+
+        return $" Most of that was in {largest.Event.Name}. In the other events, "
+            + $"{FormatAmount(result.Scores.Predicted - largest.Forecast.Mean)} USD were predicted and "
+            + $"{FormatAmount(result.Actual - largest.Actual)} USD were liquidated.";
     }
 
     private static string[] FormatEvent(EventScore score)

@@ -17,7 +17,8 @@ internal static class ExposureCharts
         CreateCurves("moves", "Factor", "price move (%)", exposure.PriceMoves) with
         {
             Title = "Debt at risk per price move",
-            About = "The assets that follow the factor move together, as collateral and as debt.",
+            About = "The assets that follow the factor move together, as collateral and as debt. Other factors stay, "
+                + "even those of staked or wrapped forms of the asset. For a fall of the market, choose 'all'.",
         };
 
     /// <summary>Creates the chart of the debt at risk after moves of one asset.</summary>

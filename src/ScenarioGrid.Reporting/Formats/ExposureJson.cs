@@ -68,6 +68,7 @@ public static class ExposureJson
         Follows = total.Asset.Factor,
         total.Asset.Price,
         total.Asset.Threshold,
+        total.MeanThreshold,
         total.Supplied,
         total.Borrowed,
     };
@@ -81,6 +82,7 @@ public static class ExposureJson
         account.MainCollateral,
         account.MainDebt,
         account.LiquidationMove,
+        account.NearestMove,
     };
 
     /// <summary>Converts curves to one flat list with a row for each subject and change.</summary>

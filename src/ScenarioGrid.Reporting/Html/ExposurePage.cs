@@ -25,8 +25,7 @@ public sealed class ExposurePage : IDocumentView
 
     public string Description => "";
 
-    public string Facts =>
-        "Computed account by account. Borrowers do nothing, and there is no interest, slippage or gas.";
+    public string Facts => "Computed account by account, without simulation.";
 
     public required string EngineVersion { get; init; }
 
@@ -44,7 +43,7 @@ public sealed class ExposurePage : IDocumentView
         var summary = new FiguresView("summary", "Summary", "Summary")
         {
             Sentences = text.Shock is { } shock ? [.. text.Summary, shock] : text.Summary,
-            Note = "Liquidatable debt is the whole debt of the accounts whose health factor is below 1.",
+            Note = ExposureText.Assumptions,
         };
         var input = new FiguresView("warnings", "Warnings", "Warnings about the files")
         {
@@ -55,7 +54,7 @@ public sealed class ExposurePage : IDocumentView
             sections.Add(new FiguresView(id, title, title) { Chart = chart, Tables = tables });
 
         Add("moves", "Price moves", ExposureCharts.CreatePriceMoves(exposure), text.PriceMoves, text.Shortfalls);
-        Add("depegs", "Depegs", ExposureCharts.CreateDepegs(exposure), text.Depegs);
+        Add("depegs", "Depegs", ExposureCharts.CreateDepegs(exposure), text.Depegs, text.DepegShortfalls);
         Add("cuts", "Threshold cuts", ExposureCharts.CreateThresholdCuts(exposure), text.ThresholdCuts);
         Add("health", "Health", ExposureCharts.CreateHealth(exposure), text.Health);
         Add("book", "Accounts and assets", null, text.LargestAccounts, text.Assets);

@@ -11,15 +11,28 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="exposure">The figures.</param>
 public sealed class ExposureText(BookExposure exposure)
 {
+    /// <summary>The assumptions behind all figures.</summary>
+    public const string Assumptions = "Liquidatable debt is the whole debt of the accounts whose health factor is "
+        + "below 1, valued at the prices after the move. It is not a forecast of liquidations or losses: moves are "
+        + "instant, oracles follow them, borrowers do nothing, and there is no interest, bonus, slippage or gas.";
+
     private const int AddressLength = 42;
 
-    /// <summary>The totals, the concentration and the debt at risk at the start.</summary>
+    /// <summary>The fall of all volatile assets that the summary quotes.</summary>
+    private const double QuotedFall = -0.3;
+
+    /// <summary>The size of the move of one asset that the summary quotes.</summary>
+    private const double QuotedDepeg = 0.1;
+
+    /// <summary>The totals, the concentration and the debt at risk at the start and after two moves.</summary>
     public IReadOnlyList<string> Summary =>
     [
         $"{Integer(exposure.Accounts)} accounts supply {Dollars(exposure.Supplied)}. {Integer(exposure.Borrowers)} of "
             + $"them owe {Dollars(exposure.Debt)}.",
         DescribeConcentration(exposure.Concentration),
         $"At the prices of the book: {Describe(exposure.AtStart)}",
+        $"After {FormatMove(QuotedFall)} in all volatile assets: {Describe(exposure.PriceMoves[0].At(QuotedFall))}",
+        DescribeWorstDepeg(),
     ];
 
     /// <summary>The moves of the requested shock and its result, or null if there is none.</summary>
@@ -45,15 +58,15 @@ public sealed class ExposureText(BookExposure exposure)
 
     /// <summary>The totals of each asset, largest first.</summary>
     public FormattedTable Assets => new(
-        "Assets, in USD",
-        ["asset", "follows", "threshold", "supplied", "borrowed"],
+        "Assets, in USD. The mean threshold is that of the positions, including e-mode",
+        ["asset", "follows", "price", "threshold", "mean threshold", "supplied", "borrowed"],
         [.. exposure.Assets.OrderByDescending(asset => asset.Supplied + asset.Borrowed).Select(FormatAsset)],
         TextColumns: 2);
 
     /// <summary>The accounts with the most debt.</summary>
     public FormattedTable LargestAccounts => new(
-        "Largest borrowers, in USD, with the move of all volatile assets that makes each liquidatable",
-        ["account", "mainly supplies", "mainly owes", "supplied", "debt", "share", "health", "move"],
+        "Largest borrowers, in USD, and the smallest move of all volatile assets, or of one, that liquidates each",
+        ["account", "mainly supplies", "mainly owes", "supplied", "debt", "share", "health", "all assets", "one asset"],
         [.. exposure.LargestAccounts.Select(FormatAccount)],
         TextColumns: 3);
 
@@ -65,20 +78,27 @@ public sealed class ExposureText(BookExposure exposure)
 
     /// <summary>The liquidatable debt after moves of the price factors.</summary>
     public FormattedTable PriceMoves => Tabulate(
-        "Liquidatable debt in USD at the prices after a move (all: every asset that does not follow USD)", "factor",
+        "Liquidatable debt in USD after one factor moves and the others stay (all: every factor but USD)", "factor",
         exposure.PriceMoves, ShownMoves, FormatMove);
 
     /// <summary>The debt above collateral after moves of the price factors.</summary>
     public FormattedTable Shortfalls => PriceMoves with
     {
-        Caption = "Debt above collateral in USD after a price move",
+        Caption = "Debt above collateral in USD after the same moves",
         Rows = FormatCurves(exposure.PriceMoves, ShownMoves, risk => risk.DebtAboveCollateral),
     };
 
     /// <summary>The liquidatable debt after moves of single assets.</summary>
     public FormattedTable Depegs => Tabulate(
         "Liquidatable debt in USD after a depeg: one asset moves and all other prices stay", "asset",
-        exposure.Depegs, [-0.2, -0.1, -0.05, -0.03, -0.01, 0.01, 0.05, 0.1], FormatMove);
+        exposure.Depegs, ShownDepegs, FormatMove);
+
+    /// <summary>The debt above collateral after moves of single assets.</summary>
+    public FormattedTable DepegShortfalls => Depegs with
+    {
+        Caption = "Debt above collateral in USD after the same depegs",
+        Rows = FormatCurves(exposure.Depegs, ShownDepegs, risk => risk.DebtAboveCollateral),
+    };
 
     /// <summary>The liquidatable debt after cuts of thresholds.</summary>
     public FormattedTable ThresholdCuts => Tabulate(
@@ -86,6 +106,8 @@ public sealed class ExposureText(BookExposure exposure)
         exposure.ThresholdCuts, [0.01, 0.02, 0.03, 0.05, 0.1], cut => $"-{QuantityFormat.Number(100 * cut)} pt");
 
     private static double[] ShownMoves => [-0.5, -0.3, -0.2, -0.1, -0.05, 0.1, 0.2, 0.5];
+
+    private static double[] ShownDepegs => [-0.2, -0.1, -0.05, -0.03, -0.01, 0.01, 0.05, 0.1];
 
     /// <summary>Returns the range of a band, such as "1.05 to 1.1".</summary>
     internal static string FormatRange(HealthBand band) => band switch
@@ -113,8 +135,8 @@ public sealed class ExposureText(BookExposure exposure)
 
     private static string[] FormatAsset(AssetExposure total) =>
     [
-        total.Asset.Name, total.Asset.Factor, Percent(total.Asset.Threshold), Amount(total.Supplied),
-        Amount(total.Borrowed),
+        total.Asset.Name, total.Asset.Factor, total.Asset.Price.ToString("G6", CultureInfo.InvariantCulture),
+        Percent(total.Asset.Threshold), Percent(total.MeanThreshold), Amount(total.Supplied), Amount(total.Borrowed),
     ];
 
     private static FormattedTable Tabulate(
@@ -138,10 +160,20 @@ public sealed class ExposureText(BookExposure exposure)
         Percent(account.Value.Debt / exposure.Debt),
         QuantityFormat.Number(account.Value.HealthFactor),
         account.LiquidationMove is { } move ? FormatMove(Math.Round(move, 3)) : "never",
+        account.NearestMove is { } nearest ? $"{nearest.Asset} {FormatMove(Math.Round(nearest.Move, 3))}" : "-",
     ];
 
     private string[] FormatBand(HealthBand band) =>
         [FormatRange(band), Integer(band.Accounts), Amount(band.Debt), Percent(band.Debt / exposure.Debt)];
+
+    private string DescribeWorstDepeg()
+    {
+        var (curve, move) = exposure.Depegs
+            .SelectMany(_ => new[] { -QuotedDepeg, QuotedDepeg }, (curve, move) => (Curve: curve, Move: move))
+            .MaxBy(depeg => depeg.Curve.At(depeg.Move).LiquidatableDebt);
+        return $"After {FormatMove(move)} in {curve.Name} alone, the worst move of that size in one asset: "
+            + Describe(curve.At(move));
+    }
 
     private string DescribeMoves(PriceShock shock)
     {

@@ -114,6 +114,17 @@ public sealed class BacktestCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_conclusion_gives_the_totals_without_an_event_that_has_most_liquidations()
+    {
+        string[] options = ["--set", "vaults.policy=passive", "--paths", "8"];
+        var result = await ConsoleRun.RunAsync([.. CreateArguments(All), .. options]);
+
+        var text = result.Expect(ExitCode.Ok).Out.ReplaceLineEndings(" ");
+        Assert.Matches("In the other events, [0-9,]+ USD were predicted and 300,000 USD were liquidated", text);
+        Assert.Contains("does not validate bad debt", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task One_event_without_liquidations_has_no_ratio_skill_or_refit()
     {
         var json = await RunAsync([Calm], "--paths", "64");

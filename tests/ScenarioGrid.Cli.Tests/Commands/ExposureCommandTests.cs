@@ -51,6 +51,15 @@ public sealed class ExposureCommandTests : IDisposable
         Assert.Contains("&lt;b&gt;", page, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_text_names_the_worst_depeg()
+    {
+        var ended = await ConsoleRun.RunAsync(Command);
+
+        var text = ended.Expect(ExitCode.Ok).Out.ReplaceLineEndings(" ");
+        Assert.Matches(@"After \+10 % in DAI alone[^.]*: 16.5k USD", text);
+    }
+
     [Theory]
     [InlineData("--shock", "ETX=-30%", "'ETH'")]
     [InlineData("--column", "account", "NAME=HEADER")]

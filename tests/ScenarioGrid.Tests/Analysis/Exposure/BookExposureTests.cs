@@ -36,6 +36,10 @@ public class BookExposureTests
         Assert.Equal([-0.25, 1.125, null], exposure.LargestAccounts.Select(account => account.LiquidationMove));
         Assert.Equal([0, 4000, 0, 0, 12_000, 0, 4000, 0], exposure.Health.Select(band => band.Debt));
         Assert.Equal(4000, exposure.ThresholdCuts.Single(curve => curve.Name == "rETH").At(0.05).LiquidatableDebt);
+        Assert.Equal(0.95, exposure.Assets[1].MeanThreshold, 1e-12);
+        var loop = exposure.LargestAccounts[2].NearestMove!;
+        Assert.Equal("rETH", loop.Asset);
+        Assert.Equal(4000 / 4180.0 - 1, loop.Move, 1e-12);
     }
 
     [Fact]
