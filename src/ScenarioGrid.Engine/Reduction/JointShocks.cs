@@ -32,6 +32,7 @@ internal sealed class JointShocks
     private const double DepegProbability = 0.1;
     private const double FrequentDepegProbability = 0.4;
     private const double MeanDepeg = 0.05;
+    private const double CollapseProbability = 0.4;
 
     private readonly IReadOnlyList<BookAsset> _assets;
     private readonly Vector256<double>[] _prices;
@@ -71,6 +72,9 @@ internal sealed class JointShocks
         /// <summary>A common fall of up to 95 %.</summary>
         Collapse,
 
+        /// <summary>Falls of up to 95 % in some factors, while the others stay.</summary>
+        IsolatedCollapses,
+
         /// <summary>A common rise of up to 150 %.</summary>
         Rise,
 
@@ -83,7 +87,7 @@ internal sealed class JointShocks
 
     /// <summary>Creates the sample by which accounts are grouped.</summary>
     public static JointShocks CreateForGrouping(IReadOnlyList<BookAsset> assets) =>
-        new(assets, seed: 1, CreateCycle(ShockType.Collapse));
+        new(assets, seed: 1, [.. CreateCycle(ShockType.Collapse), .. CreateCycle(ShockType.IsolatedCollapses)]);
 
     /// <summary>Creates the independent sample on which the reduction error is measured.</summary>
     /// <remarks>It has no collapses. Their large losses are easy to reproduce and would hide other errors.</remarks>
@@ -136,6 +140,11 @@ internal sealed class JointShocks
 
     private static double ComputeFactorReturn(ShockType type, PhiloxBlock market, PhiloxBlock factor)
     {
+        if (type == ShockType.IsolatedCollapses)
+        {
+            return ToUniform(factor.W1) < CollapseProbability ? LaneMath.Log1p(-0.95 * ToUniform(factor.W2)) : 0;
+        }
+
         var size = ToUniform(market.W0);
         var commonMove = type switch
         {

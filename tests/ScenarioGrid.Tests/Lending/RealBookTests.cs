@@ -97,6 +97,27 @@ public class RealBookTests(ITestOutputHelper output)
         AssertNear(badDebt ?? rig["badDebt"], rig["badDebt"], tolerance);
     }
 
+    [SkippableTheory]
+    [InlineData(Compound, "ALT")]
+    [InlineData(Compound, "BTC")]
+    [InlineData(Compound, "ETH")]
+    [InlineData(Aave, "STETH")]
+    public void A_reduced_book_keeps_the_bad_debt_when_one_factor_collapses(string name, string factor)
+    {
+        double Simulate(int rows, double price)
+        {
+            var rig = new MultiAssetRig(ReducedBook.Create(Read(name), rows).Book, ticks: 1);
+            rig.SetPrice(factor, price);
+            rig.Step();
+            return rig["badDebt"];
+        }
+
+        double[] prices = [0.5, 0.3, 0.1];
+        var errors = prices.Select(price => Simulate(128, price) / Simulate(10_000, price) - 1).ToList();
+        output.WriteLine($"{name} {factor}: {string.Join(", ", errors.Select(error => $"{error:P1}"))}");
+        Assert.All(errors, error => Assert.InRange(error, -0.1, 0.1));
+    }
+
     private static void AssertNear(double expected, double actual, double tolerance) =>
         Assert.Equal(expected, actual, Math.Max(tolerance * expected, 1));
 
