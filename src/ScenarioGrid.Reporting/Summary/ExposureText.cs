@@ -45,8 +45,9 @@ public sealed class ExposureText(BookExposure exposure)
     {
         get
         {
-            var unmoved = exposure.Assets.Zip(exposure.Shock?.Moves ?? [])
-                .Where(pair => pair.First.Supplied + pair.First.Borrowed > 0)
+            var held = exposure.Assets.Zip(exposure.Shock?.Moves ?? [])
+                .Where(pair => pair.First.Supplied + pair.First.Borrowed > 0);
+            var unmoved = held
                 .GroupBy(pair => pair.First.Asset.Factor, pair => pair.Second)
                 .Where(factor => factor.Key != BookAsset.DollarFactor && factor.All(move => move == 0))
                 .Select(factor => factor.Key).ToList();
