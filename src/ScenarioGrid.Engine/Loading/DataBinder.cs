@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
 
 namespace ScenarioGrid.Engine.Loading;
 

@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Perpetuals;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using static ScenarioGrid.Engine.Loading.FileKeys;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;

@@ -1,4 +1,5 @@
 using System.Reflection;
+using ScenarioGrid.Kernel.Inputs;
 
 namespace ScenarioGrid.Kernel.Components;
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Inputs;
+
 namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>A parameter record whose parameters depend on the <see cref="IInputData"/> that a campaign gives.</summary>

@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using System.Reflection;
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Text;
 using ScenarioGrid.Kernel.Units;
 

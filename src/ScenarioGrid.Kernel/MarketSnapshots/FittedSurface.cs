@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Kernel.MarketSnapshots;

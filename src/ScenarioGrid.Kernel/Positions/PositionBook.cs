@@ -1,4 +1,4 @@
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
 
 namespace ScenarioGrid.Kernel.Positions;
 

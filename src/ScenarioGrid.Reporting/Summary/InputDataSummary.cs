@@ -29,10 +29,8 @@ public sealed class InputDataSummary
         $"{_input.Name}: {_input.Summary.Content}{(Files.Count == 0 ? "" : " from ")}{string.Join(", ", Files)}";
 
     /// <summary>The key figures, formatted with their units.</summary>
-    public IEnumerable<(string Label, string Value)> Figures => _input.Summary.Figures.Select(
-        figure => (figure.Label, figure.Unit == Count.Info
-            ? figure.Value.ToString("N0", CultureInfo.InvariantCulture)
-            : DisplayUnit.Format(figure.Value, figure.Unit)));
+    public IEnumerable<(string Label, string Value)> Figures =>
+        _input.Summary.Figures.Select(figure => (figure.Label, Format(figure.Value, figure.Unit)));
 
     /// <inheritdoc cref="DataSummary.Warnings"/>
     public IReadOnlyList<string> Warnings => _input.Summary.Warnings;
@@ -62,4 +60,12 @@ public sealed class InputDataSummary
         new(figure.Name, double.IsFinite(figure.Value) ? figure.Value : null);
 
     private static JsonArray ToJson(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode?)text)]);
+
+    /// <summary>Formats a figure. Shares and errors are percentages, however small they are.</summary>
+    private static string Format(double value, UnitInfo? unit) => unit switch
+    {
+        _ when unit == Count.Info => value.ToString("N0", CultureInfo.InvariantCulture),
+        _ when unit == Fraction.Info => value.ToString("0.### %", CultureInfo.InvariantCulture),
+        _ => DisplayUnit.Format(value, unit),
+    };
 }

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Kernel.Components;
+namespace ScenarioGrid.Kernel.Inputs;
 
 /// <summary>Immutable data that a component reads from the user's files, such as a book of positions.</summary>
 /// <remarks>
