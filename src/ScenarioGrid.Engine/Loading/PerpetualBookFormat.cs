@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Perpetuals;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;

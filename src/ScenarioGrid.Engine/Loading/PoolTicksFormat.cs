@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Numerics;

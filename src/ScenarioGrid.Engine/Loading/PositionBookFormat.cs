@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Engine.Loading.FileKeys;
