@@ -13,7 +13,7 @@ public partial class ReadmeTests
         ["build", "test", "run", "restore", "publish", "format", "pack", "tool"];
 
     /// <summary>Prefixes of the paths that commands create, which are not in the repository.</summary>
-    private static readonly string[] GeneratedPaths = ["runs", "artifacts/", "bin/", "campaign.yaml"];
+    private static readonly string[] GeneratedPaths = ["runs", "artifacts/", "bin/", "campaign.yaml", "markets.yaml"];
 
     private static readonly string[] Suffixes = [".yaml", ".csproj", ".sln", ".cs", ".md", ".txt", ".sh"];
 
@@ -90,8 +90,7 @@ public partial class ReadmeTests
             }
         }
 
-        var inputs = words[1..].Where((_, index) => words[index] != "--out");
-        foreach (var file in inputs.Where(IsFile).Where(f => !Repository.Exists(f)))
+        foreach (var file in words[1..].Where(IsFile).Where(f => !Repository.Exists(f)))
         {
             yield return $"no file '{file}'";
         }
