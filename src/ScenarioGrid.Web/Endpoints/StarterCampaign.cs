@@ -119,8 +119,8 @@ public sealed class StarterCampaign
     {
         var jump = $"shock: price-jump, market: {Quote(factor.Market)}";
         var move = factor.Underlying is null
-            ? $"at: 6h, name: {factor.Prefix}-crash, {jump}, size: -30 %, fall: 12h"
-            : $"at: 12h, name: {factor.Prefix}-depeg, {jump}, size: -7 %, fall: 2h";
+            ? $"at: 6h, name: {factor.Prefix}-crash, {jump}, size: -30 %, fall: 12h, recovery: 0s"
+            : $"at: 12h, name: {factor.Prefix}-depeg, {jump}, size: -7 %, fall: 2h, recovery: 0s";
         var flight = $"name: {factor.Prefix}-flight, shock: liquidity-flight, venue: {factor.Prefix}-venue";
         return $"    - {{{move}}}\n    - {{at: 6h, {flight}, fraction: 50 %, halfLife: 2h}}";
     }

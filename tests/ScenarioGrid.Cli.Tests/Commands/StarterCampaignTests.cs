@@ -49,6 +49,9 @@ public sealed class StarterCampaignTests : IDisposable
         var text = await File.ReadAllTextAsync(written[0]);
         Assert.Contains("steth: {kind: peg-market, underlying: eth,", text, StringComparison.Ordinal);
         Assert.DoesNotContain("OTHER", text, StringComparison.Ordinal);
+        Assert.All(
+            text.Split('\n').Where(line => line.Contains("price-jump", StringComparison.Ordinal)),
+            line => Assert.Contains("recovery: 0s", line, StringComparison.Ordinal));
     }
 
     [Fact]
