@@ -71,12 +71,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private int _holdTicks;
     private bool _isWaiting;
 
-    /// <summary>Largest factor by which the target oracle can move during the hold.</summary>
-    private double _maxOracleMove;
-
-    /// <summary>Largest factor by which the lender's oracle can move during the hold.</summary>
-    private double _maxLenderMove;
-
     public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Method and cost of moving the spot price.</summary>
@@ -261,13 +255,6 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
         var isSingleBlock = p.Push.Regime == ArbitrageRegime.SingleBlock;
         _holdTicks = isSingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
-
-        // A median starts to move only when half of its window is manipulated.
-        var isMedian = OracleAveraging.Span[0] == (double)Averaging.Median;
-        var idleTicks = isMedian ? Math.Floor(0.5 * OracleWindow.Span[0] / tick.Seconds) : 0;
-        var movingHours = Math.Max(_holdTicks - idleTicks, 1) * tick.Seconds / SecondsPerHour;
-        _maxOracleMove = GetMaxMove(OracleRateLimit.Span[0], movingHours);
-        _maxLenderMove = GetMaxMove(LenderRateLimit.Span[0], movingHours);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -279,8 +266,22 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
     }
 
-    private static double GetMaxMove(double hourlyLogLimit, double hours) =>
-        hourlyLogLimit > 0 ? LaneMath.Exp(Math.Min(hourlyLogLimit * hours, MaxLogMove)) : double.PositiveInfinity;
+    /// <summary>Limits a multiple to the move that an oracle's rate limit allows during the hold.</summary>
+    private Vec ApplyRateLimit(Vec multiple, Vec hourlyLogLimit, in Tick tick, int i)
+    {
+        var isLimited = hourlyLogLimit > 0;
+        if (isLimited.None)
+        {
+            return multiple;
+        }
+
+        // A median starts to move only when half of its window is manipulated.
+        var isMedian = Vec.Equal(OracleAveraging[i], (double)Averaging.Median);
+        var idleTicks = Vec.Where(isMedian, Vec.Floor(0.5 * OracleWindow[i] / tick.Seconds));
+        var movingHours = Vec.Max(_holdTicks - idleTicks, 1) * tick.Seconds / SecondsPerHour;
+        var maxMove = LaneMath.Exp(Vec.Min(hourlyLogLimit * movingHours, MaxLogMove));
+        return Vec.Select(isLimited, Vec.Clamp(multiple, 1 / maxMove, maxMove), multiple);
+    }
 
     private void Act(in Tick tick, int i)
     {
@@ -308,7 +309,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         SpotManipulation.Trade(i, price, hasStarted, elapsed < _holdTicks, venue, tick);
         var requestTick = p.Bundled ? _holdTicks - 1 : _holdTicks;
         var requestsLoan = hasStarted & Vec.Equal(elapsed, requestTick);
-        Borrow(i, price, requestsLoan, isGranted: hasStarted & Vec.Equal(elapsed, requestTick + 2));
+        Borrow(i, price, requestsLoan, isGranted: hasStarted & Vec.Equal(elapsed, requestTick + 2), tick);
         SettleExternalPosition(i, price, hasStarted & Vec.Equal(elapsed, _holdTicks));
         UpdateMeasures(i, price, hasStarted & (elapsed <= _holdTicks), tick);
     }
@@ -392,15 +393,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
     private PushEstimate Estimate(int i, Vec price, double wantedMultiple, in VenueDepth venue, in Tick tick)
     {
-        var multiple = Math.Clamp(wantedMultiple, 1 / _maxOracleMove, _maxOracleMove);
+        var multiple = ApplyRateLimit(wantedMultiple, OracleRateLimit[i], tick, i);
         var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
         var spotMultiple = ManipulationPlan.RequiredSpotMultiple(
             OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
         var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
         var holdYears = _holdTicks * tick.Years;
         var (cost, capital) = SpotManipulation.EstimateCost(i, price, spotMultiple, blocks, venue, holdYears);
-        var (loan, posted) = LoanAt(i, price, multiple);
-        var move = Math.Abs(multiple - 1);
+        var (loan, posted) = LoanAt(i, price, multiple, tick);
+        var move = Vec.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
         return new PushEstimate(
@@ -408,9 +409,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
-    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
+    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple, in Tick tick)
     {
-        var lenderMultiple = Vec.Clamp(1 + p.PassThrough * (multiple - 1), 1 / _maxLenderMove, _maxLenderMove);
+        var lenderMultiple = ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], tick, i);
         var posted = PostableTokens(i, price * lenderMultiple);
         var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
         return (loan, posted);
@@ -436,9 +437,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>
     /// Requests the loan against the inflated collateral, and collects the amount granted two ticks later.
     /// </summary>
-    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted)
+    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted, in Tick tick)
     {
-        var (loan, posted) = LoanNow(i, price);
+        var (loan, posted) = LoanNow(i, price, tick);
         var abandons = requestsLoan & (loan > posted * price);
         LenderPorts.AttackCollateral[i] = Vec.Where(abandons, posted);
 
@@ -457,11 +458,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// Returns the loan available at the lender's current price, and the tokens to post for it. A bundled loan uses the
     /// expected next price.
     /// </summary>
-    private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
+    private (Vec Loan, Vec Posted) LoanNow(int i, Vec price, in Tick tick)
     {
         if (p.Bundled)
         {
-            return LoanAt(i, price, ChosenMultiple[i]);
+            return LoanAt(i, price, ChosenMultiple[i], tick);
         }
 
         var lenderPrice = LenderPrice[i];

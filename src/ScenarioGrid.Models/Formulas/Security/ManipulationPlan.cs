@@ -53,10 +53,10 @@ internal static class ManipulationPlan
     /// <param name="moveLimit">Maximum change of the recorded log price per block, or 0 for no limit.</param>
     /// <param name="reachable">Receives the paths on which the target can be reached.</param>
     public static Vec RequiredSpotMultiple(
-        Vec averaging, double target, Vec window, double held, Vec moveLimit, out Mask reachable)
+        Vec averaging, Vec target, Vec window, double held, Vec moveLimit, out Mask reachable)
     {
         var blocks = Vec.Min(held, window);
-        var logTarget = LaneMath.Log(new Vec(target));
+        var logTarget = LaneMath.Log(target);
         var geometric = LaneMath.Exp(Vec.Clamp(logTarget * window / blocks, -MaxLog, MaxLog));
         var arithmetic = (window * target - (window - blocks)) / blocks;
         var unlimited = Vec.Select(Is(averaging, Averaging.Geometric), geometric, arithmetic);
@@ -128,12 +128,12 @@ internal static class ManipulationPlan
     private static Mask Is(Vec averaging, Averaging kind) => Vec.Equal(averaging, (double)kind);
 
     private static Vec SolveWithLimit(
-        Vec averaging, double target, Vec window, double held, Vec moveLimit, ref Mask reachable)
+        Vec averaging, Vec target, Vec window, double held, Vec moveLimit, ref Mask reachable)
     {
-        var logTarget = LaneMath.Log(new Vec(target));
+        var logTarget = LaneMath.Log(target);
         var isMedian = Is(averaging, Averaging.Median);
         var averagesPrices = Is(averaging, Averaging.Arithmetic) | Is(averaging, Averaging.ExponentialArithmetic);
-        var sign = target < 1 ? -1.0 : 1.0;
+        var sign = Vec.Select(target < 1, -1, 1);
         var wanted = Vec.Select(averagesPrices, sign * (target - 1), sign * logTarget);
         var limit = Vec.Max(moveLimit, 1e-12);
         Vec low = 0;
