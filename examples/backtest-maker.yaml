@@ -4,7 +4,9 @@ campaign: backtest-maker
 description: >-
   How much debt do Maker's ETH-B vaults lose to liquidation when ETH falls? The borrowers are calibrated to 14 falls in
   2021. 'scenariogrid backtest' replaces the book, the prices and the horizon by those of recorded events. Run by
-  itself, the campaign replays 19 May 2021 with synthetic vaults. Only the liquidated debt is validated.
+  itself, the campaign replays 19 May 2021 with synthetic vaults. Only the liquidated debt is validated. Do not
+  use its bad debt, which depends on the tick. Its mean is about 450k USD with ticks of 1 hour, and about 20k USD with
+  ticks of 10 minutes.
 seed: 1
 paths: 4096
 scenario:
