@@ -106,7 +106,8 @@ public sealed partial class CampaignSchema
     {
         ["type"] = StringArray(["array", "string"]),
         ["items"] = new JsonObject { ["type"] = "string" },
-        ["description"] = "YAML files with further instances, parameters and correlations, such as the output of calibrate.",
+        ["description"] =
+            "YAML files with further instances, parameters and correlations, such as the output of calibrate.",
     };
 
     /// <summary>Creates the rules that apply only if no included file can supply instances or their kinds.</summary>
