@@ -20,9 +20,12 @@ public sealed class Harness
     private readonly List<Lane> _lanes = [];
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;
-    private readonly double _seconds;
     private readonly int _count;
     private readonly int _firstPath;
+    private double _seconds;
+    private int _changeIndex;
+    private double _changeTime;
+    private TickTime? _previous;
 
     /// <summary>Allocates the lanes of a component.</summary>
     /// <param name="component">The component under test.</param>
@@ -61,7 +64,17 @@ public sealed class Harness
     public int Ticks { get; private set; }
 
     /// <summary>The context of the next tick.</summary>
-    public Tick Tick => new(Ticks, _count, _seconds, _firstPath, Paths, _key, _sharedKey);
+    public Tick Tick => new(GetTime(), _firstPath, Paths, _key, _sharedKey);
+
+    /// <summary>Changes the length of the next tick and all later ticks, as the engine does around a shock.</summary>
+    /// <remarks>The tick before the change is not informed of it, so its <c>NextSeconds</c> is its own length.</remarks>
+    public Harness SetTickLength(double seconds)
+    {
+        _changeTime = GetTime().Start;
+        _changeIndex = Ticks;
+        _seconds = seconds;
+        return this;
+    }
 
     /// <summary>Sets an input, inbox, stress input or factor on all paths.</summary>
     /// <remarks>If several parts read the same port, all their inputs are set.</remarks>
@@ -128,10 +141,27 @@ public sealed class Harness
         {
             before?.Invoke(Ticks);
             _component.Step(Tick);
+            _previous = GetTime();
             Ticks++;
         }
 
         return this;
+    }
+
+    private TickTime GetTime()
+    {
+        var sinceChange = TickTime.Uniform(Ticks - _changeIndex, _count - _changeIndex, _seconds);
+        return sinceChange with
+        {
+            Index = Ticks,
+            Count = _count,
+            Start = _changeTime + sinceChange.Start,
+            End = _changeTime + sinceChange.End,
+            PreviousStart = _previous?.Start ?? -_seconds,
+            PreviousSeconds = _previous?.Seconds ?? _seconds,
+            Horizon = _changeTime + sinceChange.Horizon,
+            RandomCounter = (uint)Ticks,
+        };
     }
 
     /// <summary>Returns the lanes of a component or part, including those of its nested parts.</summary>

@@ -21,7 +21,7 @@ internal sealed class HorizonTooShortRule : IFindingRule
         }
 
         var campaign = context.Campaign;
-        var horizon = campaign.Ticks * campaign.TickSeconds;
+        var horizon = campaign.Grid.Horizon;
         foreach (var name in campaign.Instances.Select(instance => instance.Name))
         {
             var pausedShare = context.GetValue(cell, $"{name}.{WellKnownNames.Ports.StillPaused}", "mean");

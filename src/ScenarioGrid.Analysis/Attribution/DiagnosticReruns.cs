@@ -131,7 +131,7 @@ public static class DiagnosticReruns
 
     private static CellSeries CreateSeries(ScenarioPlan plan, long cell, string name, CellPaths paths, int measure)
     {
-        double[] seconds = [.. paths.Ticks.Select(tick => (tick + 1) * plan.Campaign.TickSeconds)];
+        double[] seconds = [.. paths.Ticks.Select(tick => plan.Campaign.Grid[tick].End)];
         return new CellSeries(cell, name, seconds, Quantiles(paths.Values[measure]));
     }
 

@@ -40,11 +40,11 @@ public sealed record Campaign
     public string PathsText => string.Create(CultureInfo.InvariantCulture,
         $"{(InitialPaths < Paths ? $"{InitialPaths:N0} to " : "")}{Paths:N0}");
 
-    /// <summary>Length of a tick in seconds.</summary>
-    public required double TickSeconds { get; init; }
+    /// <summary>The ticks of a path.</summary>
+    public required TimeGrid Grid { get; init; }
 
     /// <summary>Number of ticks of a path.</summary>
-    public required int Ticks { get; init; }
+    public int Ticks => Grid.Count;
 
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }

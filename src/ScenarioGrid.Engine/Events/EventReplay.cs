@@ -102,21 +102,21 @@ public sealed class EventReplay
             return null;
         }
 
-        if (recorded.Prices[0].Table.Series.BarSeconds is var bar && Campaign.TickSeconds > bar)
+        if (recorded.Prices[0].Table.Series.BarSeconds is var bar && Campaign.Grid.BaseTick > bar)
         {
             problems.Warn(_file, 1, 1, "BACKTEST_TICK", "the tick is longer than the recorded bars, so the replay can "
                 + $"miss liquidations; use --set 'scenario.tick={QuantityFormat.Exact(bar, Second.Info)}'");
         }
 
         var book = ReducedBook.Create(recorded.Book, ReducedBook.MaxRows);
-        var ticks = Math.Ceiling((recorded.End - recorded.Start) / Campaign.TickSeconds - 1e-9) - 1;
+        var ticks = Math.Ceiling((recorded.End - recorded.Start) / Campaign.Grid.BaseTick - 1e-9) - 1;
         var bookTable = BookTable.Encode(book);
         List<Table> tables = [bookTable];
         List<string> overrides =
         [
             $"campaign={CreateName(recorded, suffix)}",
             FormattableString.Invariant($"paths={Campaign.Paths}"),
-            $"scenario.horizon={QuantityFormat.Exact(ticks * Campaign.TickSeconds, Second.Info)}",
+            $"scenario.horizon={QuantityFormat.Exact(ticks * Campaign.Grid.BaseTick, Second.Info)}",
             $"{GetPath(Lender.Name, FindBookInput(Lender)!.Name)}={bookTable.Reference}",
         ];
         foreach (var (market, prices) in markets.Zip(recorded.Prices))

@@ -9,8 +9,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// maximum, minimum or total.
 /// </summary>
 /// <remarks>
-/// A mean per item (such as latency per request) weights each tick by its number of items. If the measured event did
-/// not occur on a path, the value of that path is NaN.
+/// A time average weights each tick by its length. A mean per item (such as latency per request) weights each
+/// tick by its number of items. If the measured event did not occur on a path, the value of that path is NaN.
 /// </remarks>
 internal sealed class MeasureAccumulator
 {
@@ -21,6 +21,7 @@ internal sealed class MeasureAccumulator
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
     private readonly Lane? _ongoing;
+    private double _duration;
 
     /// <param name="port">The port to measure.</param>
     /// <param name="findLane">Returns the lane of the same instance with the given port name.</param>
@@ -40,6 +41,7 @@ internal sealed class MeasureAccumulator
     /// <summary>Resets the accumulator.</summary>
     public void Clear()
     {
+        _duration = 0;
         Array.Clear(_counts);
         Array.Fill(_values, _aggregation switch
         {
@@ -50,7 +52,8 @@ internal sealed class MeasureAccumulator
     }
 
     /// <summary>Accumulates the tick that has just completed.</summary>
-    public void Add()
+    /// <param name="duration">The length of the tick in any fixed unit, which is its weight in a time average.</param>
+    public void Add(double duration)
     {
         if (_aggregation == Aggregation.Final)
         {
@@ -79,6 +82,14 @@ internal sealed class MeasureAccumulator
                 accumulated[i] += now[i] * weights[i];
             }
         }
+        else if (_aggregation == Aggregation.Mean)
+        {
+            _duration += duration;
+            for (var i = 0; i < accumulated.Length; i++)
+            {
+                accumulated[i] += now[i] * duration;
+            }
+        }
         else
         {
             RowSums.Add(_port.Span, _values);
@@ -86,9 +97,8 @@ internal sealed class MeasureAccumulator
     }
 
     /// <summary>Writes the measure for the first paths of the block. A censored value is written as infinity.</summary>
-    /// <param name="ticks">The number of accumulated ticks, which is the divisor of a time average.</param>
     /// <param name="paths">Receives one value per path.</param>
-    public void Read(int ticks, Span<double> paths)
+    public void Read(Span<double> paths)
     {
         if (_aggregation == Aggregation.Final)
         {
@@ -110,7 +120,7 @@ internal sealed class MeasureAccumulator
             }
             else if (_aggregation == Aggregation.Mean)
             {
-                paths[path] /= _weights is null ? ticks : _counts[path];
+                paths[path] /= _weights is null ? _duration : _counts[path];
             }
         }
     }

@@ -24,11 +24,13 @@ public sealed class ScenarioBlock
     private readonly double[] _settings;
     private readonly MeasureAccumulator?[] _measures;
     private readonly WeightedEnsembleResampler? _resampler;
+    private TickTime _time;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
     {
         _plan = plan;
+        _time = plan.Campaign.Grid[0];
         _settings = settings;
         _instances = instances;
         CellPathCount = plan.Campaign.Paths;
@@ -160,7 +162,7 @@ public sealed class ScenarioBlock
     internal void Read(int measure, Span<double> paths)
     {
         var accumulator = _measures[measure]!;
-        accumulator.Read(TicksDone, paths);
+        accumulator.Read(paths);
         var unpaddedCount = Math.Min(paths.Length, CellPathCount - FirstPath);
         for (var path = 0; path < unpaddedCount; path++)
         {
@@ -257,9 +259,9 @@ public sealed class ScenarioBlock
             StepInstance(i, index);
         }
 
-        foreach (var measure in _measures)
+        for (var measure = 0; measure < _measures.Length; measure++)
         {
-            measure?.Add();
+            Measure(measure);
         }
 
         AfterTick?.Invoke(index);
@@ -294,7 +296,7 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Accumulates one measure for the tick that has just completed.</summary>
-    internal void Measure(int measure) => _measures[measure]?.Add();
+    internal void Measure(int measure) => _measures[measure]?.Add(_time.Seconds / _plan.Campaign.Grid.BaseTick);
 
     /// <summary>Ends a tick in which the caller stepped the instances individually.</summary>
     internal void EndTick(IEnumerable<int> instances)
@@ -303,9 +305,16 @@ public sealed class ScenarioBlock
         TicksDone++;
     }
 
-    private Tick CreateTick(int instance, int index) => new(
-        index, _plan.Campaign.Ticks, _plan.Campaign.TickSeconds, FirstPath, _instances[instance].Paths,
-        _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors);
+    private Tick CreateTick(int instance, int index)
+    {
+        if (_time.Index != index)
+        {
+            _time = _plan.Campaign.Grid[index];
+        }
+
+        return new Tick(
+            _time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey, _resampler?.Ancestors);
+    }
 
     /// <summary>
     /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the

@@ -30,6 +30,27 @@ public abstract class Component
     /// <remarks>The engine calls this method after the last call of <see cref="Start(in Tick)"/>.</remarks>
     public virtual IEnumerable<string> CheckStart() => [];
 
+    /// <summary>Mean time between blocks in seconds, or null if the component produces no blocks.</summary>
+    public virtual double? BlockSeconds => null;
+
+    /// <summary>Returns the limits on the length of a tick. By default, the component is accurate at any tick.</summary>
+    /// <param name="blockSeconds">The scenario's time between blocks, in seconds.</param>
+    /// <remarks>
+    /// The engine calls this method after <see cref="Start(in Tick)"/>, so it may read the first path's inputs.
+    /// </remarks>
+    public virtual IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [];
+
+    /// <summary>
+    /// Returns the time in seconds for which the component keeps reacting after a shock, such as the window of an
+    /// oracle. For an attack, it is the time from the onset until the attack has played out. Ticks stay short for this
+    /// time.
+    /// </summary>
+    /// <param name="blockSeconds">The scenario's time between blocks, in seconds.</param>
+    /// <remarks>
+    /// The engine calls this method after <see cref="Start(in Tick)"/>, so it may read the first path's inputs.
+    /// </remarks>
+    public virtual double GetResponseTime(double blockSeconds) => 0;
+
     /// <summary>Advances every path of the block by one tick.</summary>
     /// <remarks>
     /// <para>An override must not allocate, and one path must never read the values of another.</para>

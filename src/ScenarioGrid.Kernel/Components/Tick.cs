@@ -18,14 +18,13 @@ public readonly struct Tick
     /// <summary>Seconds in a year of 365 days.</summary>
     public const double SecondsPerYear = Second.PerYear;
 
+    private readonly TickTime _time;
     private readonly PhiloxKey _key;
     private readonly PhiloxKey _sharedKey;
     private readonly ulong[]? _ancestors;
 
     /// <summary>Creates the context of one step.</summary>
-    /// <param name="index">Zero-based index of the tick.</param>
-    /// <param name="count">Total number of ticks in a path.</param>
-    /// <param name="seconds">Length of the tick in seconds.</param>
+    /// <param name="time">The tick's place in the time grid.</param>
     /// <param name="firstPath">Index of the first path of the block.</param>
     /// <param name="paths">Number of paths in the block.</param>
     /// <param name="key">Key of the instance's random stream.</param>
@@ -35,13 +34,10 @@ public readonly struct Tick
     /// is used.
     /// </param>
     public Tick(
-        int index, int count, double seconds, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey,
-        ulong[]? ancestors = null)
+        in TickTime time, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey, ulong[]? ancestors = null)
     {
-        Count = count;
-        Index = index;
-        Seconds = seconds;
-        Years = seconds / SecondsPerYear;
+        _time = time;
+        Years = time.Seconds / SecondsPerYear;
         FirstPath = firstPath;
         Paths = paths;
         _key = key;
@@ -49,41 +45,70 @@ public readonly struct Tick
         _ancestors = ancestors;
     }
 
+    /// <summary>Creates the context of one step in a grid in which all ticks have the same length.</summary>
+    /// <param name="index">Zero-based ordinal of the tick.</param>
+    /// <param name="count">Total number of ticks in a path.</param>
+    /// <param name="seconds">Length of every tick in seconds.</param>
+    /// <param name="firstPath">Index of the first path of the block.</param>
+    /// <param name="paths">Number of paths in the block.</param>
+    /// <param name="key">Key of the instance's random stream.</param>
+    /// <param name="sharedKey">Key of the random stream that all instances share.</param>
+    public Tick(int index, int count, double seconds, int firstPath, int paths, PhiloxKey key, PhiloxKey sharedKey)
+        : this(TickTime.Uniform(index, count, seconds), firstPath, paths, key, sharedKey)
+    {
+    }
+
     /// <summary>
     /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
     /// </summary>
-    public Tick WithKey(PhiloxKey key) => new(Index, Count, Seconds, FirstPath, Paths, key, key, _ancestors);
+    public Tick WithKey(PhiloxKey key) => new(_time, FirstPath, Paths, key, key, _ancestors);
 
-    /// <summary>Zero-based index of this tick.</summary>
-    public int Index { get; }
+    /// <summary>
+    /// Zero-based ordinal of this tick. Ticks differ in length, so use <see cref="Start"/> to measure time.
+    /// </summary>
+    public int Index => _time.Index;
 
     /// <summary>Total number of ticks in a path.</summary>
-    public int Count { get; }
+    public int Count => _time.Count;
+
+    /// <summary>True in the first tick.</summary>
+    public bool IsFirst => Index == 0;
 
     /// <summary>True in the last tick, in which open positions are marked to market.</summary>
     public bool IsLast => Index == Count - 1;
 
-    /// <summary>Length of the tick in seconds.</summary>
-    public double Seconds { get; }
+    /// <summary>Length of the tick in seconds. It can change by any factor from one tick to the next.</summary>
+    public double Seconds => _time.Seconds;
+
+    /// <inheritdoc cref="TickTime.PreviousSeconds"/>
+    public double PreviousSeconds => _time.PreviousSeconds;
+
+    /// <inheritdoc cref="TickTime.NextSeconds"/>
+    public double NextSeconds => _time.NextSeconds;
+
+    /// <summary>Length of the scenario in seconds.</summary>
+    public double Horizon => _time.Horizon;
 
     /// <summary>Length of the tick in years of 365 days.</summary>
     public double Years { get; }
 
     /// <summary>Seconds from the start of the scenario to the start of this tick.</summary>
-    public double Start => Index * Seconds;
+    public double Start => _time.Start;
+
+    /// <summary>Seconds from the start of the scenario to the end of this tick, where the next tick starts.</summary>
+    public double End => _time.End;
 
     /// <summary>
     /// Start time of the previous tick, exactly as that tick computed it. <see cref="Start"/> minus
-    /// <see cref="Seconds"/> can round differently and fall on the other side of an hour boundary.
+    /// <see cref="PreviousSeconds"/> can round differently and fall on the other side of an hour boundary.
     /// </summary>
-    public double PreviousStart => (Index - 1) * Seconds;
+    public double PreviousStart => _time.PreviousStart;
 
     /// <summary>
     /// Returns true if a multiple of <paramref name="interval"/>, counted from the start of the scenario, is reached in
     /// this tick.
     /// </summary>
-    public bool CompletesInterval(double interval) =>
-        Math.Floor((Index + 1) * Seconds / interval) > Math.Floor(Start / interval);
+    public bool CompletesInterval(double interval) => Math.Floor(End / interval) > Math.Floor(Start / interval);
 
     /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }
@@ -131,14 +156,14 @@ public readonly struct Tick
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec PathUniform(int draw, int i)
     {
-        // A clone uses the counter of its ancestor. The last counter word is 1 here and 0 in the draws of a tick.
+        // A clone uses the counter of its ancestor. The last counter word is 1 here and even in a tick's draws.
         var paths = _ancestors is null ? Counters(i) : new Vector<ulong>(_ancestors, i * Vec.Width);
         return Philox.Generate(paths, uint.MaxValue, (uint)draw, 1, _key).Uniform0;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private RandomWords Words(int draw, int i, PhiloxKey key) =>
-        Philox.Generate(Counters(i), (uint)Index, (uint)draw, 0, key);
+        Philox.Generate(Counters(i), (uint)_time.RandomCounter, (uint)draw, _time.RandomCounter >> 32 << 1, key);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vector<ulong> Counters(int i) =>

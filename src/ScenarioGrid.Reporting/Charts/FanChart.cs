@@ -44,7 +44,7 @@ internal static class FanChart
     private static Chart CreateChart(
         ReportData data, long cell, CellSeries[] series, int position, List<CellSeries> constant)
     {
-        var horizon = data.Campaign.Ticks * data.Campaign.TickSeconds;
+        var horizon = data.Campaign.Grid.Horizon;
         var time = DisplayUnit.Choose(Second.Info, [horizon]);
         var constantTexts = constant.Select(s => $"{GetLabel(data, s)} {FormatConstant(data, s)}");
         var isChosen = data.Recommendation?.Cell.Index == cell;
@@ -187,7 +187,7 @@ internal static class FanChart
         var attacks = campaign.Instances.Where(i => i.Time is not null).Select(i => i.Name);
         var names = campaign.Shocks.Select(s => s.Name).Concat(attacks);
         var starts = names.Select(name => (Name: name, Seconds: data.Stress.Of(name).Onset))
-            .Where(o => o.Seconds <= campaign.Ticks * campaign.TickSeconds);
+            .Where(o => o.Seconds <= campaign.Grid.Horizon);
         var ordered = starts.OrderBy(o => o.Seconds).ThenBy(o => o.Name, StringComparer.Ordinal);
         return [.. ordered.Select((o, i) => new Onset(i + 1, o.Name, o.Seconds))];
     }

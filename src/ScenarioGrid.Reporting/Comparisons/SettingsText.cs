@@ -29,8 +29,8 @@ public static class SettingsText
         {
             ["seed"] = campaign.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture),
             ["paths"] = QuantityFormat.Number(campaign.Paths),
-            ["tick"] = DisplayUnit.Format(campaign.TickSeconds, Second.Info),
-            ["horizon"] = DisplayUnit.Format(campaign.TickSeconds * campaign.Ticks, Second.Info),
+            ["tick"] = DisplayUnit.Format(campaign.Grid.BaseTick, Second.Info),
+            ["horizon"] = DisplayUnit.Format(campaign.Grid.Horizon, Second.Info),
         };
         foreach (var instance in campaign.Instances)
         {

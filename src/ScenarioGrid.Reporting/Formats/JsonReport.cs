@@ -61,7 +61,7 @@ internal sealed class JsonReport : ReportFormat
         ["description"] = data.Campaign.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
-        ["tickSeconds"] = data.Campaign.TickSeconds,
+        ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,
         ["provenance"] = JsonSerializer.SerializeToNode(data.Outcome.Provenance, ChartJson.Options),
         ["inputData"] = InputDataSummary.ToJson(data.Campaign),

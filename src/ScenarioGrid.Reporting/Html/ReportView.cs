@@ -47,7 +47,7 @@ public sealed class ReportView : IDocumentView
             var campaign = _data.Campaign;
             var count = _data.Outcome.Grid.Count;
             var noun = count == 1 ? "configuration" : "configurations";
-            var horizon = DisplayUnit.Format(campaign.Ticks * campaign.TickSeconds, Second.Info);
+            var horizon = DisplayUnit.Format(campaign.Grid.Horizon, Second.Info);
             return $"{count:N0} {noun} \u00d7 {campaign.PathsText} paths over {horizon}, seed {campaign.Seed}, "
                 + $"run {_data.Outcome.Provenance.Run}";
         }

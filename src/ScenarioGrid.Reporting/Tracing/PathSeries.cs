@@ -28,12 +28,12 @@ public sealed class PathSeries
         Fault = timeline.Fault?.Message;
         var settings = plan.Cells.Settings(cell);
         System = plan.WiringVariants.ResolveSlots(settings);
-        Horizon = plan.Campaign.Ticks * plan.Campaign.TickSeconds;
+        Horizon = plan.Campaign.Grid.Horizon;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
-        var eventTicks = timeline.Entries.Select(entry => entry.Seconds / plan.Campaign.TickSeconds);
+        var eventTicks = timeline.Entries.Select(entry => entry.Seconds / plan.Campaign.Grid.BaseTick);
         int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(recordedTicks, eventTicks);
-        Seconds = [.. ticks.Select(t => t * plan.Campaign.TickSeconds)];
+        Seconds = [.. ticks.Select(t => t * plan.Campaign.Grid.BaseTick)];
         Clocks = [.. Seconds.Select(timeline.FormatTime)];
         SampledTrack Sample(PortTrack t) =>
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
@@ -41,7 +41,7 @@ public sealed class PathSeries
         Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
         var spacing = Horizon / MaxSamples;
         States = [.. timeline.States.Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(
-            s.Spans.Select(p => (p.From * plan.Campaign.TickSeconds, p.Until * plan.Campaign.TickSeconds)), spacing)))];
+            s.Spans.Select(p => (p.From * plan.Campaign.Grid.BaseTick, p.Until * plan.Campaign.Grid.BaseTick)), spacing)))];
     }
 
     /// <summary>Number of the cell.</summary>

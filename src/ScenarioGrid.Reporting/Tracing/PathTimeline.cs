@@ -129,8 +129,8 @@ public sealed class PathTimeline
         foreach (var next in all)
         {
             var sameIndex = merged.FindIndex(e => next.Rank == Rank.State && e.State == next.State
-                && Math.Abs(e.Seconds - next.Seconds) <= _campaign.TickSeconds
-                && Math.Abs(e.Weight - next.Weight) <= _campaign.TickSeconds);
+                && Math.Abs(e.Seconds - next.Seconds) <= _campaign.Grid.BaseTick
+                && Math.Abs(e.Weight - next.Weight) <= _campaign.Grid.BaseTick);
             if (sameIndex < 0)
             {
                 merged.Add(next);
@@ -281,7 +281,7 @@ public sealed class PathTimeline
 
     private static string Text(double value, RecordedPort source) => QuantityFormatter.Format(value, source.Port.Unit);
 
-    private double Seconds(int ticks) => ticks * _campaign.TickSeconds;
+    private double Seconds(int ticks) => ticks * _campaign.Grid.BaseTick;
 
     /// <summary>Formats a time, as in "1d 02:10". Seconds are included if the horizon is under two hours.</summary>
     public string FormatTime(double seconds)

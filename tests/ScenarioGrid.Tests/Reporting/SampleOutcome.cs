@@ -153,8 +153,7 @@ internal static class SampleOutcome
             Description = description,
             Seed = 20_200_312,
             Paths = 4096,
-            TickSeconds = 60,
-            Ticks = 4320,
+            Grid = TimeGrid.Uniform(60, 4320),
             Instances = instances,
             Shocks =
             [
@@ -307,7 +306,7 @@ internal static class SampleOutcome
     private static CellSeries Fan(long cell, string measure, Campaign campaign, Func<double, double, double> value)
     {
         double[] normalQuantiles = [-2.33, -1.64, -0.67, 0, 0.67, 1.64, 2.33];
-        double[] seconds = [.. Enumerable.Range(0, 145).Select(i => i * campaign.Ticks * campaign.TickSeconds / 144)];
+        double[] seconds = [.. Enumerable.Range(0, 145).Select(i => i * campaign.Grid.Horizon / 144)];
         return new CellSeries(
             cell, measure, seconds, [.. normalQuantiles.Select(z => seconds.Select(t => value(t, z)).ToArray())]);
     }

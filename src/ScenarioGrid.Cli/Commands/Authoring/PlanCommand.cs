@@ -73,7 +73,7 @@ internal static class PlanCommand
             _ when axisNames.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
         } + string.Concat(presetNames.Take(MaxCellsShown)) + (presetNames.Count > MaxCellsShown ? ", ..." : "");
-        var tick = QuantityFormat.Text(campaign.TickSeconds, Second.Info);
+        var tick = QuantityFormat.Text(campaign.Grid.BaseTick, Second.Info);
         var work = Text($"{Terminal.FormatCount(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
         var cores = Text($"{usedCores} of {Environment.ProcessorCount} cores");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));

@@ -138,7 +138,7 @@ public static class TraceCommand
                     stop.ThrowIfCancellationRequested();
                     if (tick >= window.First && tick <= window.Last)
                     {
-                        rows.Add([tick, CellValues.Quantity((tick + 1) * plan.Campaign.TickSeconds, Second.Info),
+                        rows.Add([tick, CellValues.Quantity(plan.Campaign.Grid[tick].End, Second.Info),
                             .. columns.Select(c => (object?)c.Read(instances, lane))]);
                     }
                 });

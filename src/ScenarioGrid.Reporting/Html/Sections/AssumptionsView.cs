@@ -16,7 +16,7 @@ public sealed class AssumptionsView(ReportData data)
 
     public string Resolution =>
         $"Each configuration is simulated on {data.Campaign.PathsText} paths of {data.Campaign.Ticks:N0} ticks of "
-        + $"{DisplayUnit.Format(data.Campaign.TickSeconds, Second.Info)}.";
+        + $"{DisplayUnit.Format(data.Campaign.Grid.BaseTick, Second.Info)}.";
 
     public string FrontierMethod => data.Cells.Count <= Frontier.MaxMembershipCells
         ? "The probability of being on the frontier is estimated by resampling all estimates with their standard "

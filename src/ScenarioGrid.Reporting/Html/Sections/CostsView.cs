@@ -43,7 +43,7 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
 
     private bool IsSignificant => Total.NetBenefit.Low > 0 || Total.NetBenefit.High < 0;
 
-    private double HorizonSeconds => data.Campaign.Ticks * data.Campaign.TickSeconds;
+    private double HorizonSeconds => data.Campaign.Grid.Horizon;
 
     private string Horizon => QuantityFormatter.FormatDuration(HorizonSeconds);
 

@@ -19,13 +19,24 @@ public class MeasureAccumulatorTests
         {
             share.Span.Fill(all > 0 ? failed / all : 1);
             requests.Span.Fill(all);
-            overRequests.Add();
-            overTime.Add();
+            overRequests.Add(duration: 1);
+            overTime.Add(duration: 1);
         }
 
         // In total 45 of 100 requests fail. The shares in the three ticks are 0, 0.5 and 1.
         Assert.Equal(0.45, Read(overRequests), 1e-15);
         Assert.Equal(0.5, Read(overTime), 1e-15);
+    }
+
+    [Fact]
+    public void A_time_average_weights_each_tick_by_its_length()
+    {
+        var isUp = Attach(Lane.State<Fraction>());
+        var measure = Measure("isUp", isUp, Attach(Lane.State<Count>()));
+        measure.Add(duration: 0.25);
+        isUp.Span.Fill(1);
+        measure.Add(duration: 1);
+        Assert.Equal(0.8, Read(measure), 1e-15);
     }
 
     [Fact]
@@ -35,7 +46,7 @@ public class MeasureAccumulatorTests
         var requests = Attach(Lane.State<Count>());
         var measure = Measure("rejectShare", share, requests);
         share.Span.Fill(0.7);
-        measure.Add();
+        measure.Add(duration: 1);
         Assert.Equal(double.NaN, Read(measure));
         Assert.False(measure.HasData(0));
     }
@@ -47,7 +58,7 @@ public class MeasureAccumulatorTests
         var requests = Attach(Lane.State<Count>());
         var measure = Measure("rejectShare", share, requests);
         requests.Span.Fill(double.NaN);
-        measure.Add();
+        measure.Add(duration: 1);
         Assert.True(measure.HasData(0));
     }
 
@@ -58,7 +69,7 @@ public class MeasureAccumulatorTests
     private static double Read(MeasureAccumulator measure)
     {
         var values = new double[Vec.MaxWidth];
-        measure.Read(ticks: 3, values);
+        measure.Read(values);
         return values[^1];
     }
 

@@ -88,7 +88,7 @@ public class PathTimelineTests
                     startTick = tick;
                 }
             });
-            Assert.Equal(startTick, Math.Floor(onset.Item / plan.Campaign.TickSeconds) + 1);
+            Assert.Equal(startTick, Math.Floor(onset.Item / plan.Campaign.Grid.BaseTick) + 1);
         });
         Assert.Equal(onsets.Length, onsets.Distinct().Count());
     }

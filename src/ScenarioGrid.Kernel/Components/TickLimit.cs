@@ -1,0 +1,15 @@
+namespace ScenarioGrid.Kernel.Components;
+
+/// <summary>The longest tick at which a component gives accurate results.</summary>
+/// <param name="LongestTick">The longest tick, in seconds.</param>
+/// <param name="Reason">
+/// A clause that completes the sentence "... needs ticks of at most 1m, because ...", such as "keepers liquidate in
+/// every block".
+/// </param>
+public sealed record TickLimit(double LongestTick, string Reason)
+{
+    /// <summary>
+    /// True if the limit applies only while a shock or an attack acts. For an attack, this means its own window.
+    /// </summary>
+    public bool AppliesOnlyUnderStress { get; init; }
+}
