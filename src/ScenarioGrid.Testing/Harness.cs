@@ -133,6 +133,17 @@ public sealed class Harness
     }
 
     /// <summary>
+    /// Lets a venue, route or router quote for the next tick, so that a connected sender can step before it. Without
+    /// this call, it quotes at the start of its step.
+    /// </summary>
+    /// <exception cref="InvalidCastException">The component is not a <see cref="QuotingComponent"/>.</exception>
+    public Harness Quote()
+    {
+        ((QuotingComponent)_component).Quote(Tick);
+        return this;
+    }
+
+    /// <summary>
     /// Runs a number of ticks. <paramref name="before"/> is called before each tick and may set inputs.
     /// </summary>
     public Harness Step(int ticks = 1, Action<int>? before = null)

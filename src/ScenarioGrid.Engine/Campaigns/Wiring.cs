@@ -9,8 +9,8 @@ public readonly record struct LaneAddress(int Instance, int Port, int Item);
 /// <param name="From">The output.</param>
 /// <param name="To">The input.</param>
 /// <param name="Delayed">
-/// True if both instances are in the same stage. The reader then gets the previous tick's value, so the order within a
-/// stage does not affect results.
+/// True if the reader gets a copy of the previous tick's value. This is the rule within a stage, so that the order of
+/// its instances does not affect results. See <see cref="TickOrder"/> for the exceptions.
 /// </param>
 public sealed record Wire(LaneAddress From, LaneAddress To, bool Delayed);
 
@@ -65,6 +65,9 @@ public sealed class Wiring
             }
         }
 
+        var order = new TickOrder(instances, _inputs);
+        Phases = order.GetPhases();
+        _inputs = [.. _inputs.Select(w => w with { Delayed = order.IsDelayed(w) })];
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);
         Inboxes = inboxes
             .Select(g => CreateInbox(
@@ -78,6 +81,9 @@ public sealed class Wiring
     public IReadOnlyList<Wire> Inputs => _inputs;
 
     public IReadOnlyList<InboxWires> Inboxes { get; }
+
+    /// <summary>The phases of a tick, in order.</summary>
+    public IReadOnlyList<TickPhase> Phases { get; }
 
     /// <summary>
     /// The lanes without a fixed number of rows (values per path), each paired with the lane that determines that
@@ -245,14 +251,13 @@ public sealed class Wiring
         else
         {
             var otherLane = new LaneAddress(target, otherPort, 0);
-            var delayed = other.Kind.Stage == spec.Kind.Stage;
             if (isPush)
             {
-                _pushes.Add(new Wire(source, otherLane, delayed));
+                _pushes.Add(new Wire(source, otherLane, Delayed: other.Kind.Stage == spec.Kind.Stage));
             }
             else
             {
-                _inputs.Add(new Wire(otherLane, source, delayed));
+                _inputs.Add(new Wire(otherLane, source, Delayed: false));
             }
         }
     }

@@ -33,6 +33,9 @@ internal sealed class InboxSum
         }
     }
 
+    /// <summary>True if the values are applied on top of the shocks, which must happen only once in a tick.</summary>
+    public bool IsStressInput => _inbox.Kind == LaneKind.StressInput;
+
     /// <summary>Writes the sum of the senders' latest values to the inbox.</summary>
     public void Sum()
     {
@@ -41,7 +44,7 @@ internal sealed class InboxSum
             return;
         }
 
-        if (_inbox.Kind == LaneKind.StressInput)
+        if (IsStressInput)
         {
             ApplyToStressInput();
             return;

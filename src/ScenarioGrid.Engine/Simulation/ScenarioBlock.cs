@@ -8,8 +8,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// The simulation of one cell on one block of paths. All instances are wired together and stepped in a single loop.
 /// </summary>
 /// <remarks>
-/// Inputs share memory with the outputs they read. Values are copied only within a stage, where a reader must see the
-/// previous tick's value regardless of the order in which instances are stepped.
+/// Inputs share memory with the outputs they read. Values are copied only where a reader must see the previous tick's
+/// value although its source may already have advanced.
 /// </remarks>
 public sealed class ScenarioBlock
 {
@@ -18,6 +18,7 @@ public sealed class ScenarioBlock
     private readonly ShockSchedule _shocks;
     private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
+    private readonly InboxSum[][] _quoteInboxes;
     private readonly DelayedOutput[] _delays;
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
@@ -49,13 +50,18 @@ public sealed class ScenarioBlock
             .Select(box => (box.To.Instance,
                 Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(w => GetSourceLane(w, delays))], box.Shares)))
             .ToLookup(b => b.Instance, b => b.Sum);
-        _inboxes = [.. instances.Select((_, i) => inboxes[i].ToArray())];
+        _quoteInboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => IsReadByQuote(i, b)).ToArray())];
+        _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
+        Phases = [.. wiring.Phases];
         _delays = [.. delays];
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
             : CreateAccumulator(m.Port.Name, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
         _resampler = plan.Campaign.RareEvent is null ? null : new WeightedEnsembleResampler(plan.Campaign);
     }
+
+    /// <summary>The phases of a tick, in order.</summary>
+    internal TickPhase[] Phases { get; }
 
     /// <summary>Number of ticks completed.</summary>
     public int TicksDone { get; private set; }
@@ -254,9 +260,12 @@ public sealed class ScenarioBlock
         }
 
         BeginTick(index);
-        for (var i = 0; i < _instances.Length; i++)
+        foreach (var phase in Phases)
         {
-            StepInstance(i, index);
+            foreach (var instance in phase.Instances)
+            {
+                Advance(phase.Action, instance, index);
+            }
         }
 
         for (var measure = 0; measure < _measures.Length; measure++)
@@ -279,8 +288,28 @@ public sealed class ScenarioBlock
         CopyDelays();
     }
 
+    /// <summary>Performs the action of a phase on one instance.</summary>
+    internal void Advance(PhaseAction action, int instance, int index)
+    {
+        if (action == PhaseAction.Step)
+        {
+            StepInstance(instance, index);
+            return;
+        }
+
+        foreach (var inbox in action == PhaseAction.Quote ? _quoteInboxes[instance] : [])
+        {
+            inbox.Sum();
+        }
+
+        ((QuotingComponent)_instances[instance].Component).Quote(CreateTick(instance, index));
+    }
+
+    private bool IsReadByQuote(int instance, InboxSum inbox) =>
+        inbox.IsStressInput && _instances[instance].Kind.IsQuoting;
+
     /// <summary>Steps one instance. Sums its inboxes, steps its component and runs its conservation checks.</summary>
-    internal void StepInstance(int instance, int index)
+    private void StepInstance(int instance, int index)
     {
         foreach (var inbox in _inboxes[instance])
         {

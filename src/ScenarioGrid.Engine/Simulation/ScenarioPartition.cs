@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -18,7 +17,6 @@ public sealed class ScenarioPartition
     private readonly ScenarioBlock _block;
     private readonly int[] _owned;
     private readonly int[] _ownedMeasures;
-    private int _currentTick = -1;
 
     /// <summary>Creates a partition at the start of a block.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -58,21 +56,23 @@ public sealed class ScenarioPartition
     public void Receive(LaneAddress address, ReadOnlySpan<double> values) =>
         values.CopyTo(_block.LaneAt(address).AllRows);
 
-    /// <summary>Steps this partition's instances in one stage.</summary>
-    public void Step(int tick, Stage stage)
+    /// <summary>The phases of a tick, which are the same in every partition.</summary>
+    public IReadOnlyList<TickPhase> Phases => _block.Phases;
+
+    /// <summary>Advances this partition's instances in one phase. Every phase must be run, in order.</summary>
+    public void Step(int tick, int phase)
     {
-        if (_currentTick != tick)
+        if (phase == 0)
         {
             _block.BeginTick(tick);
-            _currentTick = tick;
         }
 
-        foreach (var instance in _owned.Where(i => _plan.Campaign.Instances[i].Kind.Stage == stage))
+        foreach (var instance in Phases[phase].Instances.Where(_owned.Contains))
         {
-            _block.StepInstance(instance, tick);
+            _block.Advance(Phases[phase].Action, instance, tick);
         }
 
-        if (_owned.Length > 0 && stage == _plan.Campaign.Instances[_owned[^1]].Kind.Stage)
+        if (phase == Phases.Count - 1)
         {
             foreach (var measure in _ownedMeasures)
             {

@@ -31,12 +31,12 @@ internal interface IPartitionGrain : IGrainWithStringKey
         int partitionCount);
 
     /// <summary>
-    /// Receives lanes from other partitions, steps this partition's instances of one stage, and returns the lanes that
+    /// Receives lanes from other partitions, steps this partition's instances of one phase, and returns the lanes that
     /// other partitions read.
     /// </summary>
     /// <exception cref="GridException">LOST_PART: this activation was not started.</exception>
     [Alias("Step")]
-    Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received);
+    Task<LaneBlock[]> Step(int tick, int phase, LaneBlock[] received);
 
     /// <summary>
     /// Returns the measures of this partition's instances. Each element contains the index of a measure and one value

@@ -2,7 +2,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -18,9 +17,6 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
     /// <summary>The indices in <see cref="_boundary"/> of the lanes that this partition writes.</summary>
     private int[] _ownedLanes = [];
 
-    /// <summary>The stage in which each lane of <see cref="_boundary"/> is written.</summary>
-    private Stage[] _stages = [];
-
     /// <summary>The partition. It exists only in the activation on which <see cref="Start"/> was called.</summary>
     private ScenarioPartition Partition => _partition ?? throw new GridException(
         GridErrorCode.PartitionLost, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
@@ -35,10 +31,9 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, partitionCount);
         _ownedLanes = [.. Enumerable.Range(0, _boundary.Count)
             .Where(b => ScenarioPartition.GetOwner(_boundary[b].Instance, partitionCount) == partition)];
-        _stages = [.. _boundary.Select(b => plan.Campaign.Instances[b.Instance].Kind.Stage)];
     }
 
-    public async Task<LaneBlock[]> Step(int tick, int stage, LaneBlock[] received)
+    public async Task<LaneBlock[]> Step(int tick, int phase, LaneBlock[] received)
     {
         var partition = Partition;
         LaneBlock[] sent = [];
@@ -49,8 +44,8 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
                 partition.Receive(_boundary[lane.Address], lane.Values);
             }
 
-            partition.Step(tick, (Stage)stage);
-            sent = [.. _ownedLanes.Where(b => _stages[b] == (Stage)stage)
+            partition.Step(tick, phase);
+            sent = [.. _ownedLanes.Where(b => partition.Phases[phase].Instances.Contains(_boundary[b].Instance))
                 .Select(b => new LaneBlock(b, partition.Send(_boundary[b])))];
         });
         return sent;

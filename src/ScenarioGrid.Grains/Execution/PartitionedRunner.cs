@@ -8,7 +8,7 @@ using ScenarioGrid.Grains.Contracts;
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
-/// The runner for cells whose instances are partitioned across silos. In every stage of every tick, the partitions step
+/// The runner for cells whose instances are partitioned across silos. In every phase of every tick, the partitions step
 /// their instances and exchange the lanes that cross partition boundaries.
 /// </summary>
 /// <remarks>
@@ -30,13 +30,13 @@ internal sealed class PartitionedRunner(
     private readonly double[][] _measureValues =
         [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
 
-    private readonly int[] _stages = [.. plan.Campaign.Instances.Select(i => (int)i.Kind.Stage).Distinct().Order()];
     private readonly HashSet<SiloAddress> _failedSilos = [];
     private Partition[] _partitions = [];
     private IReadOnlyList<LaneAddress> _boundary = [];
     /// <summary>Number of times that partitions have been assigned to silos, which is part of their keys.</summary>
     private int _placements;
     private int _restarts;
+    private int _phaseCount;
     /// <summary>The cell in progress, or -1 if there is none.</summary>
     private long _cell = -1;
     private StressCaseSequence? _stressCases;
@@ -120,13 +120,13 @@ internal sealed class PartitionedRunner(
             await StartAsync();
         }
 
-        foreach (var stage in _stages)
+        for (var phase = 0; phase < _phaseCount; phase++)
         {
             var sent = await Task.WhenAll(_partitions.Select(partition =>
             {
                 LaneBlock[] received = [.. partition.Inbox];
                 partition.Inbox.Clear();
-                return CallAsync(partition, p => p.Step(_tick, stage, received));
+                return CallAsync(partition, p => p.Step(_tick, phase, received));
             }));
             foreach (var lane in sent.SelectMany(s => s))
             {
@@ -154,6 +154,7 @@ internal sealed class PartitionedRunner(
         }
 
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, _stressCases!.Settings, _partitions.Length);
+        _phaseCount = plan.WiringVariants.GetWiring(_stressCases.Settings).Phases.Count;
         for (var p = 0; p < _partitions.Length; p++)
         {
             // Each partition is placed explicitly, because default placement puts a burst of new grains on one silo.

@@ -35,6 +35,7 @@ public sealed class ComponentKind
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
         Slots = ReadSlots(Ports, RequiredSlotGroups);
         CheckRedrawStreams();
+        CheckQuotingFamily();
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
     }
 
@@ -51,14 +52,10 @@ public sealed class ComponentKind
     public Type Type { get; private set; }
 
     /// <summary>Stage of the tick in which instances of the kind are advanced.</summary>
-    public Stage Stage => Family switch
-    {
-        Family.Markets when HasDerivedPrice => Stage.DerivedMarket,
-        Family.Oracles when HasDerivedPrice => Stage.DerivedOracle,
-        _ => Family.GetStage(),
-    };
+    public Stage Stage => Family.GetStage();
 
-    private bool HasDerivedPrice => Type.IsDefined(typeof(DerivedPriceAttribute), inherit: false);
+    /// <summary>True if the kind derives from <see cref="QuotingComponent"/>.</summary>
+    public bool IsQuoting => typeof(QuotingComponent).IsAssignableFrom(Type);
 
     /// <summary>
     /// Parameters of the kind and of its parts, sorted by name, followed by those that were added for the data.
@@ -267,6 +264,15 @@ public sealed class ComponentKind
             var names = string.Join(" and ", shared.Select(port => port.Name));
             throw new InvalidOperationException(
                 $"{Type.Name}: {names} are redrawn from the same stream. Give each its own [Memoryless(Stream = n)].");
+        }
+    }
+
+    private void CheckQuotingFamily()
+    {
+        if (IsQuoting && Family is not (Family.Venues or Family.Routes or Family.Balancers))
+        {
+            throw new InvalidOperationException(
+                $"{Type.Name}: a QuotingComponent must belong to the family Venues, Routes or Balancers.");
         }
     }
 

@@ -89,6 +89,10 @@ public sealed record PortInfo(
     /// </summary>
     public bool IsExclusiveReader { get; } = PropertyChain[^1].IsDefined(typeof(ExclusiveReaderAttribute));
 
+    /// <summary>True if the input reads the previous tick's value. See <see cref="ClosingValueAttribute"/>.</summary>
+    public bool ReadsClosingValue { get; } =
+        Kind == LaneKind.Input && FindOutermost<ClosingValueAttribute>(PropertyChain) is not null;
+
     /// <summary>Additional requirement that an input places on its source instance, or null.</summary>
     public RequiresAttribute? Requires { get; } = PropertyChain[^1].GetCustomAttribute<RequiresAttribute>();
 

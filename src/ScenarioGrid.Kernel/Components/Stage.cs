@@ -4,10 +4,14 @@ namespace ScenarioGrid.Kernel.Components;
 /// The order in which instances are advanced within a tick. An instance reads the current tick's outputs from earlier
 /// stages, and the previous tick's outputs from its own and later stages.
 /// </summary>
+/// <remarks>
+/// There are two exceptions, so that prices that are compared belong to the same instant. A market or an oracle steps
+/// after those of its own stage that it reads. A <see cref="QuotingComponent"/> publishes its prices before the oracles
+/// step.
+/// </remarks>
 public enum Stage
 {
     Market,
-    DerivedMarket,
     Chain,
     Service,
     Staking,
@@ -16,7 +20,6 @@ public enum Stage
     Bridge,
     Governance,
     Oracle,
-    DerivedOracle,
     Protocol,
     Balancer,
     Route,

@@ -52,7 +52,7 @@ namespace ScenarioGrid.Models.Balancers;
 /// </remarks>
 [Component("optimal-router", Family.Balancers)]
 [MaxCount("venues", VenueQuotes.MaxVenues)]
-public sealed class OptimalRouter : Component
+public sealed class OptimalRouter : QuotingComponent
 {
     private const int RetryDraw = VenueQuotes.MaxVenues;
 
@@ -120,6 +120,12 @@ public sealed class OptimalRouter : Component
 
     /// <summary>Value of the reserves of all venues.</summary>
     public Lane<Usd> Reserves { get; } = Lane.State<Usd>();
+
+    /// <summary>Spot price when the latest legs were sent.</summary>
+    public Lane<UsdPerToken> SpotWhenSent { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Mean fee when the latest legs were sent.</summary>
+    public Lane<Fraction> FeeWhenSent { get; } = Lane.State<Fraction>();
 
     /// <summary>Value executed in the tick.</summary>
     public Lane<Usd> Executed { get; } = Lane.State<Usd>();
@@ -208,13 +214,18 @@ public sealed class OptimalRouter : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        Publish(tick, i, hasLadders: false);
+        PublishQuote(i, hasLadders: false);
+        Publish(tick, i);
 
         // Venues start after the router, at the price of their market.
         MergedVenues.Spot[i] = Venues.Market[0][i];
+        SpotWhenSent[i] = MergedVenues.Spot[i];
+        FeeWhenSent[i] = MergedVenues.Fee[i];
     }
 
     protected override void BeginTick(in Tick tick) => Venues.Begin(tick);
+
+    protected override void Quote(in Tick tick, int i) => PublishQuote(i, Venues.HasLadders);
 
     [SkipLocalsInit]
     protected override void Step(in Tick tick, int i)
@@ -226,7 +237,9 @@ public sealed class OptimalRouter : Component
         Settle(i);
         Venues.Refresh(i);
         Route(new OptimalSplit(Venues.Count, scratch, general), tick, i);
-        Publish(tick, i, Venues.HasLadders);
+        SpotWhenSent[i] = MergedVenues.Spot[i];
+        FeeWhenSent[i] = MergedVenues.Fee[i];
+        Publish(tick, i);
     }
 
     /// <summary>
@@ -234,9 +247,8 @@ public sealed class OptimalRouter : Component
     /// </summary>
     private void Settle(int i)
     {
-        // The spot price and fee have not been updated since the legs were sent.
-        var spotBefore = MergedVenues.Spot[i];
-        var gamma = 1 - MergedVenues.Fee[i];
+        var spotBefore = SpotWhenSent[i];
+        var gamma = 1 - FeeWhenSent[i];
         Vec sold = 0;
         Vec paid = 0;
         Vec spent = 0;
@@ -440,10 +452,11 @@ public sealed class OptimalRouter : Component
         split.ApplySlippageLimit(limit);
     }
 
-    private void Publish(in Tick tick, int i, bool hasLadders)
+    private void PublishQuote(int i, bool hasLadders) => IsUp[i] = !MergedVenues.Publish(i, hasLadders) & ChainIsUp[i];
+
+    private void Publish(in Tick tick, int i)
     {
-        var allDown = MergedVenues.Publish(i, hasLadders);
-        IsUp[i] = !allDown & ChainIsUp[i];
+        MergedVenues.PublishDispersion(i, Venues.HasLadders);
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
         User.PublishBacklog(i, price);

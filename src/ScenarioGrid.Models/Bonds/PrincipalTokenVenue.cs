@@ -108,6 +108,9 @@ public sealed class PrincipalTokenVenue : Venue
     /// <summary>Change in the value of the pool's asset holdings in this tick.</summary>
     public Lane<Usd> AssetRevaluation { get; } = Lane.State<Usd>();
 
+    /// <summary>Fees that the pool paid to the protocol in this tick.</summary>
+    public Lane<Usd> ProtocolFees { get; } = Lane.State<Usd>();
+
     protected override void Start(in Tick tick, int i)
     {
         var years = Years(i);
@@ -125,15 +128,18 @@ public sealed class PrincipalTokenVenue : Venue
 
     protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, 0.5 * _p.Liquidity);
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         var growth = AssetValue[i] / PreviousAssetValue[i];
         AssetRevaluation[i] = VenuePorts.ReserveQuote[i] * (growth - 1);
         PreviousAssetValue[i] = AssetValue[i];
         HeldQuote[i] = HeldQuote[i] * growth;
         VenuePorts.ReserveQuote[i] += AssetRevaluation[i];
-        LiquidityPool.Step(tick, i, new Curve(this, i));
+        ProtocolFees[i] = 0;
+        LiquidityPool.Quote(tick, i, new Curve(this, i));
     }
+
+    protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new Curve(this, i));
 
     private Vec Years(int i) => Vec.Max(TimeLeft[i] / Tick.SecondsPerYear, YearsPerDay);
 
@@ -239,17 +245,26 @@ public sealed class PrincipalTokenVenue : Venue
             return Trade(trade.BaseIn - trade.BaseOut, trade.QuoteOut - trade.QuoteIn, fee);
         }
 
-        public readonly void Publish(int i, Vec market)
+        public readonly void Store(int i)
         {
             venue.ImpliedYield[i] = _curve.Rate;
             venue.LiquidityPool.Fee[i] = 1 - _gamma;
+            venue.ProtocolFees[i] += _protocolFees;
+        }
+
+        public readonly void Publish(int i, Vec market)
+        {
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
             var held = venue.HeldBase[i] * market + venue.HeldQuote[i];
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / held - 1, -1.0, 0);
 
             // Record the flows that are not trades: the change in the asset's value and the protocol's fees.
             venue.VenuePorts.QuoteIn[i] += Vec.Max(venue.AssetRevaluation[i], 0);
-            venue.VenuePorts.QuoteOut[i] += Vec.Max(-venue.AssetRevaluation[i], 0) + _protocolFees;
+            venue.VenuePorts.QuoteOut[i] += Vec.Max(-venue.AssetRevaluation[i], 0) + venue.ProtocolFees[i];
+        }
+
+        public readonly void PublishLadder(int i)
+        {
             var isFull = _curve.SoldAt(double.MaxValue) < MinCapacityShare * Base;
             for (var move = 0; move < LiquidityLadder.ExtendedBins; move++)
             {

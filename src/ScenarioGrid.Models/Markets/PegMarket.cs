@@ -62,7 +62,7 @@ public enum PegBackingType
 /// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form. The feedback loop of
 /// minting was derived for this project. The defaults describe USDC in March 2023.</para>
 /// </remarks>
-[Component("peg-market", Family.Markets), DerivedPrice]
+[Component("peg-market", Family.Markets)]
 public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
     public sealed record Parameters

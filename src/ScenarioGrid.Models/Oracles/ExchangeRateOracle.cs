@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>Source: BGD Labs, aave-capo, PriceCapAdapterBase.latestAnswer.</para>
 /// </remarks>
-[Component("exchange-rate-oracle", Family.Oracles), DerivedPrice]
+[Component("exchange-rate-oracle", Family.Oracles)]
 public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Component
 {
     /// <summary>Lower bound on the multiplier of shocks, which keeps the price positive.</summary>

@@ -33,7 +33,7 @@ namespace ScenarioGrid.Models.Routes;
 /// <para>
 /// The first venue's <c>quoteMarket</c> must be the market of the second venue. For a pair such as ETH and BTC, use a
 /// <c>stableswap-venue</c> with amplification 1, which at its initial price is twice as deep as a constant-product
-/// pool. A router sees a route's ladder one tick later than a venue's ladder, and charges it the gas of one leg.
+/// pool. A router charges a route the gas of one leg.
 /// </para>
 /// <para>
 /// Source: Angeris, Chitra, Evans and Boyd (2022) for routes as composed output functions. The model of the solver's
@@ -43,7 +43,7 @@ namespace ScenarioGrid.Models.Routes;
 [Component("venue-route", Family.Routes)]
 [SameInstance("market", "first/market")]
 [SameInstance("first/quoteMarket", "second/market")]
-public sealed class VenueRoute(VenueRoute.Parameters p) : Component
+public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
 {
     /// <summary>Dollar value below which the solver does not close an inventory position.</summary>
     private const double NegligibleValue = 1;
@@ -194,7 +194,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     /// <summary>Position in the intermediate coin that the solver closes in this tick.</summary>
     public Lane<Token> IntermediateToClose { get; } = Lane.State<Token>();
 
-    /// <summary>Price of the intermediate coin at which the first venue last valued its quote.</summary>
+    /// <summary>Price of the intermediate coin when the latest legs were sent.</summary>
     public Lane<UsdPerToken> PreviousIntermediatePrice { get; } = Lane.State<UsdPerToken>(1);
 
     protected override void Start(in Tick tick, int i)
@@ -207,19 +207,44 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
     }
 
     [SkipLocalsInit]
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
+        var coinPrice = IntermediatePrice[i];
+        var firstGamma = 1 - FirstSales.Fee[i];
+        var secondGamma = 1 - SecondSales.Fee[i];
+        Vec afterMargin = 1 - p.Margin;
+        Spot[i] = FirstSales.Spot[i] * SecondSales.Spot[i] / coinPrice;
+        Fee[i] = 1 - afterMargin * firstGamma * secondGamma;
+        IsUp[i] = IsOpen(i) & (GetUnfilledValue(i) <= NegligibleValue);
+        ReserveBase[i] = FirstSales.Reserve[i];
+        ReserveQuote[i] = SecondPurchases.Reserve[i];
+
         Span<Vec> memory = stackalloc Vec[2 * VenueLadders.MemorySize];
-        PublishQuote(i, Settle(i));
         var first = new VenueLadders(FirstSales, FirstPurchases, i, memory[..VenueLadders.MemorySize]);
         var second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
+        PublishDepths(isSell: true, i, first.Sells, second.Sells, secondGamma / coinPrice, afterMargin * secondGamma);
+        PublishDepths(isSell: false, i, second.Buys, first.Buys, coinPrice * firstGamma, afterMargin * firstGamma);
+    }
+
+    [SkipLocalsInit]
+    protected override void Step(in Tick tick, int i)
+    {
+        Settle(i);
+        Span<Vec> memory = stackalloc Vec[2 * VenueLadders.MemorySize];
+        scoped VenueLadders first = default;
+        scoped VenueLadders second = default;
+        if ((Sell[i] + Buy[i] > 0).Any)
+        {
+            first = new VenueLadders(FirstSales, FirstPurchases, i, memory[..VenueLadders.MemorySize]);
+            second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
+        }
+
         ExecutePurchases(i, first, second, ExecuteSales(i, first, second));
         PreviousIntermediatePrice[i] = IntermediatePrice[i];
     }
 
     /// <summary>Records the fills of the previous tick's legs and determines the solver's open positions.</summary>
-    /// <returns>The paths on which the venues filled all legs.</returns>
-    private Mask Settle(int i)
+    private void Settle(int i)
     {
         var coinsPerDollar = 1 / PreviousIntermediatePrice[i];
         var price = IntermediatePrice[i];
@@ -244,34 +269,27 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         IntermediateToClose[i] = Vec.Where(Vec.Abs(intermediateValue) > NegligibleValue, IntermediateInventory[i]);
         SolverProfit[i] = Cash[i] + baseValue + intermediateValue;
         HubShare[i] = Vec.Where(volume > 0, Vec.Clamp((proceeds + paid) / volume, 0, 1));
-        var unfilled = (FirstSales.Order[i] - sold) * market + (FirstPurchases.Order[i] - spent)
-            + (SecondSales.Order[i] - intermediateSold) * price + (SecondPurchases.Order[i] - paid);
-        return unfilled <= NegligibleValue;
     }
+
+    /// <summary>Returns the value of the latest legs that the venues did not fill.</summary>
+    private Vec GetUnfilledValue(int i) => GetUnfilled(FirstSales, i) * MarketPrice[i] + GetUnfilled(FirstPurchases, i)
+        + GetUnfilled(SecondSales, i) * IntermediatePrice[i] + GetUnfilled(SecondPurchases, i);
+
+    private static Vec GetUnfilled<TInput>(Orders<TInput> leg, int i)
+        where TInput : IUnit => leg.Order[i] - leg.Filled(i, leg.Order[i]).AmountIn;
 
     /// <summary>Returns the paths on which the chain is up and both venues are trading.</summary>
     private Mask IsOpen(int i) => FirstSales.IsUp[i] & SecondSales.IsUp[i] & ChainIsUp[i];
-
-    private void PublishQuote(int i, Mask legsFilled)
-    {
-        Spot[i] = FirstSales.Spot[i] * SecondSales.Spot[i] / PreviousIntermediatePrice[i];
-        Fee[i] = 1 - (1 - p.Margin) * (1 - FirstSales.Fee[i]) * (1 - SecondSales.Fee[i]);
-        IsUp[i] = IsOpen(i) & legsFilled;
-        ReserveBase[i] = FirstSales.Reserve[i];
-        ReserveQuote[i] = SecondPurchases.Reserve[i];
-    }
 
     private SaleLegs ExecuteSales(int i, in VenueLadders first, in VenueLadders second)
     {
         var isOpen = IsOpen(i);
         Vec order = Vec.Where(IsUp[i], Sell[i]);
         var spot = Spot[i];
-        var coinsPerDollar = 1 / PreviousIntermediatePrice[i];
+        var coinsPerDollar = 1 / IntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
         var secondGamma = 1 - SecondSales.Fee[i];
         Vec afterMargin = 1 - p.Margin;
-        PublishDepths(
-            isSell: true, i, first.Sells, second.Sells, coinsPerDollar * secondGamma, afterMargin * secondGamma);
         var legs = default(SaleLegs);
         var intermediate = Vec.Zero;
         if ((order > 0).Any)
@@ -301,11 +319,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
         var isOpen = IsOpen(i);
         var order = Vec.Where(IsUp[i], Buy[i]);
         var spot = Spot[i];
-        var coinPrice = PreviousIntermediatePrice[i];
+        var coinPrice = IntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
         var secondGamma = 1 - SecondSales.Fee[i];
         Vec afterMargin = 1 - p.Margin;
-        PublishDepths(isSell: false, i, second.Buys, first.Buys, coinPrice * firstGamma, afterMargin * firstGamma);
         Vec intermediate = 0;
         Vec paid = 0;
         if ((order > 0).Any)
@@ -325,9 +342,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : Component
             paid = first.BuyAfterSale(sale.FirstIn, sale.FirstOut, intermediate * firstGamma) * afterMargin;
         }
 
-        // The first venue values its quote at the current price of the intermediate coin.
         var owed = Vec.Where(isOpen, Vec.Max(-BaseToClose[i], 0)) * FirstSales.Spot[i] / firstGamma;
-        FirstPurchases.Order[i] = (intermediate + owed) * (IntermediatePrice[i] / coinPrice);
+        FirstPurchases.Order[i] = intermediate + owed;
         var intermediateOwed = Vec.Where(isOpen, Vec.Max(-IntermediateToClose[i], 0));
         SecondPurchases.Order[i] = order + intermediateOwed * SecondSales.Spot[i] / secondGamma;
         SpentQuote[i] = order;

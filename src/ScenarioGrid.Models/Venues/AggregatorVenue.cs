@@ -151,11 +151,21 @@ public sealed class AggregatorVenue : Venue
     protected override void BeginTick(in Tick tick) =>
         _shareStillConsumed = Decay.Remaining(tick.Seconds, _p.RefillHalfLife);
 
+    protected override void Quote(in Tick tick, int i)
+    {
+        VenuePorts.IsUp[i] = VenuePorts.IsOpen(i);
+        var baseBefore = VenuePorts.ReserveBase[i];
+        var quoteBefore = VenuePorts.ReserveQuote[i];
+        Publish(i, GetScale(i));
+        var flows = default(Flows);
+        flows.AddBase(VenuePorts.ReserveBase[i] - baseBefore);
+        flows.AddQuote(VenuePorts.ReserveQuote[i] - quoteBefore);
+        VenuePorts.SaveOpeningFlows(i, flows);
+    }
+
     protected override void Step(in Tick tick, int i)
     {
-        var market = VenuePorts.MarketPrice[i];
-        var scale = _p.DepthScale * VenuePorts.TargetLiquidityMultiple(i) * Vec.Min(market / InitialPrice[i], 1);
-        VenuePorts.IsUp[i] = VenuePorts.IsOpen(i);
+        var scale = GetScale(i);
         var flows = ExecuteOrders(i, scale);
         DepthUsed[i] = Vec.Max(ConsumedBids[i] / _bids.Capacity, ConsumedAsks[i] / _asks.Capacity);
 
@@ -166,8 +176,15 @@ public sealed class AggregatorVenue : Venue
         Publish(i, scale);
         flows.AddBase(VenuePorts.ReserveBase[i] - baseAfterOrders);
         flows.AddQuote(VenuePorts.ReserveQuote[i] - quoteAfterOrders);
+        var opening = VenuePorts.LoadOpeningFlows(i);
+        flows.AddBase(opening.BaseIn - opening.BaseOut);
+        flows.AddQuote(opening.QuoteIn - opening.QuoteOut);
         VenuePorts.Publish(i, flows);
     }
+
+    /// <summary>Returns the multiplier on the depth in this tick.</summary>
+    private Vec GetScale(int i) =>
+        _p.DepthScale * VenuePorts.TargetLiquidityMultiple(i) * Vec.Min(VenuePorts.MarketPrice[i] / InitialPrice[i], 1);
 
     private static IReadOnlyList<DepthBand> CreateBands(Parameters p, bool isAsk)
     {

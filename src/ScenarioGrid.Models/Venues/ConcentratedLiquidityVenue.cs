@@ -243,7 +243,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
     protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         Revalue(i);
         if (!_p.RecentreAt.IsNone)
@@ -252,8 +252,10 @@ public sealed class ConcentratedLiquidityVenue : Venue
             PreviousMarketPrice[i] = VenuePorts.MarketPrice[i];
         }
 
-        LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
+        LiquidityPool.Quote(tick, i, new ConcentratedCurve(this, i));
     }
+
+    protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new ConcentratedCurve(this, i));
 
     /// <summary>Converts all amounts that are fixed in the quote token to dollars at its new price.</summary>
     private void Revalue(int i)
@@ -439,18 +441,21 @@ public sealed class ConcentratedLiquidityVenue : Venue
             return (1 - Gamma) * (trade.QuoteIn + trade.BaseIn * fair);
         }
 
-        public readonly void Publish(int i, Vec market)
+        public readonly void Store(int i)
         {
             venue.SqrtPriceRatio[i] = _sqrtRatio;
             venue.Scale[i] = _scale;
             venue.HoldScale[i] = _holdScale;
+        }
+
+        public readonly void Publish(int i, Vec market)
+        {
             venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
             venue.Exhausted[i] = !IsInside;
             venue.InRange[i] = InRange();
             var baseValue = venue._baseAtAnchor * market / venue.InitialPrice[i];
             var buyAndHoldValue = _holdScale * (baseValue + venue._quoteAtAnchor);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp((Base * market + Quote) / buyAndHoldValue - 1, -1.0, 0);
-            PublishLadder(i);
         }
 
         /// <summary>Returns the input that buys an output of base or quote, in units of the normalised grid.</summary>
@@ -461,7 +466,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// Publishes the amounts that can be traded before the price has moved by each of a fixed set of distances (see
         /// <see cref="LiquidityLadder"/>).
         /// </summary>
-        private readonly void PublishLadder(int i)
+        public readonly void PublishLadder(int i)
         {
             var baseAmount = _grid.BaseAt(_sqrtRatio);
             var quote = _grid.QuoteAt(_sqrtRatio);

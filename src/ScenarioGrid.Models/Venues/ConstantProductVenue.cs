@@ -51,6 +51,9 @@ public sealed class ConstantProductVenue : Venue
 
     protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
+    protected override void Quote(in Tick tick, int i) =>
+        LiquidityPool.Quote(tick, i, new ConstantProductCurve(this, i));
+
     protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new ConstantProductCurve(this, i));
 
     private struct ConstantProductCurve(ConstantProductVenue venue, int i) : IPoolCurve
@@ -108,12 +111,22 @@ public sealed class ConstantProductVenue : Venue
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair) => _reserves.Apply(trade, Gamma, fair);
 
+        public readonly void Store(int i)
+        {
+            // The reserves are the whole state.
+        }
+
         public readonly void Publish(int i, Vec market)
         {
             venue.LiquidityPool.Tvl[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
             var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
+        }
+
+        public readonly void PublishLadder(int i)
+        {
+            // The reserves describe the depth.
         }
 
         /// <summary>

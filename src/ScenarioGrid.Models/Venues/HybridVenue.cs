@@ -169,6 +169,9 @@ public sealed class HybridVenue : Venue
     /// <summary>Cumulative volume filled by the pool (row 0) and by the book (row 1).</summary>
     public Lane<Usd> Filled { get; } = Lane.State<Usd>(0, 2);
 
+    /// <summary>Fees that the pool has earned so far in this tick.</summary>
+    public Lane<Usd> PoolFees { get; } = Lane.State<Usd>();
+
     /// <summary>Virtual base reserve that concentration adds.</summary>
     public Lane<Token> VirtualBase { get; } = Lane.State<Token>();
 
@@ -211,20 +214,32 @@ public sealed class HybridVenue : Venue
 
     protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         OrderBook.Open(i);
         OpenPool(tick, i);
-        if (!OrderBook.Pool.Exists)
+        if (OrderBook.Pool.Exists)
         {
-            OrderBook.Trade(tick, i);
-        }
-        else
-        {
-            OrderBook.Uncross(i);
-            OrderBook.Trade(tick, i);
             OrderBook.Uncross(i);
             ScaleLiquidity(i);
+            Arbitrage(i);
+        }
+
+        OrderBook.Quote(i);
+        StorePool(i);
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        OrderBook.Resume(i);
+        LoadPool(i);
+        OrderBook.Pool.Fees = PoolFees[i];
+        OrderBook.Pool.Loss = AmmLvr[i];
+        OrderBook.Pool.UncrossProfit = UncrossProfit[i];
+        OrderBook.Trade(tick, i);
+        if (OrderBook.Pool.Exists)
+        {
+            OrderBook.Uncross(i);
             Arbitrage(i);
         }
 
@@ -232,8 +247,8 @@ public sealed class HybridVenue : Venue
         ClosePool(i);
     }
 
-    /// <summary>Loads the pool's state and refreshes its posted orders if they are due.</summary>
-    private void OpenPool(in Tick tick, int i)
+    /// <summary>Loads the pool's reserves and posted orders.</summary>
+    private void LoadPool(int i)
     {
         ref var pool = ref OrderBook.Pool;
         pool = new BookPool
@@ -258,6 +273,18 @@ public sealed class HybridVenue : Venue
         pool.Spacing = _p.AmmSpacing;
         pool.OrdersPerSide = _p.AmmOrders;
         pool.RefreshesAfterEveryTrade = _p.AmmRefresh == 0;
+    }
+
+    /// <summary>Loads the pool's state and refreshes its posted orders if they are due.</summary>
+    private void OpenPool(in Tick tick, int i)
+    {
+        LoadPool(i);
+        ref var pool = ref OrderBook.Pool;
+        if (!pool.PostsOrders)
+        {
+            return;
+        }
+
         var isFirstPlacement = pool.PlacedBase <= 0;
         var isDue = _p.AmmRefresh <= tick.Seconds
             || Math.Floor(tick.Start / _p.AmmRefresh) != Math.Floor(tick.PreviousStart / _p.AmmRefresh);
@@ -334,7 +361,7 @@ public sealed class HybridVenue : Venue
         flows.QuoteOut += Vec.Where(acts, quoteOut);
     }
 
-    private void ClosePool(int i)
+    private void StorePool(int i)
     {
         ref readonly var pool = ref OrderBook.Pool;
         if (pool.PostsOrders)
@@ -347,12 +374,19 @@ public sealed class HybridVenue : Venue
 
         PoolBase[i] = pool.Base;
         PoolQuote[i] = pool.Quote;
+        PoolFees[i] = pool.Fees;
+        AmmLvr[i] = pool.Loss;
+        UncrossProfit[i] = pool.UncrossProfit;
+    }
+
+    private void ClosePool(int i)
+    {
+        StorePool(i);
+        ref readonly var pool = ref OrderBook.Pool;
         Filled[0, i] += pool.Volume;
         Filled[1, i] += OrderBook.Matched;
         var totalFilled = Filled[0, i] + Filled[1, i];
         AmmShare[i] = Vec.Where(totalFilled > 0, Filled[0, i] / totalFilled);
-        UncrossProfit[i] = pool.UncrossProfit;
-        AmmLvr[i] = pool.Loss;
         AmmFees[i] = _p.UncrossBeneficiary == UncrossBeneficiary.Protocol ? pool.Fees + pool.UncrossProfit : pool.Fees;
         AmmProfit[i] = AmmFees[i] - pool.Loss;
     }

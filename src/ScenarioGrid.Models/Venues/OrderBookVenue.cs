@@ -42,9 +42,15 @@ public sealed class OrderBookVenue : Venue
 
     protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         OrderBook.Open(i);
+        OrderBook.Quote(i);
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        OrderBook.Resume(i);
         OrderBook.Trade(tick, i);
         OrderBook.Close(tick, i);
     }

@@ -185,9 +185,21 @@ public sealed class StableswapVenue : Venue
         _emaDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / _halfLife);
     }
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         Revalue(i);
+        if (_coins == 2)
+        {
+            LiquidityPool.Quote(tick, i, new StableswapCurve<StablePair>(this, i));
+        }
+        else
+        {
+            LiquidityPool.Quote(tick, i, new StableswapCurve<StableBasket>(this, i));
+        }
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
         if (_coins == 2)
         {
             LiquidityPool.Step(tick, i, new StableswapCurve<StablePair>(this, i));
@@ -322,6 +334,8 @@ public sealed class StableswapVenue : Venue
             return (1 - Gamma) / Gamma * (trade.QuoteOut + trade.BaseOut * fair);
         }
 
+        public readonly void Store(int i) => venue.Invariant[i] = _invariant;
+
         public readonly void Publish(int i, Vec market)
         {
             var baseAtPar = Base * _par;
@@ -330,11 +344,17 @@ public sealed class StableswapVenue : Venue
             var price = _curve.Price(x, y, 1);
             var value = price * x + y;
             var buyAndHoldValue = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
-            venue.Invariant[i] = _invariant;
             venue.LiquidityPool.Tvl[i] = value * _invariant;
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(value / buyAndHoldValue - 1, -1.0, 0);
             venue.Imbalance[i] = baseAtPar / (baseAtPar + Quote);
             venue.DepegLoopGain[i] = _curve.PricePerShare(x, y, price);
+        }
+
+        public readonly void PublishLadder(int i)
+        {
+            var x = Base * _par / _invariant;
+            var y = Quote / _invariant;
+            var price = _curve.Price(x, y, 1);
 
             // Each search for the balances starts from the ratio of the balances that the previous one found.
             Vec ratioBelow = 1;

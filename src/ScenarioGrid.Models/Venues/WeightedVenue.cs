@@ -80,6 +80,8 @@ public sealed class WeightedVenue : Venue
 
     protected override void BeginTick(in Tick tick) => LiquidityPool.Begin(tick, _initialQuote);
 
+    protected override void Quote(in Tick tick, int i) => LiquidityPool.Quote(tick, i, new WeightedCurve(this, i));
+
     protected override void Step(in Tick tick, int i) => LiquidityPool.Step(tick, i, new WeightedCurve(this, i));
 
     private struct WeightedCurve(WeightedVenue venue, int i) : IPoolCurve
@@ -145,12 +147,21 @@ public sealed class WeightedVenue : Venue
 
         public Vec Apply(in Arbitrage trade, Mask acts, Vec fair) => _reserves.Apply(trade, Gamma, fair);
 
+        public readonly void Store(int i)
+        {
+            // The reserves are the whole state.
+        }
+
         public readonly void Publish(int i, Vec market)
         {
             venue.LiquidityPool.Tvl[i] = Quote / (1 - venue._weight);
             venue.PoolReport.Depth100[i] = Quote * venue._depthShare;
             var loss = WeightedPool.ImpermanentLoss(Spot / venue.InitialSpot[i], venue._weight);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Min(loss, 0);
+        }
+
+        public readonly void PublishLadder(int i)
+        {
             for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)
             {
                 venue.VenuePorts.SellDepths[point, i] = Base * venue._sellDepths[point];

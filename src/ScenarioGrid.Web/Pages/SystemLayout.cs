@@ -9,10 +9,10 @@ internal static class SystemLayout
     /// <summary>The last stage of each layer, in execution order.</summary>
     private static readonly (Stage LastStage, string Name)[] Layers =
     [
-        (Stage.DerivedMarket, "Markets"),
+        (Stage.Market, "Markets"),
         (Stage.Rollup, "Chains and infrastructure"),
         (Stage.Governance, "Bridges and governance"),
-        (Stage.DerivedOracle, "Oracles"),
+        (Stage.Oracle, "Oracles"),
         (Stage.Protocol, "Protocols and their users"),
         (Stage.Venue, "Trading"),
         (Stage.Defence, "Defences"),

@@ -78,7 +78,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     private double _maxPriceRatio;
 
     /// <summary>Spot price of the venue at the end of the previous tick.</summary>
-    public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");
+    [ClosingValue] public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");
 
     /// <summary>Price of the venue's market, or 0 if it has none.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("venue/market.price", fallback: 0);

@@ -97,11 +97,11 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             PublishLadder(i, allDown);
         }
 
-        PublishDispersion(i, hasLadders);
         return allDown;
     }
 
-    private void PublishDispersion(int i, bool hasLadders)
+    /// <summary>Publishes the largest deviation of a venue from the market price.</summary>
+    public void PublishDispersion(int i, bool hasLadders)
     {
         var market = MarketPrice[i];
         var widest = Vec.Zero;

@@ -77,8 +77,14 @@ public interface IPoolCurve
     /// <summary>Executes the trade on the given paths. Returns the value of its fees at the fair price.</summary>
     Vec Apply(in Arbitrage trade, Mask acts, Vec fair);
 
-    /// <summary>Writes the curve's state and value to the lanes of its venue.</summary>
+    /// <summary>Writes the curve's state, other than its reserves, to the lanes of its venue.</summary>
+    void Store(int i);
+
+    /// <summary>Writes the pool's value and the measures that are specific to the curve.</summary>
     void Publish(int i, Vec market);
+
+    /// <summary>Writes the amounts that can be traded before the price has moved by each of a set of distances.</summary>
+    void PublishLadder(int i);
 }
 
 /// <summary>The reserves of a pool that keeps its fees.</summary>

@@ -80,19 +80,19 @@ public enum ArbitrageTiming
 /// fee(t) = fee + feeVolatilitySensitivity * volatility * sqrt(12 s in years)
 /// </code>
 /// <para>
-/// Each tick has five steps. First, providers and other components add or remove liquidity. Second, sell orders and
-/// then buy orders execute, and each side withdraws at most outflowLimit of the reserve. Third, the noise traders' buys
-/// and sells are netted at the spot price, and only the remainder moves the price. Their trades shrink in proportion
-/// when the depth falls below its initial value.
+/// The pool quotes before senders place their orders. Providers add or remove liquidity, and arbitrageurs move the spot
+/// price to within the fee of this tick's market price, if the profit exceeds the gas cost. On a congested sequencer,
+/// they trade once per queueing delay.
 /// </para>
 /// <para>
-/// Fourth, arbitrageurs move the spot price to within the fee of the market price, if the profit exceeds the gas cost.
-/// On a congested sequencer, they trade once per queueing delay. Fifth, the circuit breaker checks the new spot price.
+/// Then sell orders and buy orders execute, and each side withdraws at most outflowLimit of the reserve. The noise
+/// traders' buys and sells are netted at the spot price, and only the remainder moves the price. Their trades shrink in
+/// proportion when the depth falls below its initial value. Finally, the circuit breaker checks the new spot price.
 /// </para>
 /// <para>
-/// By default, arbitrageurs respond to orders within the same tick, which suits ticks longer than a block. If a tick is
-/// one block, <c>next-tick</c> moves the arbitrage to the start of the next tick, so that the price an oracle reads
-/// includes the impact of the orders.
+/// By default, arbitrageurs also respond to orders within the same tick, which suits ticks longer than a block. If a
+/// tick is one block, <c>next-tick</c> leaves that to the next tick's arbitrage, so that the closing price that an
+/// oracle records includes the impact of the orders.
 /// </para>
 /// <para>
 /// Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing" (2022). The
@@ -160,6 +160,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _flows = default;
         _loss = 0;
         Publish(i, ref curve);
+        curve.PublishLadder(i);
         ports.AverageSellPrice[i] = price * (1 - p.Fee);
         ports.AverageBuyPrice[i] = price / (1 - p.Fee);
     }
@@ -175,27 +176,45 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         CircuitBreaker.Begin(tick);
     }
 
-    /// <summary>Advances the pool by one tick on the given curve.</summary>
-    public void Step<TCurve>(in Tick tick, int i, TCurve curve)
+    /// <summary>Moves the pool to this tick's market price, as far as arbitrageurs do, and publishes its depth.</summary>
+    public void Quote<TCurve>(in Tick tick, int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {
-        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * ports.MarketVolatility[i], _maxFee);
-        curve.Gamma = 1 - Fee[i];
-        var isOpen = ports.IsOpen(i);
-        var canTrade = isOpen & CircuitBreaker.AllowsTrading(i);
+        curve.Gamma = 1 - UpdateFee(i);
+        var canTrade = ports.IsOpen(i) & CircuitBreaker.AllowsTrading(i);
         ports.IsUp[i] = canTrade;
         _flows = default;
         _loss = 0;
-        MoveLiquidity(tick, i, ref curve, canTrade);
-        var baseAmount = curve.Base;
-        var quote = curve.Quote;
+        var lossRate = LiquidityProviders.RespondToYield ? curve.LossRate(ports.MarketVolatility[i]) : 0;
+        Scale(ref curve, LiquidityProviders.Growth(tick, i, canTrade, ports.TargetLiquidityMultiple(i), lossRate));
+        var reservesBefore = (curve.Base, curve.Quote);
         var hasLeftQueue = TimeInQueue[i] + tick.Seconds >= QueueTime[i];
         TimeInQueue[i] = Vec.Where(!hasLeftQueue, TimeInQueue[i] + tick.Seconds);
-        if (p.ArbitrageLag == 1)
+        if (p.Arbitrage)
         {
             Arbitrage(i, ref curve, canTrade & hasLeftQueue);
         }
 
+        Store(i, ref curve);
+        curve.PublishLadder(i);
+        ports.SaveOpeningFlows(i, _flows);
+        report?.Open(ports, i, reservesBefore, TCurve.KeepsFees ? 0 : _flows.Fees);
+    }
+
+    /// <summary>Executes the tick's orders and noise trades on the curve that <see cref="Quote"/> left.</summary>
+    public void Step<TCurve>(in Tick tick, int i, TCurve curve)
+        where TCurve : struct, IPoolCurve
+    {
+        curve.Gamma = 1 - UpdateFee(i);
+        var isOpen = ports.IsOpen(i);
+        var canTrade = ports.IsUp[i];
+        var hasLeftQueue = TimeInQueue[i] <= 0;
+        _flows = ports.LoadOpeningFlows(i);
+        _loss = LossVersusRebalancing[i];
+        var openingFees = _flows.Fees;
+        MoveLiquidity(i, ref curve, canTrade);
+        var baseAmount = curve.Base;
+        var quote = curve.Quote;
         var net = ExecuteOrders(i, ref curve, canTrade);
         ports.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, canTrade);
         if (p.ArbitrageLag == 0)
@@ -204,16 +223,18 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         }
 
         Publish(i, ref curve);
-        report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees);
+        report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees - openingFees);
         LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
         CircuitBreaker.Observe(tick, i, ports.Spot[i], ports.MarketPrice[i], isOpen);
     }
 
-    private void MoveLiquidity<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
+    private Vec UpdateFee(int i) =>
+        Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * ports.MarketVolatility[i], _maxFee);
+
+    /// <summary>Adds or removes the liquidity that other components move.</summary>
+    private void MoveLiquidity<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var loss = LiquidityProviders.RespondToYield ? curve.LossRate(ports.MarketVolatility[i]) : 0;
-        Scale(ref curve, LiquidityProviders.Growth(tick, i, canTrade, ports.TargetLiquidityMultiple(i), loss));
         if (Vec.Equal(LiquidityProviders.LiquidityFlow[i], 0).All)
         {
             LiquidityProviders.LiquidityMoved[i] = 0;
@@ -359,16 +380,30 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _loss += trade.Profit + fees;
     }
 
+    private void Store<TCurve>(int i, ref TCurve curve)
+        where TCurve : struct, IPoolCurve
+    {
+        ports.ReserveBase[i] = curve.Base;
+        ports.ReserveQuote[i] = curve.Quote;
+        ports.Spot[i] = curve.Spot;
+        LossVersusRebalancing[i] = _loss;
+        curve.Store(i);
+    }
+
     private void Publish<TCurve>(int i, ref TCurve curve)
         where TCurve : struct, IPoolCurve
     {
         var market = ports.MarketPrice[i];
-        ports.ReserveBase[i] = curve.Base;
-        ports.ReserveQuote[i] = curve.Quote;
-        ports.Spot[i] = curve.Spot;
+        Store(i, ref curve);
         ports.Publish(i, _flows);
-        LossVersusRebalancing[i] = _loss;
         curve.Publish(i, market);
+
+        // A pool that is arbitraged after its orders closes where it opened, so the costly ladder is still valid.
+        if (p.ArbitrageLag != 0)
+        {
+            curve.PublishLadder(i);
+        }
+
         Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / market));
         MispricingMax[i] = Mispricing[i];
     }

@@ -7,7 +7,10 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// A limit order book in which orders and noise traders trade with market makers and, optionally, with a pool.
 /// </summary>
 /// <remarks>
-/// <para>Each tick has four steps. Arbitrageurs snipe a stale quote by taking it before its maker can update it.</para>
+/// <para>
+/// Each tick has four steps, and senders see the book after the second. Arbitrageurs snipe a stale quote by taking it
+/// before its maker can update it.
+/// </para>
 /// <code>
 /// open      market makers update depth and quotes (see MarketMakers); stale quotes are sniped, and consumed depth is
 ///           replenished (see BookSide)
@@ -49,7 +52,6 @@ public sealed class OrderBook : Part
     private Vec _bestBidSize;
     private Mask _chainUp;
     private Mask _bookUp;
-    private Mask _pricesUnchanged;
 
     /// <summary>
     /// Creates a book whose market makers hold the share <paramref name="capital"/> of the liquidity.
@@ -143,6 +145,9 @@ public sealed class OrderBook : Part
     /// <summary>Quote committed to the bids.</summary>
     public Lane<Usd> BidValue { get; } = Lane.State<Usd>();
 
+    /// <summary>True if the market makers kept their prices in this tick, and so their places in the queues.</summary>
+    public FlagLane ArePricesUnchanged { get; } = FlagLane.State();
+
     /// <summary>Paths on which the venue accepts orders. A pool keeps trading while the sequencer is down.</summary>
     internal Mask IsUp => Pool.Exists ? _chainUp : _bookUp;
 
@@ -179,10 +184,8 @@ public sealed class OrderBook : Part
     /// <summary>Updates the target depth, replenishes the book, snipes stale quotes and places new quotes.</summary>
     public void Open(int i)
     {
-        _fair = _ports.MarketPrice[i];
-        _chainUp = _ports.IsOpen(i);
+        ReadInputs(i);
         var sequencerIsUp = SequencerIsUp[i];
-        _bookUp = _chainUp & sequencerIsUp;
         Clear(i);
         var sigma = _ports.MarketVolatility[i];
         var multiple = MarketMakers.UpdateDepth(i, _fair, sigma, _ports.TargetLiquidityMultiple(i));
@@ -204,7 +207,7 @@ public sealed class OrderBook : Part
             MakerLoss[i] = asks.Loss + loss;
         }
 
-        _pricesUnchanged = MarketMakers.UpdateQuotes(i, _fair, sigma);
+        ArePricesUnchanged[i] = MarketMakers.UpdateQuotes(i, _fair, sigma);
         SetTopPrices(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
 
         // Sniped bids leave the book at their stale price. All other bids are revalued at their new price.
@@ -212,6 +215,25 @@ public sealed class OrderBook : Part
         var paid = sniped * stalePrice * (1 - halfSpread);
         Flows.AddQuote((bids - sniped) * Bids.TopPrice + paid - BidValue[i]);
         Flows.QuoteOut += paid;
+    }
+
+    /// <summary>Publishes the prices and depth before the tick's orders, and keeps the flows so far.</summary>
+    public void Quote(int i)
+    {
+        PublishDepth(i);
+        _ports.SaveOpeningFlows(i, Flows);
+    }
+
+    /// <summary>Restores the working state that <see cref="Quote"/> left for the given vector of paths.</summary>
+    public void Resume(int i)
+    {
+        ReadInputs(i);
+        Flows = _ports.LoadOpeningFlows(i);
+        Matched = 0;
+        _ports.NetFlow[i] = 0;
+        Asks.TargetSize = _capitalPerSide * MarketMakers.DepthMultiple[i] / _fair;
+        Bids.TargetSize = Asks.TargetSize;
+        SetTopPrices(MarketMakers.Anchor[i], MarketMakers.QuotedHalfSpread[i]);
     }
 
     /// <summary>Trades the book against the pool for as long as their prices cross.</summary>
@@ -251,15 +273,10 @@ public sealed class OrderBook : Part
     /// <summary>Publishes the prices, reserves and depth at the end of the tick.</summary>
     public void Publish(in Tick tick, int i)
     {
-        var (bid, ask) = BestPrices(i);
-        var spot = MidPrice(bid, ask);
-        _ports.Spot[i] = spot;
-        _ports.IsUp[i] = IsUp;
+        var (bid, ask) = PublishDepth(i);
+        var spot = _ports.Spot[i];
         Fee[i] = _p.TakerFee;
         TimeWithoutQuotes[i] = Vec.Select((bid > 0) & (ask < double.PositiveInfinity), 0, tick.Seconds);
-        BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _ports.SellDepths);
-        _ports.ReserveQuote[i] = BidValue[i] + Pool.Quote;
-        _ports.ReserveBase[i] = Asks.Publish(i, _bookUp, spot, Pool, _ports.BuyDepths) + Pool.Base;
         Depth100[i] = _ports.SellDepths[LiquidityLadder.OnePercentIndex, i] * spot;
         Depth[i] = Depth100[i];
         var capital = _ports.ReserveBase[i] * spot + _ports.ReserveQuote[i];
@@ -276,16 +293,35 @@ public sealed class OrderBook : Part
     {
         var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
         var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
-        TrackedOrders.Update(i, _fair, _pricesUnchanged, asks, bids);
+        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids);
         BookSettlement.Settle(i, _chainUp, Matched);
         Publish(tick, i);
+    }
+
+    private void ReadInputs(int i)
+    {
+        _fair = _ports.MarketPrice[i];
+        _chainUp = _ports.IsOpen(i);
+        _bookUp = _chainUp & SequencerIsUp[i];
+    }
+
+    /// <summary>Publishes the spot price, reserves and depth ladders. Returns the best bid and ask.</summary>
+    private (Vec Bid, Vec Ask) PublishDepth(int i)
+    {
+        var (bid, ask) = BestPrices(i);
+        var spot = MidPrice(bid, ask);
+        _ports.Spot[i] = spot;
+        _ports.IsUp[i] = IsUp;
+        BidValue[i] = Bids.Publish(i, _bookUp, spot, Pool, _ports.SellDepths);
+        _ports.ReserveQuote[i] = BidValue[i] + Pool.Quote;
+        _ports.ReserveBase[i] = Asks.Publish(i, _bookUp, spot, Pool, _ports.BuyDepths) + Pool.Base;
+        return (bid, ask);
     }
 
     private void Clear(int i)
     {
         Flows = default;
         Matched = 0;
-        _ports.NetFlow[i] = 0;
         TradeThroughs[i] = 0;
         MakerLoss[i] = 0;
         MakerRevenue[i] = 0;

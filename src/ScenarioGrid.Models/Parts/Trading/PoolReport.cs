@@ -19,18 +19,28 @@ public sealed class PoolReport : Part
     /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>
     [Bounds(0)] public Lane<Usd> Unfilled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
+    /// <summary>Records the providers' return from the arbitrage before the tick's orders.</summary>
+    public void Open(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid) =>
+        LpReturn[i] = GetReturn(ports, i, before, feesPaid);
+
     /// <summary>
-    /// Publishes the tick's measures. <paramref name="before"/> holds the reserves after liquidity changes and before
-    /// any trades. <paramref name="feesPaid"/> is the value of the fees that were paid out to the providers instead of
+    /// Publishes the tick's measures. <paramref name="before"/> holds the reserves just before the orders.
+    /// <paramref name="feesPaid"/> is the value of the fees since then that were paid out to the providers instead of
     /// being added to the reserves.
     /// </summary>
     public void Publish(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
     {
         var market = ports.MarketPrice[i];
+        LpReturn[i] += GetReturn(ports, i, before, feesPaid);
+        Unfilled[i] = (ports.Sell[i] - ports.SoldBase[i]) * market + (ports.Buy[i] - ports.SpentQuote[i]);
+    }
+
+    private static Vec GetReturn(VenuePorts ports, int i, (Vec Base, Vec Quote) before, Vec feesPaid)
+    {
+        var market = ports.MarketPrice[i];
         var baseGain = ports.ReserveBase[i] - before.Base;
         var quoteGain = ports.ReserveQuote[i] - before.Quote;
         var gain = baseGain * market + quoteGain + feesPaid;
-        LpReturn[i] = gain / (before.Base * market + before.Quote);
-        Unfilled[i] = (ports.Sell[i] - ports.SoldBase[i]) * market + (ports.Buy[i] - ports.SpentQuote[i]);
+        return gain / (before.Base * market + before.Quote);
     }
 }

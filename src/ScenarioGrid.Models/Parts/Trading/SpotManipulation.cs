@@ -90,8 +90,10 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     private const int ReverseDraw = 0;
 
-    /// <summary>The attacker's balances and orders at the venue.</summary>
-    public Trader Trader { get; } = new(slot);
+    /// <summary>
+    /// The attacker's balances and orders at the venue. It sees the venue before arbitrageurs have reversed its push.
+    /// </summary>
+    [ClosingValue] public Trader Trader { get; } = new(slot);
 
     /// <summary>Gas cost of the attacker's transactions.</summary>
     public GasCost GasCost { get; } = new();

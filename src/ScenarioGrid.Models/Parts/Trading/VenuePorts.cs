@@ -11,8 +11,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <para>
 /// A venue publishes its liquidity as a depth ladder, which lists the order size that is needed for each of a fixed set
 /// of price moves (see <see cref="LiquidityLadder"/>). Depths are net of the fee and are measured from the spot price
-/// at the end of the tick. Liquidity is assumed to be constant between two points of the ladder. All senders get the
-/// same fill ratio and the same average price (see <see cref="OrderFill"/>).
+/// before the tick's orders. Liquidity is assumed to be constant between two points of the ladder. All senders get
+/// the same fill ratio and the same average price (see <see cref="OrderFill"/>).
 /// </para>
 /// </remarks>
 /// <param name="isLadder">
@@ -59,8 +59,8 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     [Balance("usd")] [Bounds(0)] public Lane<Usd> ReserveQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>
-    /// Price before fees at the end of the tick. For a pool, this is the marginal price. For an order book, it is the
-    /// mid price, or the market makers' reference price if one side is empty.
+    /// Price before fees. For a pool, this is the marginal price. For an order book, it is the mid price, or the market
+    /// makers' reference price if one side is empty. Senders see it before the tick's orders, and measures after them.
     /// </summary>
     public Lane<UsdPerToken> Spot { get; } = Lane.Output<UsdPerToken>(1);
 
@@ -157,6 +157,33 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// </summary>
     [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
+
+    /// <summary>Flows while the venue quoted, with one row for each field of <see cref="Flows"/>.</summary>
+    public Lane<Number> OpeningFlows { get; } = Lane.State<Number>(rows: 6);
+
+    /// <summary>
+    /// Keeps the flows of the quote until the step, because others still read the previous tick's published flows.
+    /// </summary>
+    public void SaveOpeningFlows(int i, in Flows flows)
+    {
+        OpeningFlows[0, i] = flows.BaseIn;
+        OpeningFlows[1, i] = flows.BaseOut;
+        OpeningFlows[2, i] = flows.QuoteIn;
+        OpeningFlows[3, i] = flows.QuoteOut;
+        OpeningFlows[4, i] = flows.Volume;
+        OpeningFlows[5, i] = flows.Fees;
+    }
+
+    /// <summary>Returns the flows of this tick's quote, to which the step adds its own.</summary>
+    public Flows LoadOpeningFlows(int i) => new()
+    {
+        BaseIn = OpeningFlows[0, i],
+        BaseOut = OpeningFlows[1, i],
+        QuoteIn = OpeningFlows[2, i],
+        QuoteOut = OpeningFlows[3, i],
+        Volume = OpeningFlows[4, i],
+        Fees = OpeningFlows[5, i],
+    };
 
     /// <summary>Returns the paths on which the chain is up and trading is not halted.</summary>
     public Mask IsOpen(int i) => ChainIsUp[i] & !Halted.IsOn(i);

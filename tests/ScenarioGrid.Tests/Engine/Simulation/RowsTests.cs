@@ -42,13 +42,12 @@ public class RowsTests
                 .. Enumerable.Range(0, count)
                     .Select(part => new ScenarioPartition(plan, settings, plan.Campaign.Paths, block: 0, part, count)),
             ];
-        var stages = plan.Campaign.Instances.Select(i => i.Kind.Stage).Distinct().Order().ToArray();
         for (var tick = 0; tick < Ticks; tick++)
         {
-            foreach (var stage in stages)
+            foreach (var (index, phase) in parts[0].Phases.Index())
             {
-                Array.ForEach(parts, part => part.Step(tick, stage));
-                foreach (var address in boundary.Where(a => plan.Campaign.Instances[a.Instance].Kind.Stage == stage))
+                Array.ForEach(parts, part => part.Step(tick, index));
+                foreach (var address in boundary.Where(a => phase.Instances.Contains(a.Instance)))
                 {
                     var owner = ScenarioPartition.GetOwner(address.Instance, count);
                     var sent = parts[owner].Send(address);
