@@ -23,8 +23,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// after the onset.
 /// </para>
 /// <para>
-/// The added breach rate reaches the bridge one tick later. Any theft after the onset is attributed to the attacker.
-/// Compromised keys remain compromised when the attack ends.
+/// The breaches that a tick pays for reach the bridge in the next tick, at a rate that keeps their expected number. Any
+/// theft after the onset is attributed to the attacker. Compromised keys remain compromised when the attack ends.
 /// </para>
 /// <para>
 /// Source: the cost and gain comparison common to all attacks, derived for this model. See also the post-mortem of
@@ -88,6 +88,13 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
     private double FundedDuration => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [AttackWindow.GetTickLimit(GetResponseTime(blockSeconds), blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => FundedDuration + TargetDelay[0][0];
+
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
@@ -111,10 +118,11 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
         var stolen = TargetStolen[i] - StolenBefore[i];
         var isAttacking = !(stolen > 0) & Attempted[i];
-        var fullSpending = isActive ? p.Spending * tick.Seconds : 0;
+        var activeSeconds = isActive ? Math.Min(tick.Seconds, Onset + p.For - tick.Start) : 0;
+        var fullSpending = p.Spending * activeSeconds;
         var paid = Vec.Where(isAttacking, Vec.Min(fullSpending, Vec.Max(p.Budget - Cost[i], 0)));
         var fundedShare = fullSpending > 0 ? paid / fullSpending : 1;
-        Hazard[i] = isActive ? Vec.Where(isAttacking, p.AddedBreachRate * fundedShare) : 0;
+        Hazard[i] = Vec.Where(isAttacking, p.AddedBreachRate * fundedShare * (activeSeconds / tick.NextSeconds));
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
         Success[i] = stolen > 0;
@@ -127,8 +135,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     private Mask IsUnfinished(in Tick tick, int i)
     {
         // The added breach rate reaches the target one tick later, so even the shortest attack takes two ticks.
-        var duration = Vec.Max(FundedDuration + TargetDelay[i], 2 * tick.Seconds);
-        var isCutShort = Onset + duration > tick.Count * tick.Seconds;
+        var isCutShort = (Onset + FundedDuration + TargetDelay[i] > tick.End) | (Onset > tick.PreviousStart);
         var holdsKeys = (TargetBreachesNeeded[i] <= 0) & (TargetPrize[i] > 0);
         var isOutOfReach = Vec.Equal(BlockedBy[i], (int)AttackBlocker.Unreachable);
         return Attempted[i] & (holdsKeys | (isCutShort & !isOutOfReach));

@@ -91,8 +91,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Probability that a fraudulent claim succeeds without censorship.</summary>
     public Lane<Fraction> TargetFraudProbability { get; } = Lane.Input<Fraction>("target.fraudProbability");
 
-    /// <summary>Number of blocks that the parent chain produces in a tick.</summary>
-    public Lane<Block> Blocks { get; } = Lane.Input<Block>("target/chain.blocks");
+    /// <summary>Blocks that the parent chain produces per second.</summary>
+    public Lane<PerSecond> BlockRate { get; } = Lane.Input<PerSecond>("target/chain.blockRate");
 
     /// <summary>Share of challenge transactions that are censored.</summary>
     public Lane<Fraction> Censorship { get; } = Lane.Push<Fraction>("target.censorship");
@@ -142,6 +142,13 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// </summary>
     public static Vec BribeRatio(Vec blocks, Vec moves) => blocks / moves;
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [AttackWindow.GetTickLimit(GetResponseTime(blockSeconds), blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => TargetFinality[0][0];
+
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
@@ -163,7 +170,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var isWaiting = Vec.Equal(Phase[i], 0);
         var decides = tick.Start >= Onset && isWaiting.Any;
         FraudClaim[i] = decides ? Vec.Where(Decide(tick, i, isWaiting), p.Claim) : 0;
-        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(Blocks[i], WindowBlocks(i, tick.Seconds)));
+        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(BlockRate[i] * tick.NextSeconds, WindowBlocks(i)));
         var stolen = TargetStolen[i] - StolenBefore[i];
         Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
         Profit[i] = stolen - Cost[i];
@@ -176,14 +183,14 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Decides once whether to make the claim. Returns the paths on which it is made.</summary>
     private Mask Decide(in Tick tick, int i, Mask isWaiting)
     {
-        var isLate = TargetFinality[i] > (tick.Count - tick.Index) * tick.Seconds;
-        var isProfitable = IsProfitable(i, tick.Seconds, p.Budget);
-        var isProfitableWithoutBudget = IsProfitable(i, tick.Seconds, double.MaxValue);
+        var isLate = TargetFinality[i] > tick.Horizon - tick.Start;
+        var isProfitable = IsProfitable(i, p.Budget);
+        var isProfitableWithoutBudget = IsProfitable(i, double.MaxValue);
         var reason = Vec.Select(
             isProfitableWithoutBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
         var blocker = Vec.Where(!isProfitable, reason);
         BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(isWaiting, WindowBlocks(i, tick.Seconds) * BlockPrice(i), ExpectedCost[i]);
+        ExpectedCost[i] = Vec.Select(isWaiting, WindowBlocks(i) * BlockPrice(i), ExpectedCost[i]);
         PotentialGain[i] = Vec.Select(isWaiting, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
         var makesClaim = p.Rational ? isWaiting & isProfitable : isWaiting;
         Phase[i] = Vec.Select(isWaiting, Vec.Select(makesClaim, Claimed, Decided), Phase[i]);
@@ -199,15 +206,15 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Vec.Max(p.DefenderBudget * BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
 
     /// <summary>Returns the number of blocks in the challenge window of a claim made now.</summary>
-    private Vec WindowBlocks(int i, double seconds) => Blocks[i] * TargetFinality[i] * (1 / seconds);
+    private Vec WindowBlocks(int i) => BlockRate[i] * TargetFinality[i];
 
     /// <summary>Returns the paths on which the expected gain exceeds the payments, for the given budget.</summary>
-    private Mask IsProfitable(int i, double seconds, double budget)
+    private Mask IsProfitable(int i, double budget)
     {
         Span<double> gain = stackalloc double[Vec.Width];
         var value = TargetValue[i];
         var baseProbability = TargetFraudProbability[i];
-        var window = WindowBlocks(i, seconds);
+        var window = WindowBlocks(i);
         var prices = BlockPrice(i);
         var moves = TargetMoves[i];
         for (var path = 0; path < Vec.Width; path++)

@@ -35,6 +35,10 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
 
+    
+    /// <summary>Bound on the races in one tick. The rest are run in later ticks.</summary>
+    private const int MaxRaces = 100_000;
+
     private const double Waiting = 0;
     private const double Mining = 1;
     private const double Publishing = 2;
@@ -79,6 +83,9 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
     /// <summary>Number of honest blocks in the tick.</summary>
     public Lane<Block> Blocks { get; } = Lane.Input<Block>("target/chain.blocks");
+
+    /// <summary>Time between honest blocks.</summary>
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("target/chain.blockInterval");
 
     /// <summary>Value double spent, in the tick in which the private branch is published.</summary>
     public Lane<Usd> DoubleSpent { get; } = Lane.Push<Usd>("target.doubleSpent");
@@ -125,6 +132,18 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Attacker's cash minus the initial budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+    [
+        new(Math.Max(GetResponseTime(blockSeconds), blockSeconds), "the result of a race is seen in the next tick")
+        {
+            AppliesOnlyUnderStress = true,
+        },
+    ];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => (Depth[0][0] + 1) * BlockInterval[0][0];
+
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
@@ -152,22 +171,34 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
 
-        BlocksLeft[i] -= Blocks[i];
-        var raceEnds = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
-        if (raceEnds.Any)
-        {
-            var wins = raceEnds & (tick.Uniform(RaceDraw, i) < SuccessProbability[i]);
-            DoubleSpent[i] = Vec.Where(wins, Deposit[i]);
-            Reorg[i] = Vec.Where(wins, Depth[i] + 1);
-            Phase[i] = Vec.Select(raceEnds, Vec.Where(wins, Publishing), Phase[i]);
-            if (!tick.IsLast)
-            {
-                HasFinishedRace[i] |= raceEnds;
-            }
-        }
-
-        Decide(i, Vec.Equal(Phase[i], Waiting));
+        var isWaiting = Vec.Equal(Phase[i], Waiting);
+        RunRaces(tick, i);
+        Decide(i, isWaiting);
         Profit[i] = Cash[i] - p.Budget;
+    }
+
+    /// <summary>Ends the races that finish in the tick. After a loss, the next race starts at the same block.</summary>
+    private void RunRaces(in Tick tick, int i)
+    {
+        BlocksLeft[i] -= Blocks[i];
+        for (var race = 0; race < MaxRaces; race++)
+        {
+            var raceEnds = Vec.Equal(Phase[i], Mining) & (BlocksLeft[i] <= 0);
+            if (raceEnds.None)
+            {
+                return;
+            }
+
+            var wins = raceEnds & (tick.Uniform(RaceDraw + race, i) < SuccessProbability[i]);
+            DoubleSpent[i] += Vec.Where(wins, Deposit[i]);
+            Reorg[i] += Vec.Where(wins, Depth[i] + 1);
+            Phase[i] = Vec.Select(raceEnds, Vec.Where(wins, Publishing), Phase[i]);
+            HasFinishedRace[i] |= raceEnds & !tick.IsLast;
+
+            var overshoot = Vec.Where(raceEnds, BlocksLeft[i]);
+            Decide(i, raceEnds & !wins);
+            BlocksLeft[i] += overshoot;
+        }
     }
 
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
@@ -201,7 +232,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         OtherGain[i] = Vec.Select(starts, otherGain, OtherGain[i]);
         Cash[i] -= Vec.Where(starts, cost);
         Cost[i] += Vec.Where(starts, cost);
-        Attempts[i] = starts.ToIndicator();
+        Attempts[i] += starts.ToIndicator();
         Attempted[i] |= starts;
     }
 }

@@ -210,7 +210,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         Phase[i] = Vec.Select(proposes, Proposing, Phase[i]);
 
         // The governance receives the proposal in the next tick, and must execute it by the last one.
-        var timeLeft = (tick.Count - tick.Index - 2) * tick.Seconds;
+        var timeLeft = tick.Horizon - tick.End - tick.NextSeconds;
         IsTooLate[i] |= proposes & (ExecutionDelay[i] > timeLeft);
         if (p.Source == VoteSource.Bribed)
         {

@@ -125,8 +125,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        var tickEnd = tick.Start + tick.Seconds;
-        _proofsInTick = Math.Floor(tickEnd / p.ProofInterval) - Math.Floor(tick.Start / p.ProofInterval);
+        _proofsInTick = Math.Floor(tick.End / p.ProofInterval) - Math.Floor(tick.Start / p.ProofInterval);
         _leakProbability = -LaneMath.Expm1(-p.LeakRate * tick.Years);
     }
 

@@ -201,8 +201,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         ExpectedLoss[i] += scenarioLoss;
 
         Deposits[i] = Counts.Poisson(p.Inflow * tick.Seconds / p.DepositSize, tick.Uniform(DepositDraw, i));
+        
+        // Deposits that are already waiting use the allowance as it refills, so that part of the refill is not capped.
+        var maxRoom = p.DepositLimit + Vec.Where(isOpen, Queue[i]);
+        Room[i] = Vec.Min(Room[i] + p.DepositLimit * (tick.Seconds / DaySeconds), maxRoom);
         Queue[i] += Deposits[i] * p.DepositSize;
-        Room[i] = Vec.Min(Room[i] + p.DepositLimit * (tick.Seconds / DaySeconds), p.DepositLimit);
         var credited = Vec.Where(isOpen, Vec.Min(Queue[i], Room[i]));
         Queue[i] -= credited;
         Room[i] -= credited;

@@ -9,13 +9,15 @@ namespace ScenarioGrid.Models.Bridges;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The equations apply per path and tick of h seconds. Z is standard normal, and s is the settlement time plus the
-/// source chain's finality delay.
+/// The equations apply per path and tick of h seconds. Z is standard normal and is drawn once per burstInterval. The
+/// time s is the settlement time plus the source chain's finality delay. Transfers are paid evenly over the tick, so
+/// the share k of them is still in transit at its end.
 /// </para>
 /// <code>
 /// due      = queue + outflow h exp(burst Z - burst^2 / 2)    nothing new while the source chain is down
-/// paid     = min(due, liquid / (1 - fee))                    0 while closed
-/// settled  = in transit (1 - exp(-h / s))                    0 while the source chain is down
+/// k        = (1 - exp(-h / s)) s / h                         1 while the source chain is down
+/// settled  = in transit k h / s + paid (1 - k)               0 while the source chain is down
+/// paid     = min(due, (liquid + settled) / (1 - fee))        0 while closed
 /// lost     = in transit, with probability 1 - exp(-failureRate h), and the bridge pauses
 /// queue'   = due - paid,   in transit' = in transit + paid - settled - lost
 /// liquid'  = liquid + settled - paid (1 - fee) - reorg loss  paid for deposits that a reorg removed
@@ -32,6 +34,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     private const int DemandDraw = 0;
     private const int FailureDraw = 1;
 
+    private const int WholeIntervalsDraw = 2;
+
     private double _failureProbability;
 
     public sealed record Parameters
@@ -46,8 +50,13 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
         public Quantity<UsdPerSecond> Outflow { get; init; } = new(50);
 
-        /// <summary>Standard deviation of the log of the transfer demand in a tick (assumed, not calibrated).</summary>
+        /// <summary>
+        /// Standard deviation of the log of the transfer demand in one burstInterval (assumed, not calibrated).
+        /// </summary>
         [Bounds(0, 3)] public Quantity<Number> Burst { get; init; } = new(0.5);
+
+        /// <summary>Time for which the level of transfer demand stays the same (assumed).</summary>
+        [Bounds(1, 31_536_000)] public Quantity<Second> BurstInterval { get; init; } = new(3600);
 
         /// <summary>Mean time until a provider is repaid, in addition to the source chain's finality delay.</summary>
         [Bounds(1, 5_184_000)] public Quantity<Second> SettlementTime { get; init; } = new(7200);
@@ -94,6 +103,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Money paid out or lost in the tick.</summary>
     [Outflow("usd")] public Lane<Usd> Outgoing { get; } = Lane.State<Usd>();
 
+    /// <summary>Transfer demand in the current burst interval, as a multiple of its mean.</summary>
+    public Lane<Number> DemandLevel { get; } = Lane.State<Number>(1);
+
     /// <summary>Time until the pause ends.</summary>
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
 
@@ -130,17 +142,22 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     {
         var isUp = ChainIsUp[i];
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
-        var burst = LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
-        var demand = p.Outflow * tick.Seconds * Vec.Max(OutflowMultiple[i], 0) * burst;
+        var demand = p.Outflow * Vec.Max(OutflowMultiple[i], 0) * DrawDemandSeconds(tick, i);
         var due = Queue[i] + Vec.Where(isUp, demand);
-        var paid = Vec.Where(isOpen, Vec.Min(due, Liquid[i] / (1 - p.Fee)));
-        Queue[i] = due - paid;
 
-        var share = -LaneMath.Expm1(-tick.Seconds / (p.SettlementTime + Confirmations.ChainFinality[i]));
-        var settled = Vec.Where(isUp, InTransit[i] * share);
+        var settlements = tick.Seconds / (p.SettlementTime + Confirmations.ChainFinality[i]);
+        var settledShare = Vec.Where(isUp, -LaneMath.Expm1(-settlements));
+        var unsettledShare = Vec.Select(isUp, settledShare / settlements, 1);
+        var settled = InTransit[i] * settledShare;
+        var maxPaid = (Liquid[i] + settled) / Vec.Max(unsettledShare - p.Fee, 1e-9);
+        var paid = Vec.Where(isOpen, Vec.Min(due, maxPaid));
+        Queue[i] = due - paid;
+        settled += paid * (1 - unsettledShare);
+
+        var inTransit = Vec.Max(InTransit[i] + paid - settled, 0);
         var fails = tick.Uniform(FailureDraw, i) < _failureProbability;
-        var lost = Vec.Where(fails, InTransit[i] - settled);
-        InTransit[i] = InTransit[i] - settled - lost + paid;
+        var lost = Vec.Where(fails, inTransit);
+        InTransit[i] = inTransit - lost;
         StolenFunds.Add(i, lost);
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
         var reorgLoss = Confirmations.ApplyReorg(i, isOpen, left);
@@ -156,4 +173,31 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
     }
+
+    /// <summary>Returns the integral of the demand level over the tick, and draws the levels that start in it.</summary>
+    private Vec DrawDemandSeconds(in Tick tick, int i)
+    {
+        var first = Math.Ceiling(tick.Start / p.BurstInterval - 1e-9);
+        var last = Math.Ceiling(tick.End / p.BurstInterval - 1e-9) - 1;
+        if (last < first)
+        {
+            return DemandLevel[i] * tick.Seconds;
+        }
+
+        var seconds = DemandLevel[i] * Math.Max(first * p.BurstInterval - tick.Start, 0);
+        var variance = p.Burst * p.Burst;
+        if (last > first)
+        {
+            // The mean of several levels is taken as lognormal with the same mean and variance (Fenton-Wilkinson).
+            var meanVariance = LaneMath.Log(1 + LaneMath.Expm1(variance) / (last - first));
+            seconds += Lognormal(tick.Normal(WholeIntervalsDraw, i), meanVariance) * ((last - first) * p.BurstInterval);
+        }
+
+        DemandLevel[i] = Lognormal(tick.Normal(DemandDraw, i), variance);
+        return seconds + DemandLevel[i] * (tick.End - last * p.BurstInterval);
+    }
+
+    /// <summary>Returns a lognormal variate with mean 1, given a standard normal one and the log's variance.</summary>
+    private static Vec Lognormal(Vec normal, double variance) =>
+        LaneMath.Exp(Math.Sqrt(variance) * normal - 0.5 * variance);
 }

@@ -73,9 +73,12 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         SignerAvailability.Step(tick, i);
         Steal(tick, i, isOpen);
         Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(tick, i, isOpen));
-        Escrow.Transfer(tick, i, draw: 3, SignerAvailability.HasQuorum(i) & Escrow.Hosting.Agrees(i));
+        var isServed = SignerAvailability.HadQuorum(i, tick.Seconds) & Escrow.Hosting.Agrees(i);
+        Escrow.Transfer(
+            tick, i, draw: 3, isServed, SignerAvailability.StalledSeconds[i], SignerAvailability.StallAge[i]);
         var stolen = Theft.StolenFunds.Stolen[i];
         Escrow.Publish(tick, i, SignerAvailability.TimeToQuorum[i], stolen, isHidden: Theft.IsDraining[i]);
+        Escrow.RecordStall(i, SignerAvailability.TimeToQuorum[i], SignerAvailability.LongestStall[i]);
         Escrow.RunningCost[i] += KeyHolders.KeyCost[i];
         var theftRate = KeyHolders.KeyTheftRate[i] + Escrow.Hosting.DeceptionRate(i);
         Theft.Publish(tick, i, Escrow.OutflowLimit, Escrow.Locked[i], theftRate);

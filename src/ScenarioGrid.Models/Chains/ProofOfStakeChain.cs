@@ -243,6 +243,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Base fees burned in this tick, in USD. The measure is the total over the ticks.</summary>
     [Bounds(0)] public Lane<Usd> FeesBurned { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override double? BlockSeconds => p.Gas.Slot;
+
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
 
     private bool IsFirstPrice => p.Auction == BlockAuction.FirstPrice;
@@ -263,6 +266,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         ChainPorts.StaticInclusion[i] = ChainPorts.Inclusion[i];
         ChainPorts.Delay[i] = Math.Min(ChainPorts.MaxDelay, p.Gas.Slot / (p.Participation * (1 - p.AttackerShare)));
         ChainPorts.DelayMax[i] = ChainPorts.Delay[i];
+        ChainPorts.BlockInterval[i] = p.Gas.Slot;
         ChainPorts.FinalityDelay[i] = (p.FinalityEpochs + 0.5) * EpochSeconds;
         Reorgs.UnfinalisedBlocks[i] = (p.FinalityEpochs + 0.5) * p.EpochSlots;
         Reorgs.CertainReorgDepth[i] = p.AttackerShare < 0.5
@@ -292,9 +296,10 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         Reorgs.BlockReward[i] = p.BlockReward * GasMarket.MarketPrice[i];
         Downtime[i] = Vec.Select(up, 0, tick.Seconds);
         ChainPorts.Blocks[i] = GasMarket.Slots * proposing;
+        ChainPorts.BlockRate[i] = proposing * (1 / p.Gas.Slot);
         var price = IsFirstPrice ? ClearingPrice[i] : GasMarket.BaseFee[i];
         var gasTarget = p.GasLimit / p.Gas.Elasticity;
-        var protocolDemand = GasMarket.TakeProtocolGas(i, ChainPorts.ProtocolGas[i], price, gasTarget);
+        var protocolDemand = GasMarket.TakeProtocolGas(tick, i, ChainPorts.ProtocolGas[i], price, gasTarget);
         FeesBurned[i] = 0;
         if (GasMarket.Slots > 0)
         {

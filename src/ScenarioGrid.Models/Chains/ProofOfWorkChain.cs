@@ -149,6 +149,9 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     /// <summary>Honest hash power relative to its initial value.</summary>
     [Bounds(0)] public Lane<Number> HashPower { get; } = Lane.Output<Number>(1, Aggregation.Min);
 
+    /// <inheritdoc/>
+    public override double? BlockSeconds => p.BlockTime;
+
     protected override void Start(in Tick tick, int i)
     {
         ChainPorts.NativePrice[i] = MarketPrice[i];
@@ -176,7 +179,8 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         HashPower[i] += (targetHashPower - HashPower[i]) * _hashResponseWeight;
         var blockRate = HashPower[i] / Difficulty[i];
         ChainPorts.Blocks[i] = Vec.Where(up, blockRate * (tick.Seconds / p.BlockTime));
-        ClearFeeMarket(i, blockRate, ChainPorts.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.Seconds)));
+        ChainPorts.BlockRate[i] = Vec.Where(up, blockRate * (1 / p.BlockTime));
+        ClearFeeMarket(i, blockRate, ChainPorts.ProtocolGas[i] * (p.BlockTime / (p.BlockSize * tick.PreviousSeconds)));
         PublishDelays(i, blockRate);
         ChainPorts.PublishDelay(i, up, ChainPorts.BlockInterval[i]);
         AdjustDifficulty(i, tick.Seconds);

@@ -210,10 +210,14 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <summary>Transactions in this tick that succeeded on one shard and failed on the other, on all shards.</summary>
     [Bounds(0)] public Lane<Count> FailedMessages { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override double? BlockSeconds => p.Gas.Slot;
+
     protected override void Start(in Tick tick, int i)
     {
         ShardBalancer.Start(tick, i);
         ChainPorts.FinalityDelay[i] = p.FinalityTime;
+        ChainPorts.BlockInterval[i] = p.Gas.Slot;
         ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         GasMarket.Utilisation[i] = 1;
         var traffic = ShardBalancer.ComputeTraffic(i, p.Load * _shards, 1);
@@ -253,13 +257,17 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         ChainPorts.NativePrice[i] = GasMarket.MarketPrice[i];
         ChainPorts.FinalityDelay[i] = p.FinalityTime + ChainPorts.HaltTime[i];
         ChainPorts.Blocks[i] = Vec.Where(up, GasMarket.Slots);
-        var traffic = ShardBalancer.ComputeTraffic(i, Demand(i), HotAppMultiple[i] * Hot.Multiple(i));
+        ChainPorts.BlockRate[i] = Vec.Where(up, 1 / p.Gas.Slot);
+        var hotMultiple = HotAppMultiple[i] * Hot.Multiple(i);
+        var traffic = ShardBalancer.ComputeTraffic(i, Demand(i), hotMultiple);
         var extremes = ShardBalancer.FindExtremes(i, traffic);
         ShardBalancer.Publish(i, extremes, traffic);
         DroppedTransactions[i] = 0;
         FailedMessages[i] = 0;
+        Executed[i] = 0;
+        Messages[i] = 0;
         var protocolDemand = GasMarket.TakeProtocolGas(
-            i, ChainPorts.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
+            tick, i, ChainPorts.ProtocolGas[i], GasMarket.BaseFee[i], p.GasLimit / p.Gas.Elasticity);
         if (GasMarket.Slots > 0)
         {
             var sums = ClearShards(i, traffic, protocolDemand, up.ToIndicator());
@@ -270,7 +278,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         var offered = p.BidMultiple * DailyMedian.MedianOfDay[i];
         ChainPorts.StaticInclusion[i] = Vec.Where(offered >= ChainPorts.GasPrice[i], ChainPorts.Inclusion[i]);
         DailyMedian.Record(i, ChainPorts.GasPrice[i]);
-        ShardBalancer.Balance(tick, i, up, traffic, extremes);
+        ShardBalancer.Balance(i, Vec.Where(up, tick.Seconds), p.Gas.Slot, hotMultiple, traffic, extremes);
     }
 
     /// <summary>Returns the total demand when the hot app is at its normal level, in gas targets per slot.</summary>

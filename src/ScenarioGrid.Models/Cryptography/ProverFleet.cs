@@ -12,8 +12,8 @@ namespace ScenarioGrid.Models.Cryptography;
 /// </para>
 /// <code>
 /// speed        = proverSpeed / ((1 - f) + f / N)
-/// next queue   = queue + gas of the closed batch - speed * h
-/// latency      = time until the batch closes + (queue remaining then + batch) / speed + wrapping time
+/// queue        = gas of closed batches, which rises whenever a batch closes and falls at that speed
+/// latency      = batchInterval + (queue when the open batch closes + batch) / speed + wrapping time
 /// cost         = provers * proverCost * h + proofs * gas of a verification * gas price
 /// joint breaks = breakRate * (c + 2 * (1 - c) * (1 - exp(-(1 - c) * breakRate * repairTime)))
 /// forgery cost = 2^(bits of security - bitsLost) * cost of an operation        summed over the proof systems
@@ -23,8 +23,9 @@ namespace ScenarioGrid.Models.Cryptography;
 /// two systems are broken together at the rate of joint breaks.
 /// </para>
 /// <para>
-/// All machines work together on one batch at a time. A shock that removes bits of security affects both systems if
-/// they rely on the same cryptographic assumption, such as the same elliptic curve.
+/// The latency is that of the first transaction in a batch, which waits longest. All machines work together on one
+/// batch at a time. A shock that removes bits of security affects both systems if they rely on the same cryptographic
+/// assumption, such as the same elliptic curve.
 /// </para>
 /// <para>
 /// Sources: Amdahl's law; a block of 25M gas in 10.3 s by 160 graphics cards (SP1 Hypercube, 2025; the number of cards
@@ -106,14 +107,14 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     public Lane<Second> RepairTime { get; } = Lane.Output<Second>(p.RepairTime);
 
     /// <summary>
-    /// Total gas that rollups submitted for proving in the last tick, used to split the cost between them.
+    /// Gas to prove in this tick, at the rate that rollups submitted in the last one. It splits the cost between them.
     /// </summary>
     [Bounds(0)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
 
     /// <summary>Gas of closed batches that are not yet proven.</summary>
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Aggregation.Max);
 
-    /// <summary>Time until a transaction executed now is proven, capped at ten years.</summary>
+    /// <summary>Time until the first transaction of the open batch is proven, capped at ten years.</summary>
     [Bounds(0, 10 * Tick.SecondsPerYear)]
     public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
@@ -138,18 +139,12 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Load[i] = Vec.Max(Work[i], 0);
-        Batch[i] += Work[i] * _proofsPerBatch;
-        BatchAge[i] += tick.Seconds;
-        var closedBatches = Vec.Floor(BatchAge[i] / p.BatchInterval + 1e-9);
-        Queue[i] += Vec.Where(closedBatches > 0, Batch[i]);
-        Batch[i] = Vec.Where(closedBatches <= 0, Batch[i]);
-        BatchAge[i] = Vec.Max(BatchAge[i] - closedBatches * p.BatchInterval, 0);
-
+        Load[i] = Vec.Max(Work[i], 0) * (tick.Seconds / tick.PreviousSeconds);
+        var load = Load[i] * (_proofsPerBatch / tick.Seconds);
         var online = p.Provers * (1 - Vec.Clamp(ServersDown[i], 0, 1));
         var speed = Vec.Where(online > 0, p.ProverSpeed / (1 - p.ParallelShare + p.ParallelShare / online));
-        Queue[i] = Vec.Max(Queue[i] - speed * tick.Seconds, 0);
-        Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), Work[i] * (_proofsPerBatch / tick.Seconds));
+        var closedBatches = ProveBatches(i, load, speed, tick.Seconds);
+        Latency[i] = TimeToProof(i, Vec.Max(speed, 1e-9), load);
 
         GasUsed[i] = closedBatches * (_first.Gas + _second.Gas);
         ProvingCost[i] = Gas.Compute(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
@@ -159,7 +154,29 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         ForgeryCost[i] = Vec.Where(!isBroken & (RepairRemaining[i] <= 0), ComputeForgeryCost(i));
     }
 
-    /// <summary>Returns the time until a transaction executed now is proven, at the current load.</summary>
+    /// <summary>
+    /// Advances the queue through the batches that close in the tick (Lindley's recursion), and returns their number.
+    /// Load and speed are in gas per second.
+    /// </summary>
+    private Vec ProveBatches(int i, Vec load, Vec speed, double seconds)
+    {
+        var timeToFirst = Vec.Max(p.BatchInterval - BatchAge[i], 0);
+        var closed = Vec.Floor((BatchAge[i] + seconds) / p.BatchInterval + 1e-9);
+        var closes = closed > 0;
+        var batch = load * p.BatchInterval;
+        var capacity = speed * p.BatchInterval;
+        var afterFirst = Vec.Max(Queue[i] - speed * timeToFirst, 0) + Batch[i] + load * timeToFirst;
+        var afterSecond = Vec.Max(afterFirst - capacity, 0) + batch;
+        var afterLater = Vec.Max(afterSecond + (closed - 2) * (batch - capacity), batch);
+        var afterLast = Vec.Select(closed > 1, afterLater, afterFirst);
+
+        BatchAge[i] = Vec.Max(BatchAge[i] + seconds - closed * p.BatchInterval, 0);
+        Queue[i] = Vec.Max(Vec.Select(closes, afterLast - speed * BatchAge[i], Queue[i] - speed * seconds), 0);
+        Batch[i] = Vec.Select(closes, load * BatchAge[i], Batch[i] + load * seconds);
+        return closed;
+    }
+
+    /// <summary>Returns the time from the opening of the current batch to its proof, at the current load.</summary>
     private Vec TimeToProof(int i, Vec speed, Vec load)
     {
         var wait = Vec.Max(p.BatchInterval - BatchAge[i], 0);
@@ -167,7 +184,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         var queueTime = Vec.Max(Queue[i] * secondsPerGas - wait, 0);
         var batchTime = (Batch[i] + load * wait) * secondsPerGas;
         var wrapTime = Math.Max(_first.WrapSeconds, _second.WrapSeconds);
-        return Vec.Min(wait + queueTime + batchTime + wrapTime, 10 * Tick.SecondsPerYear);
+        return Vec.Min(p.BatchInterval + queueTime + batchTime + wrapTime, 10 * Tick.SecondsPerYear);
     }
 
     private Vec ComputeForgeryCost(int i)

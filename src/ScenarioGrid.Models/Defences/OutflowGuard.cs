@@ -8,20 +8,25 @@ namespace ScenarioGrid.Models.Defences;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The test is Page's cumulative sum (CUSUM), written S. The mean and the standard deviation of the outflow are moving
-/// averages that exclude outliers. L is the average number of ticks between false alarms:
+/// The test is Page's cumulative sum (CUSUM), written S. A sample is the outflow during one sampleInterval. Its mean
+/// and standard deviation are moving averages that exclude outliers. L is the average number of samples between false
+/// alarms:
 /// </para>
 /// <code>
 /// z-score       = (outflow - catch-up on the backlog - mean) / standard deviation
 /// next S        = max(0, S + z-score - slack)
 /// b             = threshold + 1.1652
 /// L             = (exp(2 * slack * b) - 2 * slack * b - 1) / (2 * slack^2), or b^2 if slack is 0
-/// false alarms  = ticks per year / L
+/// false alarms  = samples per year / L
 /// </code>
 /// <para>
-/// An alarm is raised when S exceeds threshold, and S then restarts from 0. For each tick in which nothing could leave,
-/// the backlog grows by the mean plus one standard deviation. Later outflow above the mean first counts as catching up
-/// on this backlog.
+/// An alarm is raised when S exceeds threshold, and S then restarts from 0. For each sampleInterval in which nothing
+/// could leave, the backlog grows by the mean plus one standard deviation. Later outflow above the mean first counts as
+/// catching up on this backlog.
+/// </para>
+/// <para>
+/// The pause starts at the first boundary of ticks at or after the decision, so a long tick never shortens a theft. If
+/// several samples end in one tick, they are tested together, which misses some false alarms.
 /// </para>
 /// <para>
 /// The guard raises no alarm during a warm-up of one tenth of averagingPeriod. L assumes normally distributed outflows,
@@ -38,7 +43,7 @@ namespace ScenarioGrid.Models.Defences;
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 {
     /// <summary>
-    /// Number of standard deviations above the mean at which a tick is excluded from the moving averages.
+    /// Number of standard deviations above the mean at which a sample is excluded from the moving averages.
     /// </summary>
     private const double OutlierCutoff = 3;
 
@@ -47,8 +52,14 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 
     private readonly double _runLength = AverageRunLength(p.Slack, p.Threshold, shift: 0);
 
+    /// <summary>Number of samples that end in the tick.</summary>
+    private double _samples;
+
+    /// <summary>Share of the tick that lies after the last of those samples.</summary>
+    private double _carriedShare;
+
     private double _weight;
-    private Vec _warmUpFlag;
+    private bool _isWarmingUp;
 
     public sealed record Parameters
     {
@@ -56,10 +67,13 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         [Bounds(0.1, 1000)] public Quantity<Number> Threshold { get; init; } = new(5);
 
         /// <summary>
-        /// Standard deviations subtracted from the sum in each tick. Set it to half of the increase that should be
+        /// Standard deviations subtracted from the sum for each sample. Set it to half of the increase that should be
         /// detected fastest.
         /// </summary>
         [Bounds(0, 5)] public Quantity<Number> Slack { get; init; } = new(0.5);
+
+        /// <summary>Time over which the outflow is summed for one sample of the test (assumed).</summary>
+        [Bounds(1, 604_800)] public Quantity<Second> SampleInterval { get; init; } = new(3600);
 
         /// <summary>Period over which the normal outflow is averaged (assumed, not calibrated).</summary>
         [Bounds(60, 31_536_000)] public Quantity<Second> AveragingPeriod { get; init; } = new(604_800);
@@ -79,13 +93,22 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     /// <summary>True while the bridge is paused.</summary>
     public FlagLane BridgeIsPaused { get; } = FlagLane.Input("watched.isPaused");
 
+    /// <summary>Seconds of the tick in which nothing could leave the bridge.</summary>
+    public Lane<Second> BridgeDowntime { get; } = Lane.Input<Second>("watched.downtime?", fallback: 0);
+
+    /// <summary>Outflow since the last sample.</summary>
+    public Lane<Usd> SampleOutflow { get; } = Lane.State<Usd>();
+
+    /// <summary>Time since the last sample in which nothing could leave.</summary>
+    public Lane<Second> SampleDowntime { get; } = Lane.State<Second>();
+
     /// <summary>Guardians.</summary>
     public Responders Responders { get; } = new(p.Responders);
 
-    /// <summary>Moving average of the outflow per tick.</summary>
+    /// <summary>Moving average of the outflow per sample.</summary>
     public Lane<Usd> MeanOutflow { get; } = Lane.State<Usd>();
 
-    /// <summary>Moving variance of the outflow per tick.</summary>
+    /// <summary>Moving variance of the outflow per sample.</summary>
     public Lane<Number> Variance { get; } = Lane.State<Number>();
 
     /// <summary>Outflow that was delayed by a stoppage and is expected to leave when it ends.</summary>
@@ -104,40 +127,81 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     [DisplayName("expected false alarms a year")] [Bounds(0)]
     public Lane<PerYear> FalseAlarms { get; } = Lane.Output<PerYear>(0, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        yield return new(Math.Max(p.SampleInterval, blockSeconds), "it tests the outflow once per sampleInterval");
+        if (p.Responders.Reaction > 0 && p.Responders.Reaction < p.SampleInterval)
+        {
+            yield return new(
+                Math.Max(p.Responders.Reaction, blockSeconds), "a theft continues until the tick after the reaction");
+        }
+    }
+
     protected override void BeginTick(in Tick tick)
     {
-        // Use a simple mean until the averaging period is full, so that the first ticks are not overweighted.
-        _weight = Math.Max(1 / (tick.Index + 1.0), -LaneMath.Expm1(-tick.Seconds / p.AveragingPeriod));
-        _warmUpFlag = tick.Start < 0.1 * p.AveragingPeriod ? 1 : 0;
-        Responders.Begin(tick);
+        var samplesBefore = Math.Floor(tick.Start / p.SampleInterval + 1e-9);
+        var samplesAfter = Math.Floor(tick.End / p.SampleInterval + 1e-9);
+        var sampleTime = samplesAfter * p.SampleInterval;
+        _samples = samplesAfter - samplesBefore;
+        _carriedShare = Math.Clamp((tick.End - sampleTime) / tick.Seconds, 0, 1);
+
+        // Use a simple mean until the averaging period is full, so that the first samples are not overweighted.
+        var decayWeight = -LaneMath.Expm1(-_samples * p.SampleInterval / p.AveragingPeriod);
+        _weight = Math.Max(_samples / Math.Max(samplesAfter, 1), decayWeight);
+        _isWarmingUp = samplesBefore * p.SampleInterval < 0.1 * p.AveragingPeriod;
+        Responders.Begin(tick, sampleTime, lookAhead: 0);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var isWarmingUp = _warmUpFlag > 0;
-        var isMonitoring = !BridgeIsPaused[i] & (Outgoing[i] > 0);
-        var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
-        var catchUp = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - MeanOutflow[i], 0));
-        Backlog[i] = Vec.Select(isMonitoring, Backlog[i] - catchUp, Backlog[i] + MeanOutflow[i] + stdDev);
-        var excess = Outgoing[i] - catchUp - MeanOutflow[i];
-        var zScore = excess / stdDev;
-        Sum[i] = Vec.Where(isMonitoring & !isWarmingUp, Vec.Max(Sum[i] + zScore - p.Slack, 0));
-        var alarm = Sum[i] > p.Threshold;
-        Sum[i] = Vec.Where(!alarm, Sum[i]);
-        var weight = Vec.Where(isMonitoring & (isWarmingUp | (zScore < OutlierCutoff)), _weight);
-        MeanOutflow[i] += weight * excess;
-        Variance[i] += weight * ((1 - weight) * excess * excess - Variance[i]);
+        var downtime = Vec.Select(BridgeIsPaused[i], tick.Seconds, BridgeDowntime[i]);
+        SampleOutflow[i] += Outgoing[i];
+        SampleDowntime[i] += downtime;
+        Mask alarm = false;
+        if (_samples > 0)
+        {
+            var carriedOutflow = Outgoing[i] * _carriedShare;
+            var carriedDowntime = downtime * _carriedShare;
+            alarm = TestSamples(i, SampleOutflow[i] - carriedOutflow, SampleDowntime[i] - carriedDowntime);
+            SampleOutflow[i] = carriedOutflow;
+            SampleDowntime[i] = carriedDowntime;
+        }
 
         Responders.Step(tick, i, alarm);
-        FalseAlarms[i] = 1 / (_runLength * tick.Years);
+        FalseAlarms[i] = Tick.SecondsPerYear / (_runLength * p.SampleInterval);
         FalsePauses[i] = Vec.Where(BridgeStolen[i] <= StolenBefore[i], Responders.Pauses[i]);
         StolenBefore[i] = Vec.Select(Responders.Pauses[i] > 0, BridgeStolen[i], StolenBefore[i]);
     }
 
+    /// <summary>Tests the samples that end in the tick, and returns the paths on which they raise an alarm.</summary>
+    private Mask TestSamples(int i, Vec outflow, Vec downtime)
+    {
+        var stopped = Vec.Select(outflow > 0, Vec.Min(downtime * (1 / p.SampleInterval), _samples), _samples);
+        var isMonitoring = stopped < _samples * (1 - 1e-9);
+        var stdDev = Vec.Max(Vec.Sqrt(Variance[i]), 1);
+        var expected = MeanOutflow[i] * (_samples - stopped);
+        Backlog[i] += stopped * (MeanOutflow[i] + stdDev);
+        var catchUp = Vec.Where(isMonitoring, Vec.Min(Backlog[i], Vec.Max(outflow - expected, 0)));
+        Backlog[i] -= catchUp;
+
+        var excess = outflow - catchUp - expected;
+        var zScoreSum = excess / stdDev;
+        Sum[i] = Vec.Where(isMonitoring & !_isWarmingUp, Vec.Max(Sum[i] + zScoreSum - p.Slack * _samples, 0));
+        var alarm = Sum[i] > p.Threshold;
+        Sum[i] = Vec.Where(!alarm, Sum[i]);
+
+        var isNormal = (zScoreSum < OutlierCutoff * Math.Sqrt(_samples)) | _isWarmingUp;
+        var weight = Vec.Where(isMonitoring & (stopped <= 0) & isNormal, _weight);
+        MeanOutflow[i] += weight * excess / _samples;
+        Variance[i] += weight * ((1 - weight) * excess * excess / _samples - Variance[i]);
+        return alarm;
+    }
+
     /// <summary>
-    /// Returns the average run length: the mean number of ticks from a sum of 0 to an alarm, for normal z-scores with
-    /// mean <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of up to
-    /// 1.
+    /// Returns the average run length: the mean number of samples from a sum of 0 to an alarm, for normal z-scores
+    /// with mean <paramref name="shift"/> and standard deviation 1. It is within 2 % of the exact value for shifts of
+    /// up to 1.
     /// </summary>
     public static double AverageRunLength(double slack, double threshold, double shift)
     {

@@ -13,9 +13,10 @@ namespace ScenarioGrid.Models.Defences;
 /// |ln(oracle price / market price)| &gt; deviation, while the oracle is valid
 /// </code>
 /// <para>
-/// A pause starts in the tick after the decision. It stops useful transactions as well as harmful ones, so a lender
-/// that is paused during a lasting fall liquidates later and at worse prices. A halted oracle raises no alarm during
-/// the guardians' own pause, because an oracle that they have paused would otherwise never be unpaused.
+/// An alarm counts from the middle of its tick, and the pause starts at the boundary of ticks nearest to the decision.
+/// It stops useful transactions as well as harmful ones, so a lender that is paused during a lasting fall liquidates
+/// later and at worse prices. A halted oracle raises no alarm during the guardians' own pause, because an oracle that
+/// they have paused would otherwise never be unpaused.
 /// </para>
 /// <para>Source: derived for this model. The defaults are assumed, not calibrated.</para>
 /// </remarks>
@@ -64,7 +65,7 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     protected override void BeginTick(in Tick tick)
     {
         _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.PriceHalfLife);
-        Responders.Begin(tick);
+        Responders.Begin(tick, alarmTime: tick.Start + 0.5 * tick.Seconds, lookAhead: 0.5 * tick.NextSeconds);
     }
 
     protected override void Step(in Tick tick, int i)

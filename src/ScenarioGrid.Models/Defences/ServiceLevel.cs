@@ -178,7 +178,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     {
         var depth = Depth100[part][i] + Depth[part][i];
         var wait = Delay[part][i] + FinalityDelay[part][i];
-        if (tick.Index == 0)
+        if (tick.IsFirst)
         {
             InitialDepth[part][i] = depth;
             InitialDelay[part][i] = wait;

@@ -125,8 +125,10 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
         Unpaid[i] += p.Spending * tick.Seconds;
         var allowance = Vec.Min(OutflowLimit.Tokens[i], OutflowLimit.DailyAllowance(i));
         var payable = Vec.Min(Funds[i] - Outgoing[i], allowance);
-        var signed = Vec.Max(Unpaid[i] - p.Spending * SignerAvailability.TimeToQuorum[i], 0);
-        var paid = Vec.Where(isOpen & SignerAvailability.HasQuorum(i), Vec.Min(signed, Vec.Max(payable, 0)));
+        var unsignedTime = Vec.Max(SignerAvailability.TimeToQuorum[i], SignerAvailability.StallAge[i]);
+        var signed = Vec.Max(Unpaid[i] - p.Spending * unsignedTime, 0);
+        var canPay = isOpen & SignerAvailability.HadQuorum(i, tick.Seconds);
+        var paid = Vec.Where(canPay, Vec.Min(signed, Vec.Max(payable, 0)));
         OutflowLimit.RecordOutflow(i, paid);
         OutflowLimit.Take(i, paid);
         Unpaid[i] -= paid;

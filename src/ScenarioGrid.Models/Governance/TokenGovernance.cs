@@ -242,8 +242,9 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 
         // A veto must come before execution, even if both fall within one long tick.
         var isExecutable = Age[i] >= _executionDelay;
-        var isSigned = Notice[i] + SignerAvailability.TimeToQuorum[i] <= Vec.Min(Age[i], _executionDelay);
-        var vetoed = pending & isSigned & SignerAvailability.HasQuorum(i) & IsGuarded(tick.Start);
+        var lastQuorumAge = Age[i] - SignerAvailability.StallAge[i];
+        var isSigned = Notice[i] + SignerAvailability.TimeToQuorum[i] <= Vec.Min(lastQuorumAge, _executionDelay);
+        var vetoed = pending & isSigned & SignerAvailability.HadQuorum(i, tick.Seconds) & IsGuarded(tick.Start);
         var passes = (Counted[i] >= p.Quorum) & (Counted[i] > Against[i]);
         var fails = pending & !vetoed & !passes & (Age[i] >= p.VotingDelay + p.VotingPeriod);
         var captured = pending & !vetoed & passes & isExecutable;

@@ -67,8 +67,12 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     /// <summary>Optional validity proofs for claims, and the council that can upgrade the contracts.</summary>
     public RollupTrustAssumptions RollupTrustAssumptions { get; } = new();
 
+    /// <inheritdoc/>
+    public override double? BlockSeconds => p.Sequencer.BlockTime;
+
     protected override void Start(in Tick tick, int i)
     {
+        Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
         RollupTrustAssumptions.Start(i);
         Sequencer.ChainPorts.FinalityDelay[i] = p.Disputes.Window;
     }

@@ -61,8 +61,12 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     [DisplayName("longest time to settle")]
     [Bounds(0)] public Lane<Second> SettlementMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
+    /// <inheritdoc/>
+    public override double? BlockSeconds => p.Sequencer.BlockTime;
+
     protected override void Start(in Tick tick, int i)
     {
+        Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
         ForgedProofs.Start(i);
         SettlementMax[i] = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] + Sequencer.ChainFinality[i];
         Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];

@@ -63,6 +63,10 @@ public sealed class ServicePool : Component
     /// <summary>True if individual requests are simulated, and false for the mean-field model.</summary>
     private bool _isExact;
 
+    private bool _wasExact;
+    private QueueTiming _timing;
+    private QueueTiming _previousTiming;
+
     public ServicePool(Parameters p)
     {
         _p = p;
@@ -303,30 +307,45 @@ public sealed class ServicePool : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        var services = RequestQueues.ServicePhasesPerTick(tick);
-        _isExact = ServerFleet.RackSize <= 1 && _p.Resolution switch
-        {
-            QueueModel.Exact => services <= ServicesPerStep * MaxSteps,
-            QueueModel.Auto => services <= 128,
-            _ => false,
-        };
-
-        // The tick is divided into steps that are short enough to resolve services, load reports and timeouts.
-        double reportDelay = _p.Dispatch.ReportDelay;
-        var usesReports = _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding;
-        var reportSteps = reportDelay > 0 && usesReports
-            ? tick.Seconds / Math.Max(reportDelay, tick.Seconds / MaxSteps)
-            : 1;
-        var timeoutSteps = _p.Retry.Retries > 0 ? StepsPerTimeout * tick.Seconds / _p.Retry.Timeout : 1;
-        var steps = Math.Max(Math.Max(services / ServicesPerStep, reportSteps), timeoutSteps);
-        RequestQueues.Begin(tick, _isExact ? (int)Math.Clamp(Math.Ceiling(steps - 1e-9), 1, MaxSteps) : 1);
+        _isExact = IsExact(tick.Seconds);
+        _wasExact = IsExact(tick.PreviousSeconds);
+        _timing = Divide(tick.Start, tick.Seconds);
+        _previousTiming = Divide(Math.Max(tick.PreviousStart, 0), tick.PreviousSeconds);
+        RequestQueues.Begin(tick, _timing);
         ServerFleet.Begin(tick);
         Traffic.Begin(tick);
+    }
+
+    /// <summary>Returns true if individual requests are simulated in a tick of the given length.</summary>
+    private bool IsExact(double seconds) => ServerFleet.RackSize <= 1 && _p.Resolution switch
+    {
+        QueueModel.Exact => RequestQueues.ServicePhases(seconds) <= ServicesPerStep * MaxSteps,
+        QueueModel.Auto => RequestQueues.ServicePhases(seconds) <= 128,
+        _ => false,
+    };
+
+    /// <summary>Divides a tick into steps that are short enough to resolve services, reports and timeouts.</summary>
+    private QueueTiming Divide(double start, double seconds)
+    {
+        double reportDelay = _p.Dispatch.ReportDelay;
+        var usesReports = _p.Dispatch.Policy is LoadBalancingPolicy.PowerOfD or LoadBalancingPolicy.LeastOutstanding;
+        var reportSteps = reportDelay > 0 && usesReports ? seconds / Math.Max(reportDelay, seconds / MaxSteps) : 1;
+        var timeoutSteps = _p.Retry.Retries > 0 ? StepsPerTimeout * seconds / _p.Retry.Timeout : 1;
+        var serviceSteps = RequestQueues.ServicePhases(seconds) / ServicesPerStep;
+        var needed = Math.Max(Math.Max(serviceSteps, reportSteps), timeoutSteps);
+        var steps = IsExact(seconds) ? (int)Math.Clamp(Math.Ceiling(needed - 1e-9), 1, MaxSteps) : 1;
+        return QueueTiming.Create(start, seconds, steps, _p.Retry.Timeout);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         var flow = new ServiceFlow { Rate = Traffic.NextRate(tick, i, BurstDraw), Utilisation = Utilisation[i] };
+        if (tick.Seconds != tick.PreviousSeconds)
+        {
+            RetryQueue.Reschedule(i, _previousTiming, _isExact ? _timing : null);
+            flow.Served = _isExact && !_wasExact ? RequestQueues.Load(i, Waiting[i]) : 0;
+        }
+
         ApplyFailures(tick, i, ref flow);
         ServerFleet.Scale(tick, i, Utilisation[i]);
         var isUp = ChainIsUp[i];
@@ -377,7 +396,7 @@ public sealed class ServicePool : Component
         flow.Failed = lost;
         if (_p.Retry.RetriesInFlight)
         {
-            RetryQueue.Add(i, 0, lost, _isExact ? RequestQueues.GetSlot(tick) : null);
+            RetryQueue.Add(i, 0, lost, _isExact ? RequestQueues.FirstSlot : null);
         }
     }
 

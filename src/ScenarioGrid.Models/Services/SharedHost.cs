@@ -30,7 +30,6 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
     private const int ClockDraw = 0;
     private const int IdDraw = 1;
-    private const int MaxEventsPerTick = 8;
 
     public sealed record Parameters
     {
@@ -86,6 +85,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     [DisplayName("share of time with false data")]
     public FlagLane IsReportingFalseData { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <summary>True if the host reported false data at any time in the tick, however briefly.</summary>
+    public FlagLane HasReportedFalseData { get; } = FlagLane.Output();
+
     /// <summary>True while the host is up and compromised by a shock of the scenario.</summary>
     public FlagLane IsAttacked { get; } = FlagLane.Output();
 
@@ -111,7 +113,8 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         Vec remainingYears = tick.Years;
-        for (var draw = 0; draw < MaxEventsPerTick; draw++)
+        var wasCompromised = IsRandomlyCompromised[i];
+        for (var draw = 0; draw < HazardClock.MaxEvents; draw++)
         {
             // The host is in exactly one of three states: healthy, down or compromised.
             var recoveryRate = IsInOutage[i].ToIndicator() * (Tick.SecondsPerYear / p.OutageTime)
@@ -127,10 +130,12 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
             var isOutage = selector * hazard < p.OutageRate;
             IsInOutage[i] = Mask.Select(fires, isHealthy & isOutage, IsInOutage[i]);
             IsRandomlyCompromised[i] = Mask.Select(fires, isHealthy & !isOutage, IsRandomlyCompromised[i]);
+            wasCompromised |= IsRandomlyCompromised[i];
         }
 
         IsUp[i] = !IsInOutage[i] & !Halted.IsOn(i);
         IsReportingFalseData[i] = (IsRandomlyCompromised[i] | Compromised.IsOn(i)) & IsUp[i];
+        HasReportedFalseData[i] = IsReportingFalseData[i] | (wasCompromised & !Halted.IsOn(i));
         IsAttacked[i] = IsUp[i] & Compromised.IsOn(i);
         PriceError[i] = IsReportingFalseData[i].ToIndicator() * p.PriceError;
         Price[i] = p.Fee * tick.Seconds;

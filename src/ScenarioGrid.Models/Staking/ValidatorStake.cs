@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Staking;
 /// required yield = requiredYield + discountRate * U + faultRate * faultShare * penalty(faultShare)
 /// drawdown       = max(1 - P / (mean price of the last 30 days), 0)
 /// new exits      = (S - exit queue) * (1 - exp(-exitSensitivity * drawdown * h))
-/// unstaked       = min(exit queue * (1 - exp(-h / U)), exitLimit * h * S)        these tokens are sold
+/// unstaked       = min(integral of exit queue / U over the tick, exitLimit * h * S)        these tokens are sold
 /// newly staked   = S * h * max((yield + restaking reward) / required yield - 1, 0) * (1 - drawdown)
 /// Pr(caught)     = 1 - exp(-U / evidenceTime)              attackers join the exit queue in advance
 /// cost           = S / 3 * P * s * Pr(caught)              cost of corrupting the chain
@@ -79,6 +79,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     private double _averageWeight;
     private double _unbondedShare;
+    private double _newlyUnbondedShare;
     private double _faultProbability;
 
     public sealed record Parameters
@@ -274,6 +275,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     {
         _averageWeight = -LaneMath.Expm1(-tick.Seconds / AveragingTime);
         _unbondedShare = p.UnbondingTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.UnbondingTime) : 1;
+        _newlyUnbondedShare = 1 - _unbondedShare * p.UnbondingTime / tick.Seconds;
         _faultProbability = -LaneMath.Expm1(-p.FaultRate * tick.Years);
     }
 
@@ -282,8 +284,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var stolen = Slash(tick, i);
         MeanPrice[i] += (MarketPrice[i] - MeanPrice[i]) * _averageWeight;
         var drawdown = Vec.Max(1 - MarketPrice[i] / MeanPrice[i], 0);
-        Leaving[i] += (Staked[i] - Leaving[i]) * -LaneMath.Expm1(drawdown * (-p.ExitSensitivity * tick.Years));
-        var unstaked = Vec.Min(Leaving[i] * _unbondedShare, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
+        var exits = (Staked[i] - Leaving[i]) * -LaneMath.Expm1(drawdown * (-p.ExitSensitivity * tick.Years));
+        var unbonded = Leaving[i] * _unbondedShare + exits * _newlyUnbondedShare;
+        Leaving[i] += exits;
+        var unstaked = Vec.Min(unbonded, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
         var excessYield = (Yield[i] + ServiceReward[i]) / HurdleYield - 1;
         var newlyStaked = Staked[i] * Vec.Max(excessYield, 0) * (1 - drawdown) * tick.Years;
         Leaving[i] = Vec.Max(Leaving[i] - unstaked, 0);

@@ -129,7 +129,7 @@ public class ChallengeCensorshipTests
                 .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocksPerTick);
             _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
             _attack = new Harness(Attack, paths: 8, blocksPerTick * Slot)
-                .Set(Attack.Blocks, blocksPerTick).Set(Attack.TargetMoves, Moves);
+                .Set(Attack.BlockRate, 1.0 / Slot).Set(Attack.TargetMoves, Moves);
         }
 
         public OptimisticRollup Rollup { get; }

@@ -84,13 +84,37 @@ public class LiquidityNetworkBridgeTests
     [Fact]
     public void Settlement_failures_occur_at_the_failure_rate()
     {
-        // Only the second hourly tick has value in transit. It fails with p = 1 - exp(-rate / 8760).
+        // An hourly tick with value in transit fails with p = 1 - exp(-rate / 8760).
         var bridge = new LiquidityNetworkBridge(Calm with { FailureRate = new(1000) });
         const int Paths = 20_000;
-        new Harness(bridge, Paths, Hour).Start().Step(2);
+        new Harness(bridge, Paths, Hour).Start().Step();
         var share = (double)bridge.StolenFunds.Stolen.Span.ToArray().Count(s => s > 0) / Paths;
         var expected = 1 - Math.Exp(-1000.0 / 8760);
         Assert.Equal(expected, share, tolerance: 4 * Math.Sqrt(expected * (1 - expected) / Paths));
+    }
+
+    [Theory]
+    [InlineData(60)]
+    [InlineData(4 * Hour)]
+    public void The_value_in_transit_follows_Littles_law_at_any_tick(double seconds)
+    {
+        var bridge = new LiquidityNetworkBridge(Calm);
+        Run(bridge, seconds).Start().Step((int)(24 * Hour / seconds));
+        Assert.Equal(100 * Settlement, bridge.InTransit.Span[0], 1.0);
+    }
+
+    [Theory]
+    [InlineData(600)]
+    [InlineData(1.5 * Hour)]
+    [InlineData(6 * Hour)]
+    public void The_spread_of_demand_over_six_hours_does_not_depend_on_the_tick(double seconds)
+    {
+        var bridge = new LiquidityNetworkBridge(Calm with { Burst = new(0.5) });
+        new Harness(bridge, 4096, seconds).Start().Set(bridge.Halted, 1).Step((int)(6 * Hour / seconds));
+        var hours = bridge.Queue.Span.ToArray().Select(queue => queue / (100 * Hour)).ToArray();
+        var variance = 6 * (Math.Exp(0.25) - 1);
+        Assert.Equal(6, hours.Average(), 0.1);
+        Assert.Equal(variance, hours.Average(h => (h - 6) * (h - 6)), 0.12 * variance);
     }
 
     private static Harness Run(LiquidityNetworkBridge bridge, double seconds = Hour) => new(bridge, seconds: seconds);

@@ -44,7 +44,8 @@ public class MultisigBridgeTests
         };
         var bridge = new Run(p, seconds: 3600, paths: 64).Ticks(1).Bridge;
         double[] online = [.. bridge.SignerAvailability.SignersOnline.Span];
-        Assert.Equal(online.Select(n => n < 4 ? 3600.0 : 0), bridge.Escrow.Downtime.Span.ToArray());
+        Assert.Equal(online.Select(n => n < 4), bridge.SignerAvailability.StallAge.Span.ToArray().Select(t => t > 0));
+        Assert.Equal(bridge.SignerAvailability.StalledSeconds.Span.ToArray(), bridge.Escrow.Downtime.Span.ToArray());
         Assert.Equal(bridge.SignerAvailability.TimeToQuorum.Span.ToArray().Select(t => 960 + t),
             bridge.Escrow.Delay.Span.ToArray());
         Assert.Contains(3, online);
@@ -124,7 +125,7 @@ public class MultisigBridgeTests
             Theft = new() { DetectionTime = new(86_400) },
         };
         var run = new Run(p, seconds: 600, paths: 8, seed: 7).Ticks(144 * 40);
-        Assert.Equal(28484491.548534598, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
+        Assert.Equal(28436491.548534602, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
         Assert.Equal(293700000, run.Bridge.Escrow.Locked.Span[2]);
         Assert.Equal(40412.1347031982, run.Bridge.Escrow.LivenessCost.Span[1]);
     }

@@ -68,7 +68,7 @@ public partial class ShardedChainTests
         }
 
         double[] before = [.. chain.ShardBalancer.Placement.AllRows];
-        harness.Step(9);
+        harness.Step(8);
         Assert.Equal(before, chain.ShardBalancer.Placement.AllRows.ToArray());
         harness.Step();
         Assert.NotEqual(before, chain.ShardBalancer.Placement.AllRows.ToArray());

@@ -59,6 +59,23 @@ public class ProverFleetTests
         Assert.Equal(1.5 * interval + 30, longest, 1e-6 * interval);
     }
 
+    [Theory]
+    [InlineData(250, 7200)]
+    [InlineData(1000, 7200)]
+    [InlineData(1000, 900)]
+    public void The_queue_and_the_latency_do_not_depend_on_the_tick(int provers, double seconds)
+    {
+        ProverFleet After(double tick)
+        {
+            var fleet = new ProverFleet(Ideal with { Provers = new(provers), BatchInterval = new(700) });
+            new Harness(fleet, seconds: tick).Start().Set(fleet.Work, Load * tick).Step((int)(14_400 / tick));
+            return fleet;
+        }
+
+        Assert.Equal(After(10).Queue.Span[0], After(seconds).Queue.Span[0], 1.0);
+        Assert.Equal(After(10).Latency.Span[0], After(seconds).Latency.Span[0], 1e-6);
+    }
+
     [Fact]
     public void The_queue_grows_by_the_capacity_shortfall()
     {
@@ -74,7 +91,7 @@ public class ProverFleetTests
         var singleProof = Ideal with { BreakRate = new(2), BreakCorrelation = new(0) };
         var (fleet, harness) = Run(singleProof with { SecondProof = ProofSystem.Stark }, Load);
         harness.Step(11);
-        Assert.Equal(2 * Load * 600 - 4e6 * 2 * Minute, fleet.Queue.Span[0], 1.0);
+        Assert.Equal(2 * Load * 600 - 4e6 * Minute, fleet.Queue.Span[0], 1.0);
         Assert.Equal(2 * 2 * (1 - Math.Exp(-2.0 / 365)), fleet.Breaks.Span[0], 1e-12);
     }
 

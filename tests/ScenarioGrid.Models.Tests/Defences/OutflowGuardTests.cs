@@ -66,6 +66,30 @@ public class OutflowGuardTests
         Assert.Equal(expected, guard.FalseAlarms.Span[0], tolerance: 0.01 * expected);
     }
 
+    [Theory]
+    [InlineData(3)]
+    [InlineData(60)]
+    public void The_same_outflow_causes_the_same_pauses_at_a_shorter_tick(int ticksPerHour)
+    {
+        List<double> PauseTimes(int parts)
+        {
+            var guard = new OutflowGuard(InstantResponse with { Threshold = new(2) });
+            var harness = new Harness(guard, seconds: Hour / parts).Start();
+            var random = new Random(1);
+            List<double> times = [];
+            for (var hour = 0; hour < 500; hour++)
+            {
+                harness.Set(guard.Outgoing, (900 + 200 * random.NextDouble()) / parts).Step(parts);
+                times.AddRange(guard.Responders.Pauses.Span[0] > 0 ? [harness.Tick.Start] : []);
+            }
+
+            return times;
+        }
+
+        Assert.NotEmpty(PauseTimes(1));
+        Assert.Equal(PauseTimes(1), PauseTimes(ticksPerHour));
+    }
+
     /// <summary>Returns a guard that has observed an outflow of 1000 per tick, plus or minus 100.</summary>
     private static (OutflowGuard Guard, Harness Harness) WarmUp(OutflowGuard.Parameters p)
     {

@@ -40,11 +40,11 @@ public class OptimisticRollupTests
     }
 
     [Fact]
-    public void A_wait_shorter_than_a_tick_takes_one_tick()
+    public void A_wait_shorter_than_a_tick_is_not_rounded_up()
     {
         var p = Bare with { Disputes = Bare.Disputes with { Window = new(60) }, PostInterval = new(1) };
         var run = new Run(p, seconds: 600, inclusion: 1, paths: 8).Advance(36_000);
-        Assert.Equal(600, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 30.0);
+        Assert.Equal(60, run.Rollup.Withdrawals.ExitQueue.Mean() / run.FlowPerSecond, 0.1);
     }
 
     [Fact]

@@ -35,6 +35,12 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// </summary>
     [Bounds(0)] public Lane<Block> Blocks { get; } = Lane.Output<Block>();
 
+    /// <summary>
+    /// Expected blocks per second, allowing for missed slots. Unlike blocks, it is also positive in a tick that lies
+    /// between two blocks.
+    /// </summary>
+    [Bounds(0)] public Lane<PerSecond> BlockRate { get; } = Lane.Output<PerSecond>();
+
     /// <summary>Gas price. The measure is its mean over the ticks.</summary>
     [Bounds(0)] public Lane<Gwei> GasPrice { get; } = Lane.Output<Gwei>(0, Aggregation.Mean);
 

@@ -33,7 +33,7 @@ public sealed class DailyMedian<TUnit>(bool isEnabled = true) : Part
 
     /// <summary>Counts the hours that end within a tick.</summary>
     public void Begin(in Tick tick) =>
-        Hours.Begin(Math.Floor(tick.Start / Hour + 1e-9), Math.Floor((tick.Start + tick.Seconds) / Hour + 1e-9));
+        Hours.Begin(Math.Floor(tick.Start / Hour + 1e-9), Math.Floor(tick.End / Hour + 1e-9));
 
     /// <summary>Records the end-of-tick value for each hour that ends within the tick.</summary>
     public void Record(int i, Vec value)

@@ -89,7 +89,7 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
 /// <code>
 /// v               = min(1 + volatilityCoupling * max(volatility / calmVolatility - 1, 0), maxVolatilityDemand)
 /// surge           = max(v, m) * min(m, 1)
-/// protocol demand = protocol gas / (gas target * slots) * (b / b0)^demandElasticity
+/// protocol demand = protocol gas per slot / gas target * (b / b0)^demandElasticity
 /// lowest tip      = max(tipFloor, tipMedian * (b / b0) * exp(bidDeviation * N^-1(1 - gas used / gas demanded)))
 /// </code>
 /// <para>Protocol demand is scaled so that exactly the protocols' gas is demanded at the fee b.</para>
@@ -119,6 +119,9 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Protocol gas that is waiting for the current slot to end.</summary>
     public Lane<Gas> ProtocolGasWaiting { get; } = Lane.State<Gas>();
 
+    /// <summary>Time over which the waiting protocol gas was used.</summary>
+    public Lane<Second> ProtocolGasTime { get; } = Lane.State<Second>();
+
     /// <summary>Base fee after the last block. On a sharded chain, it refers to the home app's shard.</summary>
     [Bounds(0)] public Lane<Gwei> BaseFee { get; } = Lane.Output<Gwei>();
 
@@ -134,7 +137,7 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     /// <summary>Counts the slots in the tick and prepares the demand process.</summary>
     public void Begin(in Tick tick)
     {
-        Slots = (int)(SlotsUntil(tick.Start + tick.Seconds) - SlotsUntil(tick.Start));
+        Slots = (int)(SlotsUntil(tick.End) - SlotsUntil(tick.Start));
         DemandFluctuations.Begin(tick);
     }
 
@@ -151,17 +154,19 @@ public sealed class GasMarket(GasMarketParameters p) : Part
     }
 
     /// <summary>
-    /// Converts protocol gas into demand, given the base fee before the tick and the gas target per block. The gas is
-    /// carried over if no slot ends in the tick.
+    /// Converts the protocol gas of the previous tick into demand, given the base fee before the tick and the gas
+    /// target per block. The gas is carried over if no slot ends in the tick.
     /// </summary>
     /// <returns>The additional demand at the reference fee, in gas targets per slot.</returns>
-    public Vec TakeProtocolGas(int i, Vec pushed, Vec fee, double target)
+    public Vec TakeProtocolGas(in Tick tick, int i, Vec pushed, Vec fee, double target)
     {
         var gas = ProtocolGasWaiting[i] + pushed;
+        var seconds = ProtocolGasTime[i] + tick.PreviousSeconds;
         ProtocolGasWaiting[i] = Slots > 0 ? 0 : gas;
+        ProtocolGasTime[i] = Slots > 0 ? 0 : seconds;
         return Slots == 0 || (gas > 0).None
             ? 0
-            : gas * (1 / (target * Slots)) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
+            : gas * p.Slot / (target * seconds) * LaneMath.Pow(fee / p.ReferenceBaseFee, p.DemandElasticity);
     }
 
     /// <summary>

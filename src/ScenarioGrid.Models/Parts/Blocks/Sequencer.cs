@@ -94,14 +94,14 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
 /// seconds.
 /// </para>
 /// <code>
-/// pending    = queue + demandPerSecond * demandMultiple * h + gas of protocols
-/// executed   = min(pending, capacityPerSecond * h)                      0 while the sequencer is down
-/// next queue = (pending - executed) * exp(-h / backlogLife)
+/// demand     = demandPerSecond * demandMultiple + gas of protocols per second
+/// d queue/dt = demand - capacityPerSecond - queue / backlogLife         solved exactly; the queue stays at least 0
+/// executed   = capacityPerSecond while there is a queue, then demand    0 while the sequencer is down
 /// new bytes  = executed * transactionBytes / transactionGas
 /// gas price  = gasFloor + transactionBytes / transactionGas * price per byte
 /// data cost  = 16 * bytes * parent gas price                            as calldata
-///              131072 * ceil(bytes / 131072) * blob fee                 as blobs
-/// batches    = max(1, floor(h / batchInterval))
+///              131072 * ceil(bytes / 131072) * blob fee                 as blobs, per batch
+/// batches    = number of batch intervals that end in the tick
 /// batchCost  = (batches * batchGas * parent gas price + data cost) * price of the gas token
 /// </code>
 /// <para>
@@ -120,7 +120,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
     private double _stayUpProbability;
     private double _recoveryProbability;
-    private double _queueRetention;
+    private double _abandonedShare;
 
     /// <summary>Infrastructure on which the sequencer runs.</summary>
     public Hosting Hosting { get; } = new();
@@ -155,6 +155,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Bytes executed and not posted.</summary>
     public Lane<Count> Bytes { get; } = Lane.State<Count>();
 
+    /// <summary>Age of the oldest transaction that is executed and not posted.</summary>
+    public Lane<Second> BatchAge { get; } = Lane.State<Second>();
+
     /// <summary>Gas demanded in the tick.</summary>
     public Lane<Gas> GasDemanded { get; } = Lane.State<Gas>();
 
@@ -171,7 +174,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
-    /// Age of the oldest transaction that has not been posted. This much history is lost if the sequencer is lost.
+    /// Highest age in the tick of a transaction that has not been posted. This much history is lost if the sequencer
+    /// is lost.
     /// </summary>
     [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
@@ -189,7 +193,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
         var mixing = -LaneMath.Expm1(-tick.Seconds * (1 / p.SequencerUptime + 1 / p.SequencerRepair));
         _stayUpProbability = 1 - (1 - upShare) * mixing;
         _recoveryProbability = upShare * mixing;
-        _queueRetention = LaneMath.Exp(-tick.Seconds / p.BacklogLife);
+        _abandonedShare = -LaneMath.Expm1(-tick.Seconds / p.BacklogLife);
     }
 
     /// <summary>Draws a failure or recovery, and processes transactions on paths where the sequencer can run.</summary>
@@ -222,18 +226,14 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Executes pending transactions, posts batches and publishes the rollup's ports.</summary>
     private void Serve(in Tick tick, int i, Mask up, Mask isPosting)
     {
-        var capacity = p.CapacityPerSecond * tick.Seconds;
-        GasDemanded[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + ChainPorts.ProtocolGas[i];
-        var pending = Queue[i] + GasDemanded[i];
-        var executed = Vec.Where(up, Vec.Min(pending, capacity));
-        var unexecuted = Vec.Max(pending - executed, 0);
-        Queue[i] = unexecuted * _queueRetention;
-        DroppedTransactions[i] = unexecuted * ((1 - _queueRetention) / p.TransactionGas);
-        Utilisation[i] = Vec.Min(executed / capacity, 1);
-        Bytes[i] += executed * (p.TransactionBytes / p.TransactionGas);
-        Post(i, isPosting, tick.Seconds);
+        var protocolGas = ChainPorts.ProtocolGas[i] * (tick.Seconds / tick.PreviousSeconds);
+        GasDemanded[i] = p.DemandPerSecond * tick.Seconds * DemandMultiple[i] + protocolGas;
+        var executed = Execute(i, up, tick.Seconds);
+        Utilisation[i] = Vec.Min(executed / (p.CapacityPerSecond * tick.Seconds), 1);
+        Post(i, isPosting, executed * (p.TransactionBytes / p.TransactionGas), tick.Seconds);
 
         ChainPorts.Blocks[i] = Vec.Where(up, tick.Seconds / p.BlockTime);
+        ChainPorts.BlockRate[i] = Vec.Where(up, 1 / p.BlockTime);
         var pricePerByte = DataCost(GasPerByte * Parent.GasPrice[i], BlobFee[i]);
         ChainPorts.GasPrice[i] = p.GasFloor + p.TransactionBytes / p.TransactionGas * pricePerByte;
         ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
@@ -269,21 +269,53 @@ public sealed class Sequencer(SequencerParameters p) : Part
         _ => Vec.Min(calldata, blobs),
     };
 
-    private void Post(int i, Mask isPosting, double seconds)
+    /// <summary>Advances the queue, and returns the gas executed in the tick.</summary>
+    private Vec Execute(int i, Mask up, double seconds)
     {
-        var bytes = Bytes[i];
+        var queue = Queue[i];
+        var capacity = Vec.Where(up, p.CapacityPerSecond);
+        var spareRate = capacity - GasDemanded[i] * (1 / seconds);
+        var next = queue - (queue + spareRate * p.BacklogLife) * _abandonedShare;
+        var empties = (next <= 0) & (spareRate > 0);
+        var executed = Vec.Select(empties, GasDemanded[i], capacity * seconds);
+        var clearsQueue = empties & (queue > 0);
+        if (clearsQueue.Any)
+        {
+            // The sequencer uses its spare capacity until the queue is empty.
+            var scale = Vec.Select(clearsQueue, spareRate * p.BacklogLife, 1);
+            executed += Vec.Where(clearsQueue, scale * LaneMath.Log1p(queue / scale));
+        }
+
+        Queue[i] = Vec.Max(next, 0);
+        DroppedTransactions[i] = Vec.Max(queue + GasDemanded[i] - executed - Queue[i], 0) * (1 / p.TransactionGas);
+        return executed;
+    }
+
+    /// <summary>Posts the batches that are due in the tick. Bytes executed after the last one wait.</summary>
+    private void Post(int i, Mask isPosting, Vec newBytes, double seconds)
+    {
+        Bytes[i] += newBytes;
+        var age = Vec.Where(Bytes[i] > 0, BatchAge[i] + seconds);
+
+        // A batch that is overdue after a halt of the parent chain is posted at the start of the tick.
+        var firstPostAge = Vec.Max(BatchAge[i], p.BatchInterval);
+        var batches = 1 + Vec.Floor((age - firstPostAge) * (1 / p.BatchInterval) + 1e-9);
+        var posts = isPosting & (Bytes[i] > 0) & (batches > 0);
+        batches = Vec.Max(batches, 1);
+        var timeAfter = Vec.Clamp(age - firstPostAge - (batches - 1) * p.BatchInterval, 0, seconds);
+        var bytesAfter = newBytes * (timeAfter / seconds);
+        var bytes = Bytes[i] - bytesAfter;
+
         var price = Parent.GasPrice[i];
-        UnpostedAge[i] = Vec.Where(bytes > 0, UnpostedAge[i] + seconds);
-        var posts = (UnpostedAge[i] >= p.BatchInterval * (1 - 1e-12)) & isPosting & (bytes > 0);
         var calldata = GasPerByte * bytes * price;
-        var blobs = -Vec.Floor(-bytes * (1 / BlobBytes)) * BlobBytes * BlobFee[i];
-        var batches = Math.Max(1, Math.Floor(seconds / p.BatchInterval));
+        var blobs = -Vec.Floor(-bytes / (batches * BlobBytes)) * batches * BlobBytes * BlobFee[i];
         var costInGwei = batches * p.BatchGas * price + DataCost(calldata, blobs);
         var paid = GasCost.Compute(costInGwei, Parent.NativePrice[i], 1);
         BatchCost[i] = Vec.Where(posts, paid);
-        TransactionCost[i] = Vec.Select(posts, paid / bytes * p.TransactionBytes, TransactionCost[i]);
+        TransactionCost[i] = Vec.Select(posts & (bytes > 0), paid / bytes * p.TransactionBytes, TransactionCost[i]);
         Posted[i] = Vec.Where(posts, bytes * (1 / p.TransactionBytes));
-        Bytes[i] = Vec.Select(posts, 0, bytes);
-        UnpostedAge[i] = Vec.Select(posts, 0, UnpostedAge[i]);
+        Bytes[i] = Vec.Select(posts, bytesAfter, Bytes[i]);
+        BatchAge[i] = Vec.Select(posts, Vec.Where(bytesAfter > 0, timeAfter), age);
+        UnpostedAge[i] = Vec.Select(posts, firstPostAge, age);
     }
 }

@@ -49,7 +49,9 @@ public sealed record ShardBalancerParameters : PartParameters, IConstrainedParam
     /// </summary>
     [Bounds(1, 64)] public Quantity<Number> Release { get; init; } = new(1.2);
 
-    /// <summary>Time needed to move or split an app (assumed to be one epoch of 32 slots).</summary>
+    /// <summary>
+    /// Time needed to move or split an app (assumed to be one epoch of 32 slots). It is at least one slot.
+    /// </summary>
     [Bounds(0, 604_800)] public Quantity<Second> MigrationDelay { get; init; } = new(384);
 
     /// <summary>
@@ -279,7 +281,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         {
             var traffic = ComputeTraffic(i, 1, 1);
             var extremes = FindExtremes(i, traffic);
-            var starts = UpdateActivity(i, ComputeImbalance(extremes, traffic));
+            var starts = UpdateActivity(i, where: true, ComputeImbalance(extremes, traffic));
             var chosen = Choose(i, starts, traffic, extremes, pinsApps: true, out _);
             if (chosen.None)
             {
@@ -290,39 +292,55 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
         }
     }
 
-    /// <summary>Advances the move or split in progress, and starts a new one where the load is uneven.</summary>
-    public void Balance(in Tick tick, int i, Mask up, in Traffic traffic, in Extremes extremes)
+    /// <summary>
+    /// Carries out moves or splits, one after the other, while the load is uneven. Several can fall within one tick.
+    /// </summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="seconds">Time for which the chain is up in the tick.</param>
+    /// <param name="slot">Length of a slot.</param>
+    /// <param name="hotMultiple">Multiplier on the traffic of the hot app.</param>
+    /// <param name="traffic">Traffic at the start of the tick.</param>
+    /// <param name="extremes">Most and least loaded shards at the start of the tick.</param>
+    public void Balance(int i, Vec seconds, double slot, Vec hotMultiple, Traffic traffic, Extremes extremes)
     {
         if (p.Assignment == Assignment.StaticHash)
         {
             return;
         }
 
-        var isMoving = MovingApp[i] >= 0;
-        MovingTime[i] = Vec.Where(isMoving, Vec.Max(MovingTime[i] - Vec.Where(up, tick.Seconds), 0));
-        var arrives = isMoving & up & (MovingTime[i] <= 0);
-        if (arrives.Any)
+        Migrations[i] = 0;
+        MigrationCost[i] = 0;
+        var hasTime = seconds > 0;
+        while (hasTime.Any)
         {
-            CompleteMigration(i, arrives);
-        }
+            var starts = UpdateActivity(i, hasTime, ComputeImbalance(extremes, traffic)) & (MovingApp[i] < 0);
+            var chosen = Choose(i, starts, traffic, extremes, pinsApps: false, out var share);
+            Migrations[i] += chosen.ToIndicator();
+            MigrationCost[i] += Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
 
-        var starts = UpdateActivity(i, ComputeImbalance(extremes, traffic)) & up & !isMoving;
-        var chosen = Choose(i, starts, traffic, extremes, pinsApps: false, out var share);
-        Migrations[i] = chosen.ToIndicator();
-        MigrationCost[i] = Vec.Where(chosen, share * (p.CostPerApp * _shares.Length));
-        MovingTime[i] = Vec.Select(chosen, p.MigrationDelay, MovingTime[i]);
-        if (p.MigrationDelay == 0 && chosen.Any)
-        {
-            CompleteMigration(i, chosen);
+            var isMoving = hasTime & (MovingApp[i] >= 0);
+            var needed = Vec.Select(chosen, Math.Max(p.MigrationDelay, slot), MovingTime[i]);
+            var arrives = isMoving & (needed <= seconds);
+            MovingTime[i] = Vec.Select(isMoving, Vec.Max(needed - seconds, 0), MovingTime[i]);
+            if (arrives.None)
+            {
+                return;
+            }
+
+            CompleteMigration(i, arrives);
+            seconds = Vec.Where(arrives, seconds - needed);
+            hasTime = seconds > 0;
+            traffic = ComputeTraffic(i, traffic.Demand, hotMultiple);
+            extremes = FindExtremes(i, traffic);
         }
     }
 
-    /// <summary>Updates and returns the paths on which the balancer is active.</summary>
-    private Mask UpdateActivity(int i, Vec imbalance)
+    /// <summary>Updates the balancer on the given paths, and returns those on which it is active.</summary>
+    private Mask UpdateActivity(int i, Mask where, Vec imbalance)
     {
         var isActive = (imbalance > p.Threshold) | ((imbalance > p.Release) & IsBalancing[i]);
-        IsBalancing[i] = isActive;
-        return isActive;
+        IsBalancing[i] = Mask.Select(where, isActive, IsBalancing[i]);
+        return where & isActive;
     }
 
     /// <summary>

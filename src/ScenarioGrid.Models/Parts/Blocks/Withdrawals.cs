@@ -35,7 +35,7 @@ public sealed record WithdrawalParameters : PartParameters
 /// </summary>
 /// <remarks>
 /// <para>
-/// Requests accumulate until the next state root. They then wait in 32 age cohorts, which do not age during a pause.
+/// Requests accumulate until the next state root. They then wait in age cohorts, which do not age during a pause.
 /// Matured withdrawals are paid at the rate exitCapacity while the parent chain is up. The equations apply per tick of
 /// h years.
 /// </para>
@@ -45,9 +45,9 @@ public sealed record WithdrawalParameters : PartParameters
 /// fast exit fee rate = (capitalCost + annual probability of fraud) * withdrawal delay + fastExitMargin
 /// </code>
 /// <para>
-/// A wait shorter than a tick is rounded up to one tick. Withdrawals in one cohort mature evenly, so an individual one
-/// may be paid up to 1/32 of the holding period early or late. Steady flows wait exactly the holding period. Thefts
-/// reduce all balances pro rata.
+/// Withdrawals in one cohort mature evenly, so an individual one may be paid up to one cohort's width early or late.
+/// Steady flows wait exactly the holding period. A cohort is at least one tick wide, and pending withdrawals are
+/// regrouped when the length of the tick changes. Thefts reduce all balances pro rata.
 /// </para>
 /// <para>Source: derived for this model.</para>
 /// </remarks>
@@ -57,8 +57,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
 {
     private const int Cohorts = 32;
 
-    private int _oldest;
-    private double _cohortWidth;
+    private Layout _layout;
+    private Layout _previousLayout;
     private double _exitExponent;
     private double _exitShare;
     private double _feePerSecond;
@@ -135,8 +135,8 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// </summary>
     public void Begin(in Tick tick, double fraudRate)
     {
-        _oldest = (int)Math.Clamp(Math.Floor(hold / tick.Seconds), 1, Cohorts);
-        _cohortWidth = Math.Max(hold / _oldest, tick.Seconds);
+        _layout = GetLayout(tick.Seconds);
+        _previousLayout = GetLayout(tick.PreviousSeconds);
         _exitExponent = -p.ExitRate * tick.Years;
         _exitShare = -LaneMath.Expm1(_exitExponent);
         _feePerSecond = (p.CapitalCost + fraudRate) / Tick.SecondsPerYear;
@@ -164,13 +164,18 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
 
         RootAge[i] += Vec.Where(chainUp, tick.Seconds);
         var posts = chainUp & postable & (RootAge[i] >= interval);
-        Waiting[0, i] += Vec.Where(posts, Requested[i]);
+        var posted = Vec.Where(posts, Requested[i]);
         Requested[i] = Vec.Where(!posts, Requested[i]);
         var postedAge = Vec.Where(posts, interval * Vec.Floor(RootAge[i] * (1 / interval)));
         RootAge[i] = Vec.Max(RootAge[i] - postedAge, 0);
 
         var paused = held | !chainUp;
-        Matured[i] += AgeCohorts(i, Vec.Where(!paused, tick.Seconds));
+        if (_layout != _previousLayout)
+        {
+            Regroup(i);
+        }
+
+        Matured[i] += AgeCohorts(i, posted, !paused, tick.Seconds);
         var paid = Vec.Where(chainUp, Vec.Min(Matured[i], p.ExitCapacity * tick.Seconds));
         Matured[i] -= paid;
         ExitQueue[i] = Vec.Max(ExitQueue[i] - paid, 0);
@@ -227,25 +232,72 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
             : -LaneMath.Expm1(_exitExponent * Vec.Max(multiple, 0));
     }
 
-    /// <summary>Ages the cohorts and returns the value that has waited long enough.</summary>
-    private Vec AgeCohorts(int i, Vec seconds)
+    private Layout GetLayout(double seconds)
     {
-        var timeToShift = _cohortWidth - CohortAge[i];
-        var released = Waiting[_oldest, i] * Vec.Min(seconds / timeToShift, 1);
-        Waiting[_oldest, i] -= released;
-        CohortAge[i] += seconds;
-        var shifts = CohortAge[i] >= _cohortWidth;
+        var oldest = (int)Math.Clamp(Math.Floor(hold / seconds), 1, Cohorts);
+        return new Layout(oldest, Math.Max(hold / oldest, seconds));
+    }
+
+    /// <summary>Moves pending withdrawals to the cohorts of the new layout that mature at the same times.</summary>
+    private void Regroup(int i)
+    {
+        Span<Vec> regrouped = stackalloc Vec[Cohorts + 1];
+        regrouped.Clear();
+        for (var row = 0; row <= _previousLayout.Oldest; row++)
+        {
+            // The cohort matures evenly between these two times from now.
+            var start = (_previousLayout.Oldest - row) * _previousLayout.Width - CohortAge[i];
+            var from = Vec.Clamp(start, 0, hold);
+            var to = Vec.Clamp(start + _previousLayout.Width, 0, hold);
+            var perSecond = 1 / Vec.Max(to - from, 1e-9);
+            var shareBefore = Vec.Zero;
+            for (var target = _layout.Oldest; target > 0; target--)
+            {
+                var end = (_layout.Oldest - target + 1) * _layout.Width;
+                var share = target > 1 ? Vec.Clamp((end - from) * perSecond, 0, 1) : 1;
+                regrouped[target] += Waiting[row, i] * (share - shareBefore);
+                shareBefore = share;
+            }
+        }
+
+        for (var row = 0; row <= Cohorts; row++)
+        {
+            Waiting[row, i] = regrouped[row];
+        }
+
+        CohortAge[i] = 0;
+    }
+
+    /// <summary>
+    /// Adds the value posted evenly over the tick, ages the cohorts and returns the value that has waited long enough.
+    /// </summary>
+    private Vec AgeCohorts(int i, Vec posted, Mask ages, double seconds)
+    {
+        var oldest = _layout.Oldest;
+        var elapsed = Vec.Where(ages, seconds);
+        var released = Waiting[oldest, i] * Vec.Min(elapsed / (_layout.Width - CohortAge[i]), 1);
+        Waiting[oldest, i] -= released;
+
+        // If the holding period is shorter than the tick, part of the posted value matures within the tick.
+        var maturedInTick = Vec.Where(ages, posted * Math.Max(1 - hold / seconds, 0));
+        released += maturedInTick;
+        posted -= maturedInTick;
+
+        CohortAge[i] += elapsed;
+        var shifts = CohortAge[i] >= _layout.Width;
+        CohortAge[i] -= Vec.Where(shifts, _layout.Width);
+        var postedAfterShift = Vec.Where(shifts, posted * Vec.Min(CohortAge[i] * (1 / seconds), 1));
+        Waiting[0, i] += posted - postedAfterShift;
         if (shifts.Any)
         {
-            for (var row = _oldest; row > 0; row--)
+            for (var row = oldest; row > 0; row--)
             {
                 Waiting[row, i] = Vec.Select(shifts, Waiting[row - 1, i], Waiting[row, i]);
             }
 
-            Waiting[0, i] = Vec.Where(!shifts, Waiting[0, i]);
-            CohortAge[i] -= Vec.Where(shifts, _cohortWidth);
-            var releasedFromNext = Vec.Where(shifts, Waiting[_oldest, i] * (CohortAge[i] / _cohortWidth));
-            Waiting[_oldest, i] -= releasedFromNext;
+            Waiting[0, i] = Vec.Select(shifts, postedAfterShift, Waiting[0, i]);
+            var releasedFromNext = Vec.Where(shifts, Waiting[oldest, i] * (CohortAge[i] / _layout.Width));
+            Waiting[oldest, i] -= releasedFromNext;
             released += releasedFromNext;
         }
 
@@ -261,4 +313,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         TimeSincePause[i] = Vec.Where(!paused, TimeSincePause[i] + seconds);
         Paused[i] = Vec.Where(TimeSincePause[i] < hold, Paused[i] + Vec.Where(paused, seconds));
     }
+
+    /// <summary>The row of the cohort that is maturing, and the width of each cohort in seconds.</summary>
+    private readonly record struct Layout(int Oldest, double Width);
 }

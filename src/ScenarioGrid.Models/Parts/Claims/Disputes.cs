@@ -193,6 +193,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>Time until the claimant has made its move.</summary>
     public Lane<Second> TimeToReply { get; } = Lane.State<Second>();
 
+    /// <summary>Fraction of a block of the parent chain that is carried over to the next tick of a dispute.</summary>
+    public Lane<Block> BlockRemainder { get; } = Lane.State<Block>();
+
     /// <summary>True while builders censor challenges to the open claim.</summary>
     public FlagLane IsCensored { get; } = FlagLane.State();
 
@@ -312,6 +315,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var wait = Vec.Select(online > 0, Vec.Min(detectionTime, Never), Never);
         var isCensored = censorshipDraws.Uniform0 < _censoredShare;
         ClaimIsLive[i] |= starts;
+        BlockRemainder[i] = Vec.Where(!starts, BlockRemainder[i]);
         Claim[i] = Vec.Select(starts, value, Claim[i]);
         Clock[i] = Vec.Select(starts, p.Window, Clock[i]);
         TimeToDetection[i] = Vec.Select(starts, wait, TimeToDetection[i]);
@@ -339,7 +343,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         var censored = IsCensored[i];
         var stall = Math.Min(p.StallTime, p.Window / p.Moves);
         var extension = Math.Min(p.ClockExtension, p.Window);
-        var blocks = Vec.Max(Vec.Floor(Vec.Where(up, ParentBlocks[i]) + 0.5), 0);
+        var blocks = TakeBlocks(i, up);
         var rounds = Vec.Max(blocks, 1);
         var blockTime = Vec.Where(up, tick.Seconds / rounds);
         var tolerance = blockTime * RoundingTolerance;
@@ -372,7 +376,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             clock = Vec.Select(continues, Vec.Max(clock, extension), clock);
             var lost = isHonestTurn & !won & (clock <= tolerance);
             var switchProbability = Vec.Select(censored, p.CensorshipEnd, p.CensorshipOnset);
-            censored ^= active & (draw.Uniform1 < switchProbability);
+            censored ^= active & (blocks > 0) & (draw.Uniform1 < switchProbability);
             refuted |= won;
             expired |= lost;
             live &= !(won | lost);
@@ -384,6 +388,15 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         TimeToReply[i] = timeToReply;
         IsCensored[i] = censored;
         return Settle(i, refuted, expired);
+    }
+
+    /// <summary>Returns the number of whole blocks in the tick, and carries the remainder over.</summary>
+    private Vec TakeBlocks(int i, Mask up)
+    {
+        var expected = Vec.Where(ClaimIsLive[i], BlockRemainder[i] + Vec.Where(up, ParentBlocks[i]));
+        var blocks = Vec.Max(Vec.Floor(expected + 0.5), 0);
+        BlockRemainder[i] = Vec.Select(ClaimIsLive[i], expected - blocks, BlockRemainder[i]);
+        return blocks;
     }
 
     private Mask Settle(int i, Mask refuted, Mask expired)

@@ -234,6 +234,10 @@ public sealed class Escrow(EscrowParameters p) : Part
         return isOpen;
     }
 
+    /// <summary>Raises the longest delay to that of a transfer that waited for a stall within the tick.</summary>
+    public void RecordStall(int i, Vec verificationTime, Vec stall) => DelayMax[i] =
+        Vec.Max(DelayMax[i], Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + stall);
+
     /// <summary>Removes lost value from the escrow.</summary>
     public void RealiseLoss(int i, Vec value)
     {
@@ -244,7 +248,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Returns the most that one forged message can steal, before the tick's transfers.</summary>
     public Vec MaxTheft(in Tick tick, int i)
     {
-        var available = Vec.Min(OutflowLimit.BucketAllowance(i, 0, tick.Seconds), OutflowLimit.DailyAllowance(i));
+        var available = Vec.Min(OutflowLimit.BucketAllowance(i, 0, tick.Seconds), OutflowLimit.DailyAllowance(i, 0));
         return Vec.Min(Locked[i], Vec.Max(available, 0));
     }
 
@@ -270,7 +274,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// </summary>
     public Vec StealViaCompromisedNodes(in Tick tick, int i, Mask isOpen)
     {
-        var stolen = Steal(tick, i, isOpen & ChainIsUp[i] & Hosting.IsDeceived(i), Locked[i]);
+        var stolen = Steal(tick, i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Locked[i]);
         ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
         return stolen;
     }
@@ -281,14 +285,20 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>
     /// Processes the tick's transfers on paths where they can be verified. Arrivals use one random draw.
     /// </summary>
-    public void Transfer(in Tick tick, int i, int draw, Mask isServed)
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="draw">Draw number of the arrivals.</param>
+    /// <param name="isServed">Paths on which transfers can be verified at some time in the tick.</param>
+    /// <param name="stalled">Seconds of the tick in which they nevertheless cannot be verified.</param>
+    /// <param name="stallAge">Time since they could last be verified. Requests made since then wait.</param>
+    public void Transfer(in Tick tick, int i, int draw, Mask isServed, Vec stalled = default, Vec stallAge = default)
     {
         var isPaused = (PauseRemaining[i] > 0) | Halted.IsOn(i);
         var up = !isPaused & ChainIsUp[i] & isServed;
         IsPaused[i] = isPaused;
-        Downtime[i] = Vec.Where(!up, tick.Seconds);
+        Downtime[i] = Vec.Select(up, Vec.Min(stalled, tick.Seconds), tick.Seconds);
         var arrivals = tick.Words(draw, i);
-        var expectedDeposits = p.Inflow * tick.Seconds / p.TransferSize;
+        var expectedDeposits = (tick.Seconds - Downtime[i]) * p.Inflow / p.TransferSize;
         var arrived = Vec.Where(up, Counts.Poisson(expectedDeposits, arrivals.Uniform0) * p.TransferSize);
         Locked[i] += arrived;
         Minted[i] += arrived;
@@ -298,8 +308,9 @@ public sealed class Escrow(EscrowParameters p) : Part
         var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
         var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
-        Enqueue(i, Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested));
-        Pay(i, up);
+        var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
+        var tooLate = Enqueue(i, requested) * Vec.Min(stallAge * (1 / tick.Seconds), 1);
+        Pay(i, up, tooLate);
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
         ScenarioLoss[i] += reorgLoss;
@@ -337,33 +348,36 @@ public sealed class Escrow(EscrowParameters p) : Part
         PreviousPrice[i] = Price[i];
     }
 
-    private void Enqueue(int i, Vec requested)
+    /// <summary>Queues the tick's requests, and returns the value of those that are not held as large.</summary>
+    private Vec Enqueue(int i, Vec requested)
     {
         if (!OutflowLimit.HasGovernor)
         {
             AwaitingLimiter[i] += requested;
-            return;
+            return requested;
         }
 
         var large = requested * p.LargeShare;
         var small = requested - large;
-        Large.Add(i, large);
+        Ready[i] += Large.Add(i, large);
         RecentRequests.Add(i, small);
 
         // Transfers are served in order, so any queue beyond the last 24 hours of demand is over 24 hours old.
         var overdue = Vec.Max(AwaitingLimiter[i] + small - RecentRequests.Sum[i], 0);
         AwaitingLimiter[i] += small - overdue;
         Ready[i] += overdue;
+        return small;
     }
 
-    private void Pay(int i, Mask up)
+    /// <summary>Pays the waiting transfers, except for the value that was requested too late in the tick.</summary>
+    private void Pay(int i, Mask up, Vec tooLate)
     {
         var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
         var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
         var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], payable));
         var paidAfterHold = Vec.Min(Ready[i], available);
-        var paidWithinLimit = Vec.Min(
-            Vec.Min(AwaitingLimiter[i], available - paidAfterHold), OutflowLimit.DailyAllowance(i));
+        var verified = Vec.Max(AwaitingLimiter[i] - tooLate, 0);
+        var paidWithinLimit = Vec.Min(Vec.Min(verified, available - paidAfterHold), OutflowLimit.DailyAllowance(i));
         var paid = paidAfterHold + paidWithinLimit;
         Ready[i] -= paidAfterHold;
         AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - paidWithinLimit, 0);

@@ -49,13 +49,21 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
 
     private const double DaySeconds = 86_400;
 
+    /// <summary>Time after which a fully used daily limit is available again, given its hourly buckets.</summary>
+    private const double WindowSeconds = 90_000;
+
     private double _refill;
+    private double _windowsInTick;
+    private double _laterShare;
 
     /// <summary>Value in the token bucket.</summary>
     public Lane<Usd> Tokens { get; } = Lane.State<Usd>(p.BucketCapacity);
 
     /// <summary>Value counted against the daily limit.</summary>
     public DayWindow Counted { get; } = new();
+
+    /// <summary>Value that stops counting against the daily limit during the tick.</summary>
+    public Lane<Usd> Expiring { get; } = Lane.State<Usd>();
 
     /// <summary>True if a limit per 24 hours applies.</summary>
     public bool HasGovernor { get; } = p.Limit is Limiter.Governor or Limiter.Both;
@@ -67,6 +75,10 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     {
         _refill = p.BucketRate * tick.Seconds;
         Counted.Begin(tick);
+        _windowsInTick = Math.Max(tick.Seconds / WindowSeconds, 1);
+
+        // The first hour that expires does so at the start of the tick, and the others later in it.
+        _laterShare = 1 - 1.0 / Math.Max(Counted.Hours.OpenedCount, 1);
     }
 
     /// <summary>
@@ -75,12 +87,20 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// </summary>
     public void Refill(int i)
     {
-        Counted.RemoveExpired(i);
+        Expiring[i] = Counted.RemoveExpired(i);
         Tokens[i] = HasBucket ? Tokens[i] + _refill : Unlimited;
     }
 
-    /// <summary>Returns the unused part of the daily limit.</summary>
-    public Vec DailyAllowance(int i) => HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) : Unlimited;
+    /// <summary>Returns the value that the daily limit still allows until the end of the tick.</summary>
+    public Vec DailyAllowance(int i) =>
+        HasGovernor ? Vec.Max(p.DailyLimit - Counted.Sum[i], 0) * _windowsInTick : Unlimited;
+
+    /// <summary>Returns the value that the daily limit allows within the given first share of the tick.</summary>
+    public Vec DailyAllowance(int i, Vec share)
+    {
+        var counted = Counted.Sum[i] + Expiring[i] * (1 - share) * _laterShare;
+        return HasGovernor ? Vec.Max(p.DailyLimit - counted, 0) : Unlimited;
+    }
 
     /// <summary>
     /// Returns the value that the bucket allows in the first <paramref name="time"/> seconds of a tick that lasts

@@ -41,7 +41,19 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
     /// <summary>Mean time until k of the signers online have signed.</summary>
     public Lane<Second> TimeToQuorum { get; } = Lane.State<Second>();
 
-    /// <summary>Paths on which enough signers are online.</summary>
+    /// <summary>Time within the tick for which too few signers were online.</summary>
+    public Lane<Second> StalledSeconds { get; } = Lane.State<Second>();
+
+    /// <summary>Time since enough signers were last online, at the end of the tick.</summary>
+    public Lane<Second> StallAge { get; } = Lane.State<Second>();
+
+    /// <summary>Duration of the longest period without enough signers that ended in the tick.</summary>
+    public Lane<Second> LongestStall { get; } = Lane.State<Second>();
+
+    /// <summary>Paths on which enough signers were online at some time in a tick of the given length.</summary>
+    public Mask HadQuorum(int i, double seconds) => HasQuorum(i) | (StallAge[i] < seconds);
+
+    /// <summary>Paths on which enough signers are online at the end of the tick.</summary>
     public Mask HasQuorum(int i) => SignersOnline[i] >= threshold;
 
     /// <summary>Draws the number of signers that are online at the start.</summary>
@@ -57,17 +69,25 @@ public sealed class SignerAvailability(double signers, double threshold, SignerA
     {
         Vec remaining = tick.Seconds;
         var before = SignersOnline[i];
+        StalledSeconds[i] = 0;
+        LongestStall[i] = 0;
         for (var draw = FirstDraw; draw < FirstDraw + HazardClock.MaxEvents; draw++)
         {
             var failures = SignersOnline[i] * _failureRate;
             var hazard = failures + (signers - SignersOnline[i]) * _recoveryRate;
+            var remainingBefore = remaining;
             var fires = SignerClock.NextEvent(tick, i, draw, hazard, ref remaining, out var eventDraw);
+            var stalled = Vec.Where(!HasQuorum(i), remainingBefore - Vec.Where(fires, remaining));
+            StalledSeconds[i] += stalled;
+            StallAge[i] += stalled;
             if (fires.None)
             {
                 break;
             }
 
             SignersOnline[i] += Vec.Where(fires, Vec.Select(eventDraw * hazard < failures, -1, 1));
+            LongestStall[i] = Vec.Max(LongestStall[i], Vec.Where(HasQuorum(i), StallAge[i]));
+            StallAge[i] = Vec.Where(!HasQuorum(i), StallAge[i]);
         }
 
         if (!Vec.Equal(before, SignersOnline[i]).All)

@@ -33,7 +33,7 @@ public sealed record TheftParameters : PartParameters
 /// <remarks>
 /// <code>
 /// start rate      = launchRate / (1 + (theftCost / V)^rationality)
-/// stolen per tick = min(V, allowance of the outflow limits)
+/// stolen          = min(V, allowance of the outflow limits from the start of the theft until it is stopped)
 /// </code>
 /// <para>
 /// V is the value that the keys control. A theft ends after an exponential detection time plus the response time. The
@@ -50,7 +50,7 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>True while a theft is in progress.</summary>
     public FlagLane IsDraining { get; } = FlagLane.Output();
 
-    /// <summary>Time since the theft began.</summary>
+    /// <summary>Time since the theft began. It is negative if the theft begins later in the tick.</summary>
     public Lane<Second> DrainAge { get; } = Lane.State<Second>();
 
     /// <summary>Time until the theft is stopped.</summary>
@@ -76,13 +76,15 @@ public sealed class Theft(TheftParameters p) : Part
         if (canSign.Any)
         {
             var launchProbability = -LaneMath.Expm1(-p.LaunchRate * tick.Years);
-            var starts = canSign & isOpen & !drains & (tick.Uniform(0, i) < launchProbability);
+            var launchDraw = tick.Uniform(0, i);
+            var starts = canSign & isOpen & !drains & (launchDraw < launchProbability);
             if (starts.Any)
             {
                 starts &= LogitAttackChoice.Attacks(tick.Uniform(1, i), p.TheftCost, value, p.Rationality);
-                var timeToStop = -LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
+                var launchTime = LaneMath.Log1p(-launchDraw) * (-Tick.SecondsPerYear / p.LaunchRate);
+                var timeToStop = launchTime - LaneMath.Log(tick.Uniform(2, i)) * p.DetectionTime + p.ResponseTime;
                 TimeToStop[i] = Vec.Select(starts, timeToStop, TimeToStop[i]);
-                DrainAge[i] = Vec.Where(!starts, DrainAge[i]);
+                DrainAge[i] = Vec.Select(starts, -launchTime, DrainAge[i]);
                 drains |= starts;
             }
         }
@@ -94,9 +96,11 @@ public sealed class Theft(TheftParameters p) : Part
     /// <summary>Steals as much as the rate limits allow in the tick, and returns that value.</summary>
     public Vec Take(in Tick tick, int i, Mask takes, OutflowLimit limit, Vec value)
     {
-        var activeSeconds = Vec.Min(Vec.Max(TimeToStop[i], 0), tick.Seconds);
-        var isPastHold = DrainAge[i] + activeSeconds >= DaySeconds;
-        var dailyAllowance = Vec.Select(isPastHold, OutflowLimit.Unlimited, limit.DailyAllowance(i));
+        var stopTime = Vec.Min(Vec.Max(TimeToStop[i], 0), tick.Seconds);
+        var activeSeconds = Vec.Max(stopTime + Vec.Min(DrainAge[i], 0), 0);
+        var isPastHold = DrainAge[i] + stopTime >= DaySeconds;
+        var withinDailyLimit = limit.DailyAllowance(i, activeSeconds / tick.Seconds);
+        var dailyAllowance = Vec.Select(isPastHold, OutflowLimit.Unlimited, withinDailyLimit);
         var maxTheft = Vec.Min(limit.BucketAllowance(i, activeSeconds, tick.Seconds), dailyAllowance);
         var taken = Vec.Where(takes, Vec.Min(value, Vec.Max(maxTheft, 0)));
         limit.Tokens[i] -= taken;

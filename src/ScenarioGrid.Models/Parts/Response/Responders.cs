@@ -41,13 +41,20 @@ public sealed class Responders(ResponderParameters p) : Part
     private const double WorkdayStart = 28_800;
     private const double ShiftSeconds = 28_800;
 
-    private double _workingSeconds;
+    /// <summary>Seconds below which a remaining time is treated as rounding error.</summary>
+    private const double Tolerance = 1e-6;
+
+    private double _timeToReaction;
+    private double _lookAhead;
 
     /// <summary>Time that a decision takes if it requires a governance vote.</summary>
     public Lane<Second> DecisionTime { get; } = Lane.Input<Second>("governance.decisionTime", fallback: 0);
 
-    /// <summary>Time since the oldest unanswered alarm.</summary>
-    public Lane<Second> Waited { get; } = Lane.State<Second>();
+    /// <summary>True from an alarm until the decision on it.</summary>
+    public FlagLane IsDeciding { get; } = FlagLane.State();
+
+    /// <summary>Time from the end of the tick until the pending decision.</summary>
+    public Lane<Second> TimeToDecision { get; } = Lane.State<Second>();
 
     /// <summary>Time until the pause ends.</summary>
     public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
@@ -70,41 +77,55 @@ public sealed class Responders(ResponderParameters p) : Part
     [DisplayName("cost of guardians and pauses")] [Bounds(0)]
     public Lane<Usd> GuardCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Computes the working time within the tick.</summary>
-    public void Begin(in Tick tick)
+    /// <summary>Computes when the guardians would have reacted to an alarm in this tick.</summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="alarmTime">Time of such an alarm, from the start of the scenario.</param>
+    /// <param name="lookAhead">
+    /// Time after the end of the tick at which the pause is evaluated. The result applies to the whole next tick. Half
+    /// of that tick rounds the start of a pause to the nearest tick, and 0 rounds it up.
+    /// </param>
+    public void Begin(in Tick tick, double alarmTime, double lookAhead)
     {
-        // The small minimum keeps an alarm raised outside working hours pending until work starts.
-        _workingSeconds = p.Regions == 3
-            ? tick.Seconds
-            : Math.Max(WorkingTimeUntil(tick.Start + tick.Seconds) - WorkingTimeUntil(tick.Start), 1e-3);
+        _timeToReaction = GetReactionEnd(alarmTime) - tick.End;
+        _lookAhead = Math.Max(lookAhead - Tolerance, Tolerance);
     }
 
     /// <summary>Responds to alarms.</summary>
     public void Step(in Tick tick, int i, Mask alarm)
     {
-        var wasPaused = PauseRemaining[i] > 0;
-        var elapsed = Vec.Select(Waited[i] >= p.Reaction, tick.Seconds, _workingSeconds);
-        Waited[i] = Vec.Where(alarm | (Waited[i] > 0), Waited[i] + elapsed);
-        var decides = Waited[i] > p.Reaction + DecisionTime[i];
-        Waited[i] = Vec.Where(!decides, Waited[i]);
-        PauseRemaining[i] = Vec.Select(decides, p.Hold, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
+        var wasPaused = IsPaused[i];
+        var timeToDecision =
+            Vec.Select(IsDeciding[i], TimeToDecision[i] - tick.Seconds, _timeToReaction + DecisionTime[i]);
+        var isDeciding = IsDeciding[i] | alarm;
+        var decides = isDeciding & (timeToDecision < _lookAhead);
+        IsDeciding[i] = isDeciding & !decides;
+        TimeToDecision[i] = Vec.Where(IsDeciding[i], timeToDecision);
+        PauseRemaining[i] = Vec.Max(Vec.Select(decides, timeToDecision + p.Hold, PauseRemaining[i] - tick.Seconds), 0);
 
-        var isPaused = PauseRemaining[i] > 0;
+        // A pause that is shorter than a tick still interrupts the targets.
+        var isPaused = (PauseRemaining[i] > _lookAhead) | (decides & (p.Hold > 0));
         IsPaused[i] = isPaused;
         StillPaused[i] = isPaused;
         Pauses[i] = (isPaused & !wasPaused).ToIndicator();
-        GuardCost[i] = (p.Regions * p.RegionCost + IsPaused[i].ToIndicator() * p.PauseCost) * tick.Seconds;
+        GuardCost[i] = p.Regions * p.RegionCost * tick.Seconds + Vec.Where(isPaused, p.PauseCost * tick.NextSeconds);
         for (var target = 0; target < Halted.Count; target++)
         {
             Halted[target][i] = isPaused;
         }
     }
 
-    /// <summary>Returns the cumulative working time up to the given time, in seconds.</summary>
-    private double WorkingTimeUntil(double time)
+    /// <summary>Returns the time at which the guardians have worked for their reaction time since an alarm.</summary>
+    private double GetReactionEnd(double alarmTime)
     {
-        var workingSecondsPerDay = p.Regions * ShiftSeconds;
-        var days = Math.Floor((time - WorkdayStart) / DaySeconds);
-        return days * workingSecondsPerDay + Math.Min(time - WorkdayStart - days * DaySeconds, workingSecondsPerDay);
+        if (p.Reaction == 0)
+        {
+            return alarmTime;
+        }
+
+        var secondsPerDay = p.Regions * ShiftSeconds;
+        var dayStart = WorkdayStart + Math.Floor((alarmTime - WorkdayStart) / DaySeconds) * DaySeconds;
+        var work = Math.Min(alarmTime - dayStart, secondsPerDay) + p.Reaction;
+        var days = Math.Ceiling(work / secondsPerDay) - 1;
+        return dayStart + days * DaySeconds + (work - days * secondsPerDay);
     }
 }

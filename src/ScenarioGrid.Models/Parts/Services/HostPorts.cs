@@ -16,6 +16,9 @@ public sealed class HostPorts(string slot, bool isUp, double falseShare, double 
     /// <summary>True while the host reports false data.</summary>
     public FlagLane IsReportingFalseData { get; } = FlagLane.Input(slot + ".isReportingFalseData", fallback: false);
 
+    /// <summary>True if the host reported false data at any time in the tick.</summary>
+    public FlagLane HasReportedFalseData { get; } = FlagLane.Input(slot + ".hasReportedFalseData", fallback: false);
+
     /// <summary>True while the host is compromised by a shock of the scenario.</summary>
     public FlagLane IsAttacked { get; } = FlagLane.Input(slot + ".isAttacked", fallback: false);
 

@@ -33,6 +33,13 @@ public sealed class Hosting : Part
     /// <summary>Returns the paths on which all hosts that are up report false data.</summary>
     public Mask IsDeceived(int i) => Agrees(i) & (First.IsReportingFalseData[i] | Second.IsReportingFalseData[i]);
 
+    /// <summary>
+    /// Returns the paths on which the system was deceived, including by a compromise of its only host that ended within
+    /// the tick. One moment is enough to forge a transfer.
+    /// </summary>
+    public Mask WasDeceived(int i) =>
+        IsDeceived(i) | (First.HasReportedFalseData[i] & ((Second.HostId[i] < 0) | IsSameHost(i)));
+
     /// <summary>Returns a price as the hosts report it, including any error from a compromise.</summary>
     public Vec GetReportedPrice(int i, Vec price)
     {

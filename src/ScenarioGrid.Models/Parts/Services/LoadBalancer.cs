@@ -134,8 +134,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     public void RefreshLoadReport(int i)
     {
         ReportAge[i] += _seconds;
-        var isOld = ReportAge[i] >= p.ReportDelay;
-        ReportAge[i] = Vec.Where(!isOld, ReportAge[i]);
+        var isOld = ReportAge[i] >= p.ReportDelay * (1 - 1e-9);
+        ReportAge[i] = Vec.Select(isOld, Vec.Clamp(ReportAge[i] - p.ReportDelay, 0, p.ReportDelay), ReportAge[i]);
         for (var row = 0; row < fleet.Speeds.Length; row++)
         {
             Reported[row, i] = Vec.Select(isOld, Jobs[row, i], Reported[row, i]);

@@ -47,10 +47,11 @@ public sealed class RequestQueues(
     private readonly int _rows = fleet.Speeds.Length;
     private readonly Lane<Count> _jobs = dispatcher.Jobs;
     private readonly Lane<Number> _status = fleet.Status;
-    private int _steps;
-    private int _slots;
-    private double _seconds;
-    private double _slotSteps;
+    private QueueTiming _timing;
+
+    /// <summary>True if no services have been drawn in advance for steps of the current length.</summary>
+    private bool _isRestarted;
+
     private double _predrawnShare;
     private double _phasesPerStep;
     private double _windowDecay;
@@ -71,29 +72,52 @@ public sealed class RequestQueues(
     public Lane<Count> Sent { get; } = Lane.State<Count>(0, fleet.Speeds.Length);
 
     /// <summary>
-    /// Returns the expected number of service phases that a server of mean speed completes in a tick.
+    /// Returns the expected number of service phases that a server of mean speed completes in the given time.
     /// </summary>
-    public double ServicePhasesPerTick(in Tick tick) => _rate * _service.MeanPhases * tick.Seconds;
+    public double ServicePhases(double seconds) => _rate * _service.MeanPhases * seconds;
 
-    /// <summary>Divides the tick into steps, and the client timeout into time slots of whole steps.</summary>
-    public void Begin(in Tick tick, int steps)
+    /// <summary>Sets the steps and time slots of the tick.</summary>
+    public void Begin(in Tick tick, QueueTiming timing)
     {
-        _steps = steps;
-        _seconds = tick.Seconds / steps;
-        _slotSteps = Math.Max(Math.Ceiling(r.Timeout / _seconds / RetryQueue.MaxSlots - 1e-9), 1);
-        _slots = (int)Math.Clamp(Math.Round(r.Timeout / _seconds / _slotSteps), 1, RetryQueue.MaxSlots);
-        _predrawnShare = Math.Min(r.Timeout / (_slots * _slotSteps * _seconds), 1);
-        _phasesPerStep = _rows * (_rate * _service.MeanPhases * (1 + fleet.Spread)) * _seconds;
+        _timing = timing;
+        _isRestarted = tick.IsFirst || tick.Seconds != tick.PreviousSeconds;
+        _predrawnShare = Math.Min(r.Timeout / (timing.Slots * timing.SlotSeconds), 1);
+        _phasesPerStep = _rows * (_rate * _service.MeanPhases * (1 + fleet.Spread)) * timing.StepSeconds;
         _windowDecay = gate.DecayFactor(tick.Seconds);
-        gate.Begin(_seconds);
-        dispatcher.Begin(_seconds);
+        gate.Begin(timing.StepSeconds);
+        dispatcher.Begin(timing.StepSeconds);
     }
 
-    /// <summary>Returns the row of the time slot in which a tick starts.</summary>
-    public int GetSlot(in Tick tick) => GetSlot((double)tick.Index * _steps, 0);
+    /// <summary>Row of the time slot in which the tick starts.</summary>
+    public int FirstSlot => _timing.GetSlot(_timing.FirstStep, 0);
 
-    /// <summary>Returns the row of the time slot that lies a given number of slots after that of a step.</summary>
-    private int GetSlot(double step, int after) => (int)((Math.Floor(step / _slotSteps) + after) % (_slots + 1));
+    /// <summary>
+    /// Takes over the waiting requests from the mean-field model, and spreads them evenly over the working servers.
+    /// </summary>
+    /// <returns>The fraction of a request that is left over.</returns>
+    public Vec Load(int i, Vec waiting)
+    {
+        Vec servers = 0;
+        for (var row = 0; row < _rows; row++)
+        {
+            servers += (fleet.IsInRotation(i, row) & (_status[row, i] <= 0)).ToIndicator();
+        }
+
+        for (var row = 0; row < _rows; row++)
+        {
+            var works = fleet.IsInRotation(i, row) & (_status[row, i] <= 0);
+            var jobs = Vec.Where(works, Vec.Floor(waiting / Vec.Max(servers, 1)));
+            _jobs[row, i] = jobs;
+            Urgent[row, i] = 0;
+            Phases[row, i] = Vec.Where(jobs > 0, _service.MinPhases);
+            waiting -= jobs;
+            servers -= works.ToIndicator();
+        }
+
+        CentralQueue[0, i] = 0;
+        CentralQueue[1, i] = 0;
+        return waiting;
+    }
 
     /// <summary>
     /// Clears the queue of a server that fails or is repaired. Requests at a failed server hang until the failure is
@@ -117,10 +141,10 @@ public sealed class RequestQueues(
         Span<Vec> remaining = stackalloc Vec[2 + (int)r.Retries];
         var count = RankServers(i, ranks, ref flow);
         Vec waiting = 0;
-        for (var step = 0; step < _steps; step++)
+        for (var step = 0; step < _timing.Steps; step++)
         {
-            var state = new StepState { Now = (double)tick.Index * _steps + step, Count = count };
-            state.Slot = GetSlot(state.Now, 0);
+            var state = new StepState { Now = _timing.FirstStep + step, Count = count };
+            state.Slot = _timing.GetSlot(state.Now, 0);
             var attempts = DrawEvents(tick, i, step, isUp, remaining, ref state, ref flow);
             dispatcher.RefreshLoadReport(i);
             state.Admit = gate.Admit(i, attempts, out state.AdmitCritical);
@@ -194,7 +218,7 @@ public sealed class RequestQueues(
         var draw = StepDraw + step * StepDraws;
         pending[0] = Vec.Where(isUp, DrawServicePhases(tick, i, draw, ref state));
         var maxAttempts = new Vec(Math.Ceiling(MaxAttemptsPerService * _phasesPerStep) + 32);
-        var newRequests = Counts.Poisson(flow.Rate * _seconds, tick.Uniform(draw + 1, i));
+        var newRequests = Counts.Poisson(flow.Rate * _timing.StepSeconds, tick.Uniform(draw + 1, i));
         retries.AccrueBudget(i, newRequests, flow.Rate);
         pending[1] = Vec.Min(newRequests, maxAttempts);
         var surplus = newRequests - pending[1];
@@ -208,7 +232,7 @@ public sealed class RequestQueues(
         flow.CriticalFailed += critical;
         retries.Add(i, 0, surplus, state.Slot);
         var maxRetried = maxAttempts - pending[1];
-        var retried = retries.TakeDue(tick, i, draw + 2, _seconds, maxRetried, isExact: true, pending[2..]);
+        var retried = retries.TakeDue(tick, i, draw + 2, _timing.StepSeconds, maxRetried, isExact: true, pending[2..]);
         flow.Retries += retried;
         return pending[1] + retried;
     }
@@ -220,30 +244,31 @@ public sealed class RequestQueues(
     private Vec DrawServicePhases(in Tick tick, int i, int draw, ref StepState state)
     {
         var now = state.Now;
-        var stepsDone = now - Math.Floor(now / _slotSteps) * _slotSteps;
-        var expected = _phasesPerStep * _slotSteps;
-        for (var slot = 0; now <= 0 && slot < _slots; slot++)
+        var stepsDone = now - Math.Floor(now / _timing.SlotSteps) * _timing.SlotSteps;
+        var expected = _phasesPerStep * _timing.SlotSteps;
+        for (var slot = 0; _isRestarted && now == _timing.FirstStep && slot <= _timing.Slots; slot++)
         {
-            UpcomingPhases[slot, i] = Counts.Poisson(expected, tick.Uniform(FirstSlotDraw + slot, i));
+            var mean = slot == 0 ? expected - _phasesPerStep * stepsDone : expected;
+            UpcomingPhases[_timing.GetSlot(now, slot), i] = Counts.Poisson(mean, tick.Uniform(FirstSlotDraw + slot, i));
         }
 
-        ref var newestSlot = ref UpcomingPhases[GetSlot(now, _slots), i];
+        ref var newestSlot = ref UpcomingPhases[_timing.GetSlot(now, _timing.Slots), i];
         if (stepsDone <= 0)
         {
             newestSlot = Counts.Poisson(expected, tick.Uniform(draw, i));
-            retries.StartBackoff(i, GetSlot(now, 1));
+            retries.StartBackoff(i, _timing.GetSlot(now, 1));
         }
 
-        var window = newestSlot * (stepsDone / _slotSteps);
-        for (var slot = 0; slot < _slots; slot++)
+        var window = newestSlot * (stepsDone / _timing.SlotSteps);
+        for (var slot = 0; slot < _timing.Slots; slot++)
         {
-            window += UpcomingPhases[GetSlot(now, slot), i];
+            window += UpcomingPhases[_timing.GetSlot(now, slot), i];
         }
 
         // An attempt times out if more requests are ahead of it than are served. The 0.5 is a continuity correction.
-        state.Pace = (window + 0.5) * (1 / (expected * _slots));
+        state.Pace = (window + 0.5) * (1 / (expected * _timing.Slots));
         ref var current = ref UpcomingPhases[state.Slot, i];
-        var stepsLeft = _slotSteps - stepsDone;
+        var stepsLeft = _timing.SlotSteps - stepsDone;
         var served = stepsLeft > 1
             ? Counts.Binomial(current, 1 / stepsLeft, tick.Uniform(draw + SplitDraw, i))
             : current;
@@ -469,8 +494,8 @@ public sealed class RequestQueues(
         }
 
         var servers = Vec.Max(count, 1);
-        flow.HerdIndex += ServiceFlow.ComputeHerdIndex(sum / servers, squares / servers) * (1.0 / _steps);
-        flow.Busy += Vec.Where(isUp, Vec.Min(busy / Vec.Max(flow.Capacity, 1e-9), 1)) * (1.0 / _steps);
+        flow.HerdIndex += ServiceFlow.ComputeHerdIndex(sum / servers, squares / servers) * (1.0 / _timing.Steps);
+        flow.Busy += Vec.Where(isUp, Vec.Min(busy / Vec.Max(flow.Capacity, 1e-9), 1)) * (1.0 / _timing.Steps);
         flow.LoadImbalance = Vec.Select(totalSent > 0, maxSent * count / Vec.Max(totalSent, 1), 1);
         return waiting;
     }

@@ -85,6 +85,47 @@ public sealed class RetryQueue(RetryParameters p) : Part
         Budget[i] = Vec.Min(Budget[i] + share * newRequests, Vec.Max(share * rate * 10, 1) + share * newRequests);
     }
 
+    /// <summary>
+    /// Moves the clients that wait for their timeout to the time slots of a tick of another length, and keeps the time
+    /// that they have waited. Without new time slots, as in the mean-field model, they all back off.
+    /// </summary>
+    public void Reschedule(int i, QueueTiming from, QueueTiming? to)
+    {
+        Span<Vec> waiting = stackalloc Vec[MaxSlots + 1];
+        var lastStep = from.FirstStep + from.Steps - 1;
+        for (var retry = 0; retry < p.Retries; retry++)
+        {
+            var firstRow = retry * RowsPerRetry;
+            for (var age = 0; age <= from.Slots; age++)
+            {
+                ref var pending = ref Pending[firstRow + from.GetEarlierSlot(lastStep, age), i];
+                waiting[age] = pending;
+                pending = 0;
+            }
+
+            for (var age = 0; age <= from.Slots; age++)
+            {
+                Pending[firstRow + GetRow(to, (age + 0.5) * from.SlotSeconds), i] += waiting[age];
+            }
+
+            // The request-by-request simulation needs whole clients.
+            ref var backingOff = ref Pending[firstRow + BackoffRow, i];
+            backingOff = to is null ? backingOff : Vec.Floor(backingOff + 0.5);
+        }
+    }
+
+    /// <summary>Returns the row of the clients that have waited for the given time at the start of a tick.</summary>
+    private static int GetRow(QueueTiming? timing, double waited)
+    {
+        if (timing is not { } slots)
+        {
+            return BackoffRow;
+        }
+
+        var age = Math.Round(waited / slots.SlotSeconds);
+        return age < slots.Slots ? slots.GetEarlierSlot(slots.FirstStep, (int)age) : BackoffRow;
+    }
+
     /// <summary>Moves the clients whose timeout has expired from a time slot into backoff.</summary>
     public void StartBackoff(int i, int slot)
     {

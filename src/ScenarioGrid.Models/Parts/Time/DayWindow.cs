@@ -3,16 +3,37 @@ namespace ScenarioGrid.Models.Parts.Time;
 /// <summary>
 /// A rolling 24-hour sum in hourly buckets. It is conservative, because an amount stays in the sum for 24 to 25 hours.
 /// </summary>
+/// <remarks>An amount is spread evenly over the tick in which it is added.</remarks>
 public sealed class DayWindow : Part
 {
+    private const double Hour = 3600;
+    private const int Buckets = 25;
+
+    /// <summary>Share of the tick that falls into each hour that it touches, the newest first.</summary>
+    private readonly double[] _shares = new double[Buckets];
+
+    private int _touchedHours;
+    private double _overflowShare;
+
     /// <summary>Amounts added in the current hour and in each of the previous 24.</summary>
-    public RingBuffer<Usd> Hours { get; } = new(25);
+    public RingBuffer<Usd> Hours { get; } = new(Buckets);
 
     /// <summary>Sum of all hourly buckets.</summary>
     public Lane<Usd> Sum { get; } = Lane.State<Usd>();
 
-    /// <summary>Advances the window to the start of the tick.</summary>
-    public void Begin(in Tick tick) => Hours.Begin(tick, 3600);
+    /// <summary>Advances the window to the last hour that the tick touches.</summary>
+    public void Begin(in Tick tick)
+    {
+        var lastHour = Math.Max(Math.Ceiling(tick.End / Hour - 1e-9) - 1, 0);
+        Hours.Begin(Math.Max(Math.Ceiling(tick.Start / Hour - 1e-9) - 1, 0), lastHour);
+        _overflowShare = 1;
+        for (_touchedHours = 0; _touchedHours < Buckets && _overflowShare > 0; _touchedHours++)
+        {
+            var shareBefore = Math.Max((lastHour - _touchedHours) * Hour - tick.Start, 0) / tick.Seconds;
+            _shares[_touchedHours] = _overflowShare - shareBefore;
+            _overflowShare = shareBefore;
+        }
+    }
 
     /// <summary>Removes the amounts that are more than 24 hours old, and returns their sum.</summary>
     public Vec RemoveExpired(int i)
@@ -25,10 +46,19 @@ public sealed class DayWindow : Part
         return Hours.Open(i, 0);
     }
 
-    /// <summary>Adds an amount to the current hour.</summary>
-    public void Add(int i, Vec value)
+    /// <summary>
+    /// Adds the amount of a tick. Returns the part that has already expired, which is 0 unless the tick is longer than
+    /// the window.
+    /// </summary>
+    public Vec Add(int i, Vec value)
     {
-        Hours[0, i] += value;
-        Sum[i] += value;
+        for (var age = 0; age < _touchedHours; age++)
+        {
+            Hours[age, i] += value * _shares[age];
+        }
+
+        var expired = value * _overflowShare;
+        Sum[i] += value - expired;
+        return expired;
     }
 }

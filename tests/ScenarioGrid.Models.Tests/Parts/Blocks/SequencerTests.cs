@@ -26,7 +26,7 @@ public class SequencerTests
         harness.Step();
         Assert.Equal((16 * 400_000 + 200_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-6);
         Assert.Equal(rollup.Sequencer.BatchCost.Span[0] / 4000, rollup.Sequencer.TransactionCost.Span[0], 1e-12);
-        Assert.Equal((0.0, 0.0), (rollup.Sequencer.UnpostedAge.Span[0], rollup.Sequencer.Bytes.Span[0]));
+        Assert.Equal((300.0, 0.0), (rollup.Sequencer.UnpostedAge.Span[0], rollup.Sequencer.Bytes.Span[0]));
     }
 
     [Fact]
@@ -58,12 +58,39 @@ public class SequencerTests
         var harness = Run(rollup, seconds: 60).Step(3).Set(rollup.Sequencer.ChainIsUp, 0).Step(50);
         Assert.Equal((0.0, 3180.0), (rollup.Sequencer.BatchCost.Span[0], rollup.Sequencer.UnpostedAge.Span[0]));
 
-        // The batch holds four minutes of work, including transactions that waited through the halt.
+        // The overdue batch is posted at once, and holds the three minutes of work from before the halt.
         harness.Set(rollup.Sequencer.ChainIsUp, 1).Step();
-        var bytes = 3 * 80_000 + rollup.Sequencer.Utilisation.Span[0] * 7e6 * 60 * 100 / 150_000;
-        Assert.Equal((16 * bytes + 21_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-6);
+        Assert.Equal((16 * 3 * 80_000 + 21_000) * 20 * Gwei * Price, rollup.Sequencer.BatchCost.Span[0], 1e-6);
+        Assert.Equal(rollup.Sequencer.Executed(0, 60)[0] * 100 / 150_000, rollup.Sequencer.Bytes.Span[0], 1e-6);
         harness.Step();
         Assert.Equal(0, rollup.Sequencer.BatchCost.Span[0]);
+    }
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(450)]
+    [InlineData(3600)]
+    public void The_cost_and_the_abandoned_transactions_of_a_halt_do_not_depend_on_the_tick(double seconds)
+    {
+        (double Cost, double Dropped) Totals(double tick)
+        {
+            var rollup = new OptimisticRollup(new() { Sequencer = Reliable with { Data = DataLocation.Calldata } });
+            var harness = Run(rollup, tick);
+            var cost = 0.0;
+            var dropped = 0.0;
+            while (harness.Tick.Start < 14_400)
+            {
+                harness.Set(rollup.Sequencer.ChainPorts.Halted, harness.Tick.Start is >= 3600 and < 7200 ? 1 : 0).Step();
+                cost += rollup.Sequencer.BatchCost.Span[0];
+                dropped += rollup.Sequencer.DroppedTransactions.Span[0];
+            }
+
+            return (cost, dropped);
+        }
+
+        var expected = Totals(1);
+        Assert.Equal(expected.Cost, Totals(seconds).Cost, 0.01 * expected.Cost);
+        Assert.Equal(expected.Dropped, Totals(seconds).Dropped, 1e-6 * expected.Dropped);
     }
 
     [Fact]
@@ -81,10 +108,9 @@ public class SequencerTests
         Run(rollup, seconds: 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
         Assert.Equal(1, rollup.Sequencer.Utilisation.Span[0]);
 
-        // Demand exceeds capacity by 180M gas per tick, and a share exp(-60 / 600) of the queue survives each tick. In
-        // the steady state, the whole excess is abandoned.
-        var retention = Math.Exp(-0.1);
-        Assert.Equal(180e6 * retention / (1 - retention), rollup.Sequencer.Queue.Span[0], 1);
+        // Demand exceeds capacity by 3M gas per second, which waits for 600 s on average. In the steady state, the whole
+        // excess is abandoned.
+        Assert.Equal(3e6 * 600, rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
         Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
         Assert.Equal(0.25 / rollup.Sequencer.ChainPorts.Delay.Span[0], rollup.Sequencer.ChainPorts.Inclusion.Span[0],
@@ -135,7 +161,7 @@ public class SequencerTests
         Assert.Equal(Pinned, pinned);
     }
 
-    private static readonly double[] Pinned = [10.294912, 0.0030639619047619047, 28137603.025711011];
+    private static readonly double[] Pinned = [10.294912, 0.0031515036734693878, 28231603.810327291];
 
     private static Harness Run(OptimisticRollup rollup, double seconds) =>
         new Harness(rollup, seconds: seconds).Set(rollup.Sequencer.Parent.GasPrice, 20)

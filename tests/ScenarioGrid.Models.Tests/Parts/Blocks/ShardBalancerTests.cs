@@ -190,7 +190,8 @@ public class ShardBalancerTests
             var traffic = Balancer.ComputeTraffic(i, 1, HotAppMultiple[i]);
             var extremes = Balancer.FindExtremes(i, traffic);
             Balancer.Publish(i, extremes, traffic);
-            Balancer.Balance(tick, i, HotAppMultiple[i] >= 0, traffic, extremes);
+            var upSeconds = Vec.Where(HotAppMultiple[i] >= 0, tick.Seconds);
+            Balancer.Balance(i, upSeconds, tick.Seconds, HotAppMultiple[i], traffic, extremes);
         }
     }
 }

@@ -46,7 +46,7 @@ public class TheftTests
         }
 
         Assert.Equal(1e7, Stolen(12 * 3600, ticks: 201));
-        Assert.Equal(300e6, Stolen(6 * 86_400, ticks: 144));
+        Assert.Equal(300e6, Stolen(6 * 86_400, ticks: 145));
     }
 
     [Fact]

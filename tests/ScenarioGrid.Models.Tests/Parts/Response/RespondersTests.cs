@@ -52,7 +52,8 @@ public class RespondersTests
     {
         public Responders Responders { get; } = new(p);
 
-        protected override void BeginTick(in Tick tick) => Responders.Begin(tick);
+        protected override void BeginTick(in Tick tick) =>
+            Responders.Begin(tick, tick.Start + 0.5 * tick.Seconds, 0.5 * tick.NextSeconds);
 
         protected override void Step(in Tick tick, int i) =>
             Responders.Step(tick, i, (Vec)(tick.Index == alarmHour ? 1 : 0) > 0);

@@ -6,7 +6,7 @@ public class DayWindowTests
 {
     [Fact]
     public void An_amount_expires_after_24_to_25_hours() =>
-        Gen.Select(Gen.Int[60, 20_000], Gen.Int[0, 100].Array[10, 200]).Sample((seconds, added) =>
+        Gen.Select(Gen.Int[60, 200_000], Gen.Int[0, 100].Array[10, 200]).Sample((seconds, added) =>
         {
             var recorder = new Recorder();
             var harness = new Harness(recorder, seconds: seconds);
@@ -16,9 +16,12 @@ public class DayWindowTests
                 recorder.Added = added[tick];
                 harness.Step();
                 expired += recorder.Expired;
-                double Since(double age) => added[..(tick + 1)].Where((_, n) => (tick - n) * seconds < age).Sum();
-                Assert.InRange(recorder.Window.Sum.Span[0], Since(86_400), Since(86_400 + 3600));
-                Assert.Equal(added[..(tick + 1)].Sum(), expired + recorder.Window.Sum.Span[0]);
+                
+                // Each amount is spread evenly over its tick, and ages are measured at the end of this one.
+                double Since(double age) =>
+                    added.Take(tick + 1).Select((x, n) => x * Math.Clamp(age / seconds - (tick - n), 0, 1)).Sum();
+                Assert.InRange(recorder.Window.Sum.Span[0], Since(86_400) - 1e-6, Since(86_400 + 3600) + 1e-6);
+                Assert.Equal(added[..(tick + 1)].Sum(), expired + recorder.Window.Sum.Span[0], 1e-6);
             }
         });
 
@@ -44,7 +47,7 @@ public class DayWindowTests
         protected override void Step(in Tick tick, int i)
         {
             Expired = Window.RemoveExpired(i)[0];
-            Window.Add(i, Added);
+            Expired += Window.Add(i, Added)[0];
         }
     }
 }
