@@ -47,7 +47,7 @@ public class DoubleSpendTests
         const int Paths = 8192;
         const double Probability = 0.2;
         var (attack, harness) = Run(new(), depth: 1, Probability, Paths);
-        harness.Step();
+        harness.Set(attack.Blocks, 1).Step();
         var reorgDepths = attack.Reorg.Span.ToArray();
         Assert.All(reorgDepths, depth => Assert.True(depth is 0 or 2));
         var standardError = Math.Sqrt(Probability * (1 - Probability) / Paths);
@@ -86,6 +86,22 @@ public class DoubleSpendTests
         Assert.Equal(1, Value(attack.Success));
         var minedRewards = 3693 * BlockReward * 0.51 / 0.49;
         Assert.Equal(Proceeds - Value(attack.Cost) + minedRewards, Value(attack.Profit), 1);
+    }
+
+    [Theory]
+    [InlineData(0.5)]
+    [InlineData(12)]
+    public void The_number_of_races_follows_the_blocks_and_not_the_ticks(double blocksPerTick)
+    {
+        var (attack, harness) = Run(new() { Budget = new(1e12), OtherDeposits = new(1e11) }, 3, 1e-4);
+        var attempts = 0.0;
+        for (var blocks = 0.0; blocks < 24; blocks += blocksPerTick)
+        {
+            harness.Set(attack.Blocks, blocksPerTick).Step();
+            attempts += Value(attack.Attempts);
+        }
+
+        Assert.Equal(8, attempts);
     }
 
     private static double Value(Lane lane) => lane.Span[0];

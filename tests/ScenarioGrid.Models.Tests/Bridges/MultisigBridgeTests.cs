@@ -127,7 +127,7 @@ public class MultisigBridgeTests
         var run = new Run(p, seconds: 600, paths: 8, seed: 7).Ticks(144 * 40);
         Assert.Equal(28436491.548534602, run.Bridge.Theft.StolenFunds.Stolen.Span[5]);
         Assert.Equal(293700000, run.Bridge.Escrow.Locked.Span[2]);
-        Assert.Equal(40412.1347031982, run.Bridge.Escrow.LivenessCost.Span[1]);
+        Assert.Equal(40205.753424659561, run.Bridge.Escrow.LivenessCost.Span[1]);
     }
 
     [Fact]

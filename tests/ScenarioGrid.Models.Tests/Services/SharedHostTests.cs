@@ -33,6 +33,14 @@ public class SharedHostTests
     }
 
     [Fact]
+    public void A_compromise_that_ends_within_its_tick_is_reported()
+    {
+        var host = new SharedHost(new() { OutageRate = new(0), TakeoverRate = new(365), DetectionTime = new(1) });
+        new Harness(host, paths: 4096, seconds: 86_400).Start().Step();
+        StandardErrors.AssertShare(1 - Math.Exp(-1), host.HasReportedFalseData.Mean(), 4096);
+    }
+
+    [Fact]
     public void A_host_with_zero_rates_fails_only_through_shocks()
     {
         var host = new SharedHost(new() { OutageRate = new(0), TakeoverRate = new(0), PriceError = new(-0.5) });
