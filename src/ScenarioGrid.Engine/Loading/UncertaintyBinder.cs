@@ -232,7 +232,7 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     private StressCaseSet CreateDefaults()
     {
         var uncertainties = GetDefaultUncertainties()
-            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && c.BaseValue != 0).ToList();
+            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && (c.BaseValue != 0 || c.SevereValue != 0)).ToList();
         if (uncertainties.Count == 0)
         {
             return StressCaseSet.None;
@@ -279,15 +279,19 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
                 if (instance.Kind.Parameters[p] is { Uncertainty: { } uncertain } parameter)
                 {
                     var value = instance.Values[p];
-                    double Worsened(double factor)
+                    double Worsened(double factor, double level)
                     {
-                        var scaled = uncertain.Direction == AdverseDirection.Higher ? value * factor : value / factor;
+                        // MaxNumber and MinNumber ignore a level that is NaN.
+                        var scaled = uncertain.Direction == AdverseDirection.Higher
+                            ? double.MaxNumber(value * factor, level)
+                            : double.MinNumber(value / factor, level);
                         return Math.Clamp(RoundIfInteger(parameter, scaled), parameter.Low, parameter.High);
                     }
 
                     yield return new DefaultUncertainty(
                         CreateAxis(instance.Name, AxisTarget.Instance, p, parameter),
-                        uncertain.StressCase, value, Worsened(ModerateFactor), Worsened(SevereFactor));
+                        uncertain.StressCase, value, Worsened(ModerateFactor, uncertain.Moderate),
+                        Worsened(SevereFactor, uncertain.Severe));
                 }
             }
         }

@@ -15,4 +15,13 @@ public sealed class UncertainAttribute(string stressCase, AdverseDirection direc
 
     /// <summary>Adverse direction of the parameter.</summary>
     public AdverseDirection Direction => direction;
+
+    /// <summary>
+    /// Value in base units that the parameter reaches at least in the moderate stress case, or NaN for none. Use it if
+    /// a multiple of the default would not be a meaningful stress.
+    /// </summary>
+    public double Moderate { get; init; } = double.NaN;
+
+    /// <summary>Value in base units that the parameter reaches at least in the other stress cases, or NaN.</summary>
+    public double Severe { get; init; } = double.NaN;
 }

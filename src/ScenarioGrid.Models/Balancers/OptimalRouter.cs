@@ -361,25 +361,35 @@ public sealed class OptimalRouter : QuotingComponent
         if ((order + userOrder > 0).None)
         {
             legs.Set(i, split.Amounts);
+            SetSchedules(split, i, isSell, split.Amounts, default, default);
             return default;
         }
 
+        var pacing = GetPacing(tick, i, isSell, RoutedOrders, order);
+        var userPacing = GetPacing(tick, i, isSell, User, userOrder);
+        var userWeight = Vec.Where(userOrder > 0, userOrder / (order + userOrder));
+        var jointDuration = pacing.Use.Duration + userWeight * (userPacing.Use.Duration - pacing.Use.Duration);
+        var use = new DepthUse(jointDuration, RestoresEveryBlock: false);
         if ((order > 0).Any)
         {
-            Venues.LoadInto(split, i, isSell, Venues.IsFresh);
+            Venues.LoadInto(split, i, isSell, Venues.IsFresh, use);
             residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
             Limit(split, i, isSell, _p.SlippageLimit);
             sent = split.TotalIn();
         }
 
+        Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
+        split.Amounts.CopyTo(liquidationLegs);
         if ((userOrder > 0).Any)
         {
-            var userResidual = SplitUsers(split, tick, i, isSell, sent, userOrder);
+            Venues.LoadInto(split, i, isSell, Venues.IsFresh, use);
+            var userResidual = SplitUsers(split, tick, i, isSell, liquidationLegs, userOrder);
             residual = Vec.Select(userOrder > 0, Vec.Max(residual, userResidual), residual);
             userSent = Vec.Max(split.TotalIn() - sent, 0);
         }
 
         legs.Set(i, split.Amounts);
+        SetSchedules(split, i, isSell, liquidationLegs, pacing, userPacing);
         var totalSent = sent + userSent;
         foreach (var amount in split.Amounts)
         {
@@ -389,7 +399,7 @@ public sealed class OptimalRouter : QuotingComponent
         }
 
         // Reloading the venues leaves the amounts unchanged, so the same legs are evaluated against the latest quotes.
-        Venues.LoadInto(split, i, isSell, isLatest: true);
+        Venues.LoadInto(split, i, isSell, isLatest: true, use);
         var actual = split.TotalOut();
         split.Solve(totalSent);
         var best = split.TotalOut();
@@ -405,17 +415,55 @@ public sealed class OptimalRouter : QuotingComponent
             residual);
     }
 
+    /// <summary>Returns the timing of one class of orders on one side.</summary>
+    private OrderPacing GetPacing(in Tick tick, int i, bool isSell, RoutedOrders orders, Vec order)
+    {
+        var laterBlocks = MergedVenues.RefillPorts.GetRecovery(tick, i).LaterBlocks;
+        if (((order > 0) & (laterBlocks > 0)).None)
+        {
+            return default;
+        }
+
+        var limit = orders == User ? _p.UserSlippageLimit : _p.SlippageLimit;
+        var maxPerBlock = MergedVenues.InputWithin(i, isSell, limit);
+        if (!_p.Capacity.IsNone)
+        {
+            var capacity = _p.Capacity * (RoutingPolicy.IgnoresPrices ? 1 : Venues.Count);
+            maxPerBlock = Vec.Min(maxPerBlock, isSell ? capacity / MergedVenues.Spot[i] : capacity);
+        }
+
+        var schedule = orders.OrderTiming.GetSchedule(i, isSell, isSell ? orders.Sell[i] : orders.Buy[i]);
+        return OrderPacing.Create(order, schedule, laterBlocks, maxPerBlock);
+    }
+
+    /// <summary>Passes the timing of both classes on to the legs in <see cref="OptimalSplit.Amounts"/>.</summary>
+    private void SetSchedules(
+        in OptimalSplit split, int i, bool isSell, ReadOnlySpan<Vec> liquidationLegs, in OrderPacing pacing,
+        in OrderPacing userPacing)
+    {
+        for (var v = 0; v < split.Venues; v++)
+        {
+            var userLeg = Vec.Max(split.Amounts[v] - liquidationLegs[v], 0);
+            var schedule = userPacing.AddLeg(pacing.AddLeg(default, liquidationLegs[v]), userLeg);
+            if (isSell)
+            {
+                Sales.SetSchedule(v, i, schedule);
+            }
+            else
+            {
+                Purchases.SetSchedule(v, i, schedule);
+            }
+        }
+    }
+
     /// <summary>Adds the users' legs to those of liquidations in <see cref="OptimalSplit.Amounts"/>.</summary>
     /// <returns>The numerical error of the split, as in <see cref="KktResidual"/>.</returns>
-    private Vec SplitUsers(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec sent, Vec userOrder)
+    private Vec SplitUsers(
+        in OptimalSplit split, in Tick tick, int i, bool isSell, ReadOnlySpan<Vec> liquidationLegs, Vec userOrder)
     {
-        Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
-        split.Amounts.CopyTo(liquidationLegs);
-
         // The optimal split of both classes, less the liquidation legs, is the optimal split of the user orders.
         var isSplitJointly = _p.Policy is SplitRule.Optimal or SplitRule.CongestionAware;
-        var order = isSplitJointly ? sent + userOrder : userOrder;
-        Venues.LoadInto(split, i, isSell, Venues.IsFresh);
+        var order = isSplitJointly ? split.TotalIn() + userOrder : userOrder;
         var residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
         for (var v = 0; v < split.Venues; v++)
         {
@@ -444,11 +492,7 @@ public sealed class OptimalRouter : QuotingComponent
     /// </summary>
     private void Limit(in OptimalSplit split, int i, bool isSell, double limit)
     {
-        if (!Venues.IsFresh)
-        {
-            Venues.LoadInto(split, i, isSell, isLatest: true);
-        }
-
+        Venues.LoadInto(split, i, isSell, isLatest: true, DepthUse.EveryBlock);
         split.ApplySlippageLimit(limit);
     }
 

@@ -84,6 +84,12 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
     /// <summary>Dollars to spend on base in this tick.</summary>
     public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
+    /// <summary>Distribution of the orders over the blocks of the tick, which both hops follow.</summary>
+    public OrderTiming OrderTiming { get; } = new();
+
+    /// <summary>Speed at which the depth is restored, which is that of the slower venue.</summary>
+    public RefillPorts RefillPorts { get; } = new();
+
     /// <summary>Base that the first venue holds.</summary>
     [Bounds(0)] public Lane<Token> ReserveBase { get; } = Lane.Output<Token>();
 
@@ -218,6 +224,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
         IsUp[i] = IsOpen(i) & (GetUnfilledValue(i) <= NegligibleValue);
         ReserveBase[i] = FirstSales.Reserve[i];
         ReserveQuote[i] = SecondPurchases.Reserve[i];
+        RefillPorts.BlockInterval[i] = Vec.Max(FirstSales.BlockInterval[i], SecondSales.BlockInterval[i]);
+        RefillPorts.RefillTime[i] = Vec.Max(FirstSales.RefillTime[i], SecondSales.RefillTime[i]);
+        RefillPorts.SellConsumed[i] = Vec.Max(FirstSales.Consumed[i], 0);
+        RefillPorts.BuyConsumed[i] = Vec.Max(SecondPurchases.Consumed[i], 0);
 
         Span<Vec> memory = stackalloc Vec[2 * VenueLadders.MemorySize];
         var first = new VenueLadders(FirstSales, FirstPurchases, i, memory[..VenueLadders.MemorySize]);
@@ -239,7 +249,15 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
             second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
         }
 
-        ExecutePurchases(i, first, second, ExecuteSales(i, first, second));
+        var recovery = RefillPorts.GetRecovery(tick, i);
+        var sales = OrderTiming.GetSchedule(i, isSell: true, Sell[i], recovery);
+        var purchases = OrderTiming.GetSchedule(i, isSell: false, Buy[i], recovery);
+        var sale = ExecuteSales(i, first, second, sales.CountSlices(recovery));
+        ExecutePurchases(i, first, second, sale, purchases.CountSlices(recovery));
+        FirstSales.SetSchedule(i, sales.ScaleTo(FirstSales.Order[i]));
+        SecondSales.SetSchedule(i, sales.ScaleTo(SecondSales.Order[i]));
+        FirstPurchases.SetSchedule(i, purchases.ScaleTo(FirstPurchases.Order[i]));
+        SecondPurchases.SetSchedule(i, purchases.ScaleTo(SecondPurchases.Order[i]));
         PreviousIntermediatePrice[i] = IntermediatePrice[i];
     }
 
@@ -281,10 +299,11 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
     /// <summary>Returns the paths on which the chain is up and both venues are trading.</summary>
     private Mask IsOpen(int i) => FirstSales.IsUp[i] & SecondSales.IsUp[i] & ChainIsUp[i];
 
-    private SaleLegs ExecuteSales(int i, in VenueLadders first, in VenueLadders second)
+    /// <summary>Executes the sales in equal slices and returns the legs of one slice.</summary>
+    private SaleLegs ExecuteSales(int i, in VenueLadders first, in VenueLadders second, Vec slices)
     {
         var isOpen = IsOpen(i);
-        Vec order = Vec.Where(IsUp[i], Sell[i]);
+        Vec order = Vec.Where(IsUp[i], Sell[i]) / slices;
         var spot = Spot[i];
         var coinsPerDollar = 1 / IntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
@@ -302,9 +321,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
             legs = new SaleLegs(net, value, netIntermediate, second.Sells.AmountOut(netIntermediate));
         }
 
-        var paid = legs.SecondOut * afterMargin;
+        var paid = legs.SecondOut * afterMargin * slices;
+        order = OrderSchedule.RoundFill(order * slices, Sell[i]);
         FirstSales.Order[i] = order + Vec.Where(isOpen, Vec.Max(BaseToClose[i], 0));
-        SecondSales.Order[i] = intermediate + Vec.Where(isOpen, Vec.Max(IntermediateToClose[i], 0));
+        SecondSales.Order[i] = intermediate * slices + Vec.Where(isOpen, Vec.Max(IntermediateToClose[i], 0));
         SoldBase[i] = order;
         Proceeds[i] = paid;
         SellFill[i] = OrderFill.Share(order, Sell[i]);
@@ -314,10 +334,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
         return legs;
     }
 
-    private void ExecutePurchases(int i, in VenueLadders first, in VenueLadders second, in SaleLegs sale)
+    private void ExecutePurchases(int i, in VenueLadders first, in VenueLadders second, in SaleLegs sale, Vec slices)
     {
         var isOpen = IsOpen(i);
-        var order = Vec.Where(IsUp[i], Buy[i]);
+        var order = Vec.Where(IsUp[i], Buy[i]) / slices;
         var spot = Spot[i];
         var coinPrice = IntermediatePrice[i];
         var firstGamma = 1 - FirstSales.Fee[i];
@@ -341,6 +361,10 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
             intermediate = intermediateCoins * coinPrice;
             paid = first.BuyAfterSale(sale.FirstIn, sale.FirstOut, intermediate * firstGamma) * afterMargin;
         }
+
+        order = OrderSchedule.RoundFill(order * slices, Buy[i]);
+        intermediate *= slices;
+        paid *= slices;
 
         var owed = Vec.Where(isOpen, Vec.Max(-BaseToClose[i], 0)) * FirstSales.Spot[i] / firstGamma;
         FirstPurchases.Order[i] = intermediate + owed;

@@ -143,6 +143,7 @@ public sealed class AggregatorVenue : Venue
         var market = VenuePorts.MarketPrice[i];
         InitialPrice[i] = market;
         Fee[i] = _p.Fee;
+        VenuePorts.PublishHalfLife(i, _p.RefillHalfLife.Value);
         Publish(i, _p.DepthScale.Value);
         VenuePorts.AverageSellPrice[i] = market * (_bids.BestRate * (1 - _p.Fee));
         VenuePorts.AverageBuyPrice[i] = market / (_asks.BestRate * (1 - _p.Fee));
@@ -154,6 +155,7 @@ public sealed class AggregatorVenue : Venue
     protected override void Quote(in Tick tick, int i)
     {
         VenuePorts.IsUp[i] = VenuePorts.IsOpen(i);
+        VenuePorts.PublishHalfLife(i, _p.RefillHalfLife.Value);
         var baseBefore = VenuePorts.ReserveBase[i];
         var quoteBefore = VenuePorts.ReserveQuote[i];
         Publish(i, GetScale(i));
@@ -166,11 +168,14 @@ public sealed class AggregatorVenue : Venue
     protected override void Step(in Tick tick, int i)
     {
         var scale = GetScale(i);
-        var flows = ExecuteOrders(i, scale);
-        DepthUsed[i] = Vec.Max(ConsumedBids[i] / _bids.Capacity, ConsumedAsks[i] / _asks.Capacity);
+        var recovery = VenuePorts.RefillPorts.GetRecovery(tick, i);
+        DepthUsed[i] = 0;
+        var flows = ExecuteOrders(i, scale, recovery);
 
-        ConsumedBids[i] *= _shareStillConsumed;
-        ConsumedAsks[i] *= _shareStillConsumed;
+        // The orders have been followed to the last block, whose recovery is still to come.
+        var stillConsumed = Vec.Select(recovery.LaterBlocks > 0, 1 - recovery.Share, _shareStillConsumed);
+        ConsumedBids[i] *= stillConsumed;
+        ConsumedAsks[i] *= stillConsumed;
         var baseAfterOrders = VenuePorts.ReserveBase[i] - flows.BaseOut;
         var quoteAfterOrders = VenuePorts.ReserveQuote[i] - flows.QuoteOut;
         Publish(i, scale);
@@ -194,15 +199,14 @@ public sealed class AggregatorVenue : Venue
         return MarketDepth.FromCumulative(Distances.Select(distance => (distance, ValueWithin(distance))), isAsk);
     }
 
-    private Flows ExecuteOrders(int i, Vec scale)
+    private Flows ExecuteOrders(int i, Vec scale, in Recovery recovery)
     {
         var market = VenuePorts.MarketPrice[i];
-        var isUp = VenuePorts.IsUp[i];
         var bidRate = _bids.At(ConsumedBids[i]).Rate;
         var askRate = _asks.At(ConsumedAsks[i]).Rate;
         var spot = market * SpotRatio(bidRate, askRate);
-        var sold = Execute(_bids, ref ConsumedBids[i], Vec.Where(isUp, VenuePorts.Sell[i]), scale / market, scale);
-        var bought = Execute(_asks, ref ConsumedAsks[i], Vec.Where(isUp, VenuePorts.Buy[i]), scale, scale / market);
+        var sold = Execute(i, isSell: true, recovery, scale / market, scale).RoundTo(VenuePorts.Sell[i]);
+        var bought = Execute(i, isSell: false, recovery, scale, scale / market).RoundTo(VenuePorts.Buy[i]);
 
         var bestPrices = (market * bidRate * (1 - _p.Fee), market / (askRate * (1 - _p.Fee)));
         VenuePorts.Settle(i, sold, bought, bestPrices, (spot, spot));
@@ -213,20 +217,35 @@ public sealed class AggregatorVenue : Venue
     }
 
     /// <summary>
-    /// Executes an order against one side. The two units are the amounts of input and output per dollar of the curve.
+    /// Executes one side's orders. The two units are the amounts of input and output per dollar of the curve.
     /// </summary>
-    private Fill Execute(DepthCurve side, ref Vec consumed, Vec order, Vec inputUnit, Vec outputUnit)
+    private Fill Execute(int i, bool isSell, in Recovery recovery, Vec inputUnit, Vec outputUnit)
     {
-        if ((order > 0).None)
+        var side = isSell ? _bids : _asks;
+        ref var consumed = ref isSell ? ref ConsumedBids[i] : ref ConsumedAsks[i];
+        var schedule = VenuePorts.GetSchedule(i, isSell, VenuePorts.IsUp[i], recovery);
+        if ((schedule.First + schedule.Later + consumed > 0).None)
         {
             return default;
         }
 
         var grossUnit = inputUnit / (1 - _p.Fee);
-        var filled = Vec.Clamp(order, 0, (side.Capacity - consumed) * grossUnit);
-        var output = side.OutputAfter(consumed, filled / grossUnit) * outputUnit;
+        var filled = Vec.Clamp(schedule.First, 0, (side.Capacity - consumed) * grossUnit);
+        var output = side.OutputAfter(consumed, filled / grossUnit);
         consumed = Vec.Min(consumed + filled / grossUnit, side.Capacity);
-        return new Fill(filled, output);
+        var later = schedule.AfterFirstBlock(filled, recovery).Scale(1 / grossUnit);
+        var (paced, rest) = later.Divide(recovery, consumed, side.Capacity, double.PositiveInfinity);
+        if ((later.Later > 0).Any)
+        {
+            filled += (paced.Input + rest.Input) * grossUnit;
+            output += paced.Blocks * side.OutputAfter(paced.ConsumedBefore, paced.Slice);
+            output += rest.Blocks * side.OutputAfter(rest.ConsumedBefore, rest.Slice);
+        }
+
+        var peak = Vec.Max(consumed, Vec.Max(paced.ConsumedAfter, rest.ConsumedAfter));
+        DepthUsed[i] = Vec.Max(DepthUsed[i], Vec.Min(peak / side.Capacity, 1));
+        consumed = Vec.Min(rest.ConsumedAfter, side.Capacity);
+        return new Fill(filled, output * outputUnit);
     }
 
     /// <summary>Returns the spot price divided by the market price, given the marginal rates of both sides.</summary>
@@ -241,6 +260,8 @@ public sealed class AggregatorVenue : Venue
         var ratio = SpotRatio(bids.Rate, asks.Rate);
         var tokenScale = scale / market;
         VenuePorts.Spot[i] = market * ratio;
+        VenuePorts.RefillPorts.SellConsumed[i] = ConsumedBids[i] * tokenScale;
+        VenuePorts.RefillPorts.BuyConsumed[i] = ConsumedAsks[i] * scale;
         VenuePorts.ReserveQuote[i] = Vec.Max(_bids.MaxOutput - bids.Output, 0) * scale;
         VenuePorts.ReserveBase[i] = Vec.Max(_asks.MaxOutput - asks.Output, 0) * tokenScale;
         for (var point = 0; point < LiquidityLadder.ExtendedBins; point++)

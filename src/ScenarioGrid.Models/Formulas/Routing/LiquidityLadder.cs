@@ -120,6 +120,16 @@ public readonly ref struct LiquidityLadder
     /// </summary>
     public Vec Capacity => Vec.Select(_liquidity[^1] > 0, double.PositiveInfinity, _filled[^1]);
 
+    /// <summary>Multiplies the depth at every price by a factor.</summary>
+    public void Scale(Vec factor)
+    {
+        for (var bin = 0; bin < _liquidity.Length; bin++)
+        {
+            _filled[bin + 1] *= factor;
+            _liquidity[bin] *= factor;
+        }
+    }
+
     /// <summary>Returns the output for a net input of at least 0.</summary>
     public Vec AmountOut(Vec input)
     {

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Routing;
 
@@ -65,6 +66,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
     public Lane<Count> Latency { get; } = Lane.Output<Count>(2);
 
+    /// <summary>Speed at which the venues restore their depth, averaged with the weights of their depth.</summary>
+    public RefillPorts RefillPorts { get; } = new();
+
     /// <summary>Publishes the aggregate values. Returns the paths on which no venue is up.</summary>
     public Mask Publish(int i, bool hasLadders)
     {
@@ -97,7 +101,56 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             PublishLadder(i, allDown);
         }
 
+        PublishRefill(i, allDown);
         return allDown;
+    }
+
+    /// <summary>Returns the input that moves the price of all venues by a share of the spot price.</summary>
+    public Vec InputWithin(int i, bool isSell, double move)
+    {
+        if (move >= 1)
+        {
+            return double.PositiveInfinity;
+        }
+
+        var root = 1 / Math.Sqrt(1 - move);
+        var input = (isSell ? ReserveBase[i] : ReserveQuote[i]) * (root - 1);
+        if (HasLadder[i].None)
+        {
+            return input;
+        }
+
+        Span<Vec> memory = stackalloc Vec[LiquidityLadder.MemorySize];
+        var ladder = new LiquidityLadder(memory, isSell, Spot[i], isSell ? SellDepths : BuyDepths, i);
+        return Vec.Select(HasLadder[i], ladder.InputUntil(ladder.Knots[0] * root), input);
+    }
+
+    private void PublishRefill(int i, Mask allDown)
+    {
+        Vec weights = 0;
+        Vec interval = RefillPorts.Never;
+        Vec refillRate = 0;
+        Vec sold = 0;
+        Vec spent = 0;
+        for (var v = 0; v < venues.Count; v++)
+        {
+            var counts = IsEligible(v, i, allDown) & (venues.BlockInterval[v][i] > 0) & (venues.RefillTime[v][i] > 0);
+            var ladderDepth = venues.SellDepths[v][LiquidityLadder.OnePercentIndex, i];
+            var poolDepth = venues.Base[v][i] * ConstantProduct.SellDepth(1);
+            var depth = Vec.Select(venues.HasLadder[v][i], ladderDepth, poolDepth);
+            weights += Vec.Where(counts, depth);
+            interval = Vec.Select(counts, Vec.Min(interval, venues.BlockInterval[v][i]), interval);
+            refillRate += Vec.Where(counts, depth / venues.RefillTime[v][i]);
+            sold += Vec.Where(counts, venues.SellConsumed[v][i] / venues.RefillTime[v][i]);
+            spent += Vec.Where(counts, venues.BuyConsumed[v][i] / venues.RefillTime[v][i]);
+        }
+
+        // Consumed depth is weighted so that it recovers at the same total rate as at the venues.
+        var refillTime = Vec.Select(refillRate > 0, weights / refillRate, RefillPorts.Never);
+        RefillPorts.BlockInterval[i] = Vec.Select(weights > 0, interval, RefillPorts.DefaultBlockInterval);
+        RefillPorts.RefillTime[i] = refillTime;
+        RefillPorts.SellConsumed[i] = Vec.Where(refillRate > 0, sold * refillTime);
+        RefillPorts.BuyConsumed[i] = Vec.Where(refillRate > 0, spent * refillTime);
     }
 
     /// <summary>Publishes the largest deviation of a venue from the market price.</summary>

@@ -13,6 +13,9 @@ public sealed class RoutedOrders : Part
     /// <summary>Quote to spend on base.</summary>
     [Inflow("usd")] public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
+    /// <summary>Distribution of the new orders over the blocks of the tick.</summary>
+    public OrderTiming OrderTiming { get; } = new();
+
     /// <summary>Base waiting to be retried.</summary>
     [Balance("base")] [Bounds(0)] public Lane<Token> BacklogBase { get; } = Lane.Output<Token>();
 

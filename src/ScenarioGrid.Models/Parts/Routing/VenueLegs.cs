@@ -22,6 +22,23 @@ public sealed class VenueLegs<TInput>(string slot) : Part
     /// <summary>Amount sent to each venue.</summary>
     public LaneList<TInput> Order { get; } = Lane.Pushes<TInput>(slot + (IsSale ? ".sell" : ".buy"));
 
+    /// <summary>Part of each leg that follows the first block at a limited pace.</summary>
+    public LaneList<TInput> Paced { get; } = Lane.Pushes<TInput>(slot + (IsSale ? ".sellPaced" : ".buyPaced"));
+
+    /// <summary>Amount that the paced part of each leg would reach if it lasted until the end of the tick.</summary>
+    public LaneList<TInput> Pace { get; } = Lane.Pushes<TInput>(slot + (IsSale ? ".sellPace" : ".buyPace"));
+
+    /// <summary>Part of each leg that is spread evenly over the blocks after the first.</summary>
+    public LaneList<TInput> Steady { get; } = Lane.Pushes<TInput>(slot + (IsSale ? ".sellSteady" : ".buySteady"));
+
+    /// <summary>Sets the timing of the leg sent to a venue.</summary>
+    public void SetSchedule(int venue, int i, in OrderSchedule schedule)
+    {
+        Paced[venue][i] = schedule.Paced;
+        Pace[venue][i] = schedule.Pace;
+        Steady[venue][i] = schedule.Steady;
+    }
+
     /// <summary>Returns the filled input and the output of the last leg sent to a venue.</summary>
     public (Vec AmountIn, Vec AmountOut) Filled(int venue, int i) =>
         OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Parts.Routing;
@@ -18,6 +19,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     private const int QuotesPerVenue = 1 + 2 * Bins;
 
     private bool _refreshes;
+    private double _seconds;
 
     /// <summary>Base reserve of each venue.</summary>
     public LaneList<Token> Base { get; } = Lane.Inputs<Token>("venues.reserveBase");
@@ -50,6 +52,18 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     /// <summary>Share of transactions that the chain of each venue includes.</summary>
     public LaneList<Fraction> Inclusion { get; } = Lane.Inputs<Fraction>("venues/chain.inclusion", fallback: 1);
 
+    /// <summary>Time between two opportunities to trade at each venue.</summary>
+    public LaneList<Second> BlockInterval { get; } = Lane.Inputs<Second>("venues.blockInterval");
+
+    /// <summary>Time that each venue takes to restore its depth.</summary>
+    public LaneList<Second> RefillTime { get; } = Lane.Inputs<Second>("venues.refillTime");
+
+    /// <summary>Base of earlier sales whose price impact remains at each venue.</summary>
+    public LaneList<Token> SellConsumed { get; } = Lane.Inputs<Token>("venues.sellConsumed");
+
+    /// <summary>Quote of earlier purchases whose price impact remains at each venue.</summary>
+    public LaneList<Usd> BuyConsumed { get; } = Lane.Inputs<Usd>("venues.buyConsumed");
+
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
     public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
 
@@ -71,6 +85,7 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
 
     public void Begin(in Tick tick)
     {
+        _seconds = tick.Seconds;
         IsFresh = p.QuoteInterval <= tick.Seconds;
         _refreshes = p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.CompletesInterval(p.QuoteInterval));
         Mask hasLadder = false;
@@ -102,30 +117,39 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
 
     /// <summary>
     /// Loads the venues into a split. It uses their current state if <paramref name="isLatest"/> is true, and the
-    /// quotes of the last refresh otherwise.
+    /// quotes of the last refresh otherwise. Each depth is multiplied by the number of times that the order takes it.
     /// </summary>
-    public void LoadInto(in OptimalSplit split, int i, bool isSell, bool isLatest)
+    public void LoadInto(in OptimalSplit split, int i, bool isSell, bool isLatest, in DepthUse use)
     {
+        Span<Vec> memory = stackalloc Vec[LiquidityLadder.MemorySize];
         for (var v = 0; v < split.Venues; v++)
         {
-            var baseReserve = isLatest ? Base[v][i] : QuotedBase[v, i];
-            var quoteReserve = isLatest ? Quote[v][i] : QuotedQuote[v, i];
+            var recovery = GetRecovery(v, i);
+            var multiple = use.GetMultiple(recovery);
+            var baseReserve = multiple * (isLatest ? Base[v][i] : QuotedBase[v, i]);
+            var quoteReserve = multiple * (isLatest ? Quote[v][i] : QuotedQuote[v, i]);
             var (reserveIn, reserveOut) = isSell ? (baseReserve, quoteReserve) : (quoteReserve, baseReserve);
             var usable = IsUp[v][i];
             split.Set(v, reserveIn, reserveOut, 1 - Fee[v][i], usable);
             var isLadder = HasLadder[v][i];
             if (HasLadders && isLadder.Any)
             {
-                LoadLadder(split, v, i, isSell, isLatest, isLadder & usable);
+                var ladder = Ladder(memory, v, i, isSell, isLatest);
+                ladder.Scale(multiple);
+                split.SetLadder(v, ladder, 1 - Fee[v][i], isLadder & usable);
             }
 
             if (!p.Capacity.IsNone)
             {
-                var maxValue = p.Capacity * Vec.Clamp(Inclusion[v][i], 0, 1);
+                var blocks = Vec.Select(BlockInterval[v][i] > 0, _seconds / BlockInterval[v][i], 1);
+                var maxValue = p.Capacity * blocks * Vec.Clamp(Inclusion[v][i], 0, 1);
                 split.SetLimit(v, isSell ? maxValue / Vec.Max(Spot[v][i], 1e-12) : maxValue);
             }
         }
     }
+
+    /// <summary>Returns the recovery of a venue's depth in this tick.</summary>
+    public Recovery GetRecovery(int v, int i) => Recovery.Create(_seconds, BlockInterval[v][i], RefillTime[v][i]);
 
     /// <summary>Returns the value of all reserves at the given price.</summary>
     public Vec TotalValue(int i, Vec price)
@@ -151,12 +175,6 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
         var spotRow = v * QuotesPerVenue;
         var row = spotRow + (isSell ? 1 : 1 + Bins);
         return new LiquidityLadder(memory, isSell, Vec.Max(QuotedLadder[spotRow, i], 1e-12), QuotedLadder, i, row);
-    }
-
-    private void LoadLadder(in OptimalSplit split, int v, int i, bool isSell, bool isLatest, Mask isUsed)
-    {
-        var ladder = Ladder(stackalloc Vec[LiquidityLadder.MemorySize], v, i, isSell, isLatest);
-        split.SetLadder(v, ladder, 1 - Fee[v][i], isUsed);
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Parameters shared by all pools. Each kind of pool adds the parameters of its curve.</summary>
@@ -26,6 +28,14 @@ public abstract record PoolParameters : PartParameters
 
     /// <summary>Timing of the arbitrageurs' response to a tick's orders.</summary>
     public ArbitrageTiming ArbitrageTiming { get; init; } = ArbitrageTiming.WithinTick;
+
+    /// <summary>
+    /// Time that arbitrageurs take to restore the depth that orders have consumed. After each block they remove the
+    /// share block time / refillTime of the remaining price impact. The default of 0, like any time up to one block,
+    /// means full recovery in one block (assumed). The default stress cases assume 1 and 5 minutes.
+    /// </summary>
+    [Bounds(0, 86_400), Uncertain("thinner pools", AdverseDirection.Higher, Moderate = 60, Severe = 300)]
+    public Quantity<Second> RefillTime { get; init; } = new(0);
 
     /// <summary>Gas used by one arbitrage trade. The default is 120k, for a two-leg swap.</summary>
     [Bounds(0, 1e7)] public Quantity<Gas> ArbitrageGas { get; init; } = new(120_000);
@@ -119,6 +129,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>Time that arbitrageurs have spent in the chain's queue.</summary>
     public Lane<Second> TimeInQueue { get; } = Lane.State<Second>();
 
+    /// <summary>Price impact of orders that arbitrageurs have not yet removed.</summary>
+    public PoolImpact PoolImpact { get; } = new(p, ports);
+
     /// <summary>Noise traders who trade only at this pool.</summary>
     public NoiseTraders NoiseTraders { get; } = new(p.Users);
 
@@ -157,6 +170,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         Fee[i] = p.Fee;
         LiquidityProviders.Start(i, p.Turnover * p.Fee);
         CircuitBreaker.Start(i, price);
+        PoolImpact.PublishRefillTime(i, QueueTime[i]);
         _flows = default;
         _loss = 0;
         Publish(i, ref curve);
@@ -183,6 +197,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         curve.Gamma = 1 - UpdateFee(i);
         var canTrade = ports.IsOpen(i) & CircuitBreaker.AllowsTrading(i);
         ports.IsUp[i] = canTrade;
+        PoolImpact.PublishRefillTime(i, QueueTime[i]);
         _flows = default;
         _loss = 0;
         var lossRate = LiquidityProviders.RespondToYield ? curve.LossRate(ports.MarketVolatility[i]) : 0;
@@ -215,7 +230,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         MoveLiquidity(i, ref curve, canTrade);
         var baseAmount = curve.Base;
         var quote = curve.Quote;
-        var net = ExecuteOrders(i, ref curve, canTrade);
+        var net = ExecuteOrders(tick, i, ref curve, canTrade);
         ports.NetFlow[i] = net + ExecuteNoiseTrades(tick, i, ref curve, canTrade);
         if (p.ArbitrageLag == 0)
         {
@@ -258,27 +273,94 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Executes the orders of other components. Returns the quote they spent less the quote they received.
     /// </summary>
-    private Vec ExecuteOrders<TCurve>(int i, ref TCurve curve, Mask canTrade)
+    private Vec ExecuteOrders<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var sell = ports.Sell[i];
-        var buy = ports.Buy[i];
         var spotBeforeSales = curve.Spot;
         var spotBeforePurchases = spotBeforeSales;
         Fill sold = default;
         Fill bought = default;
-        if ((sell + buy > 0).Any)
+        if ((ports.Sell[i] + ports.Buy[i] > 0).Any)
         {
-            var amountIn = Vec.Where(canTrade, Vec.Min(curve.SellLimit(p.OutflowLimit), sell));
-            sold = new Fill(amountIn, SellBase(ref curve, amountIn));
-            amountIn = Vec.Where(canTrade, Vec.Min(curve.BuyLimit(p.OutflowLimit), buy));
+            var recovery = PoolImpact.GetRecovery(tick, i);
+            var sales = ports.GetSchedule(i, isSell: true, canTrade, recovery);
+            var purchases = ports.GetSchedule(i, isSell: false, canTrade, recovery);
+            var blockShare = Vec.Min(tick.Seconds / ports.RefillPorts.BlockInterval[i], 1);
+            sold = ExecuteFirstBlock(i, ref curve, isSell: true, sales.First, blockShare);
             spotBeforePurchases = curve.Spot;
-            bought = new Fill(amountIn, BuyBase(ref curve, amountIn));
+            bought = ExecuteFirstBlock(i, ref curve, isSell: false, purchases.First, blockShare);
+            sales = sales.AfterFirstBlock(sold.In, recovery);
+            purchases = purchases.AfterFirstBlock(bought.In, recovery);
+            var later = ExecuteLaterBlocks(i, ref curve, recovery, sales, purchases);
+            sold = (sold + later.Sold).RoundTo(ports.Sell[i]);
+            bought = (bought + later.Bought).RoundTo(ports.Buy[i]);
         }
 
+        PoolImpact.Recover(tick, i, canTrade);
         var bestPrices = (spotBeforeSales * curve.Gamma, spotBeforePurchases / curve.Gamma);
         ports.Settle(i, sold, bought, bestPrices, (spotBeforeSales, spotBeforePurchases));
         return bought.In - sold.Out;
+    }
+
+    /// <summary>
+    /// Executes one side's orders of the first block. A tick that lasts the share <paramref name="blockShare"/> of a
+    /// block has that share of the outflow limit.
+    /// </summary>
+    private Fill ExecuteFirstBlock<TCurve>(int i, ref TCurve curve, bool isSell, Vec order, Vec blockShare)
+        where TCurve : struct, IPoolCurve
+    {
+        var limit = isSell ? curve.SellLimit(p.OutflowLimit) : curve.BuyLimit(p.OutflowLimit);
+        var amountIn = Vec.Where(order > 0, Vec.Min(p.OutflowLimit < 1 ? limit * blockShare : limit, order));
+        var fill = new Fill(amountIn, isSell ? SellBase(ref curve, amountIn) : BuyBase(ref curve, amountIn));
+        PoolImpact.Add(i, isSell, fill);
+        return fill;
+    }
+
+    /// <summary>Executes the orders of the later blocks. Steady sales and purchases offset each other.</summary>
+    private (Fill Sold, Fill Bought) ExecuteLaterBlocks<TCurve>(
+        int i, ref TCurve curve, in Recovery recovery, OrderSchedule sales, OrderSchedule purchases)
+        where TCurve : struct, IPoolCurve
+    {
+        if ((sales.Later + purchases.Later > 0).None)
+        {
+            return default;
+        }
+
+        var spot = curve.Spot;
+        var maxCrossed = p.OutflowLimit < 1 ? p.OutflowLimit * curve.Quote * recovery.LaterBlocks : purchases.Steady;
+        var crossed = Vec.Min(Vec.Min(sales.Steady * spot, purchases.Steady), maxCrossed);
+        var crossedBase = crossed / spot;
+        Cross(ref curve, crossed);
+        sales = sales with { Steady = Vec.Max(sales.Steady - crossedBase, 0) };
+        purchases = purchases with { Steady = purchases.Steady - crossed };
+        var sold = ExecuteLaterBlocks(i, ref curve, recovery, isSell: true, sales);
+        var bought = ExecuteLaterBlocks(i, ref curve, recovery, isSell: false, purchases);
+        sold += new Fill(crossedBase, crossed * curve.Gamma);
+        return (sold, bought + new Fill(crossed, crossedBase * curve.Gamma));
+    }
+
+    /// <summary>
+    /// Executes one side's orders of the later blocks. The pool keeps the input whose price impact remains.
+    /// Arbitrageurs take the rest out again, and both they and the senders pay the fee on it.
+    /// </summary>
+    private Fill ExecuteLaterBlocks<TCurve>(
+        int i, ref TCurve curve, in Recovery recovery, bool isSell, in OrderSchedule schedule)
+        where TCurve : struct, IPoolCurve
+    {
+        if ((schedule.Later > 0).None)
+        {
+            return default;
+        }
+
+        var (fill, kept) = PoolImpact.PriceLaterBlocks(i, curve, recovery, isSell, schedule);
+        var paid = isSell ? SellBase(ref curve, kept) : BuyBase(ref curve, kept);
+        var passed = new Fill(fill.In - kept, Vec.Where(fill.In > kept, fill.Out - paid));
+        var market = ports.MarketPrice[i];
+        var value = Vec.Max(isSell ? passed.Out / curve.Gamma : passed.In, 0);
+        Cross(ref curve, value);
+        var netInput = passed.In * curve.Gamma;
+        _loss += isSell ? netInput * market - passed.Out : netInput - passed.Out * market;
+        return fill;
     }
 
     /// <summary>
@@ -354,7 +436,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     private void Arbitrage<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
-        var fair = ports.MarketPrice[i];
+        var fair = PoolImpact.GetArbitrageTarget(i, curve);
         var isMispriced = canTrade & curve.IsOutsideFeeBand(fair);
         if (isMispriced.None)
         {
@@ -377,7 +459,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _flows.QuoteOut = _flows.QuoteOut + trade.QuoteOut + paidOutFeeShare * trade.QuoteIn;
         _flows.Volume += trade.QuoteIn + trade.QuoteOut;
         _flows.Fees += fees;
-        _loss += trade.Profit + fees;
+        _loss += trade.Profit + fees + (trade.BaseOut - trade.BaseIn) * (ports.MarketPrice[i] - fair);
     }
 
     private void Store<TCurve>(int i, ref TCurve curve)

@@ -49,6 +49,15 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Quote to spend on base in this tick.</summary>
     public Lane<Usd> Buy { get; } = Lane.Inbox<Usd>();
 
+    /// <summary>Distribution of the orders over the blocks of the tick.</summary>
+    public OrderTiming OrderTiming { get; } = new();
+
+    /// <summary>Speed at which consumed depth is restored.</summary>
+    public RefillPorts RefillPorts { get; } = new();
+
+    /// <summary>Time between the blocks of the settlement chain, or 0 without a chain.</summary>
+    public Lane<Second> ChainBlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", fallback: 0);
+
     /// <summary>Multiplier that shocks apply to the venue's liquidity, clamped to [1e-6, 1e6].</summary>
     public Lane<Number> LiquidityMultiple { get; } = Lane.StressInput<Number>(1);
 
@@ -188,6 +197,21 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Returns the paths on which the chain is up and trading is not halted.</summary>
     public Mask IsOpen(int i) => ChainIsUp[i] & !Halted.IsOn(i);
 
+    /// <summary>Returns the chain's time between blocks, or the given time if there is no chain.</summary>
+    public Vec GetBlockInterval(int i, double withoutChain = RefillPorts.DefaultBlockInterval) =>
+        Vec.Select(ChainBlockInterval[i] > 0, ChainBlockInterval[i], withoutChain);
+
+    /// <summary>Returns the schedule of one side's orders on the paths where the venue trades.</summary>
+    public OrderSchedule GetSchedule(int i, bool isSell, Mask canTrade, in Recovery recovery) =>
+        OrderTiming.GetSchedule(i, isSell, Vec.Where(canTrade, isSell ? Sell[i] : Buy[i]), recovery);
+
+    /// <summary>Publishes the refill time of a venue whose depth recovers with a half-life.</summary>
+    public void PublishHalfLife(int i, Vec halfLife)
+    {
+        RefillPorts.BlockInterval[i] = GetBlockInterval(i);
+        RefillPorts.RefillTime[i] = Recovery.RefillTimeFor(halfLife, RefillPorts.BlockInterval[i]);
+    }
+
     /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
     public void Publish(int i, in Flows flows)
     {
@@ -240,6 +264,11 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 /// <summary>The total input and output of a tick's sell orders or buy orders.</summary>
 public readonly record struct Fill(Vec In, Vec Out)
 {
+    public static Fill operator +(Fill a, Fill b) => new(a.In + b.In, a.Out + b.Out);
+
+    /// <summary>Returns the fill with an input that equals the order if it differs only by rounding error.</summary>
+    public Fill RoundTo(Vec order) => this with { In = OrderSchedule.RoundFill(In, order) };
+
     /// <summary>Returns one sender's pro-rata share of the fill.</summary>
     public Fill ProRataShare(Vec own, Vec others)
     {
