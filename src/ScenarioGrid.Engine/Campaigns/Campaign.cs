@@ -46,6 +46,9 @@ public sealed record Campaign
     /// <summary>Number of ticks of a path.</summary>
     public int Ticks => Grid.Count;
 
+    /// <summary>The shortest time between the blocks of any chain in seconds, or 12 if there is no chain.</summary>
+    public double BlockSeconds { get; init; } = 12;
+
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
 

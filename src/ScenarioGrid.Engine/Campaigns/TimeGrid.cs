@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
@@ -163,6 +164,19 @@ public sealed class TimeGrid
 
     /// <summary>Returns the start of a tick. The ordinal <see cref="Count"/> gives the horizon.</summary>
     public double GetStart(int index) => GetTime(_segments[FindSegment(index)].GetPosition(index));
+
+    /// <summary>
+    /// Describes the grid, as in "480 ticks of 30 min" or "1,250 ticks of 30 min, down to 12 s around shocks and
+    /// attacks".
+    /// </summary>
+    public string Describe()
+    {
+        var longest = QuantityFormat.Text(LongestTick, Second.Info);
+        var text = FormattableString.Invariant($"{Count:N0} {(Count == 1 ? "tick" : "ticks")} of {longest}");
+        return IsUniform
+            ? text
+            : $"{text}, down to {QuantityFormat.Text(ShortestTick, Second.Info)} around shocks and attacks";
+    }
 
     private static bool Fits(double length, double limit) => length <= limit * (1 + Tolerance);
 

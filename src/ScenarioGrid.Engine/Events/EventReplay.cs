@@ -117,6 +117,7 @@ public sealed class EventReplay
             $"campaign={CreateName(recorded, suffix)}",
             FormattableString.Invariant($"paths={Campaign.Paths}"),
             $"scenario.horizon={QuantityFormat.Exact(ticks * Campaign.Grid.BaseTick, Second.Info)}",
+            $"scenario.tick={QuantityFormat.Exact(Campaign.Grid.BaseTick, Second.Info)}",
             $"{GetPath(Lender.Name, FindBookInput(Lender)!.Name)}={bookTable.Reference}",
         ];
         foreach (var (market, prices) in markets.Zip(recorded.Prices))

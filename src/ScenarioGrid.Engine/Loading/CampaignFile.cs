@@ -23,7 +23,8 @@ public static class CampaignFile
         "current", "measures", "costs", "objectives", "limits", "rareEvent", IncludedFiles.Key,
     ];
 
-    private static readonly string[] ScenarioKeys = ["horizon", "tick", "instances", "correlations", "stress"];
+    private static readonly string[] ScenarioKeys =
+        ["horizon", "tick", "stressTick", "instances", "correlations", "stress"];
 
     /// <summary>Reads a campaign from text. Returns null after reporting at least one error.</summary>
     public static Campaign? Read(
@@ -73,13 +74,14 @@ public static class CampaignFile
         keys.CheckKnown(map, Keys);
         var values = new ValueReader(problems);
         var scenario = keys.Map(map, "scenario");
-        var (tick, ticks) = ReadClock(scenario, keys, values);
+        keys.CheckKnown(scenario, ScenarioKeys);
+        var clock = new GridBinder(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
-        CheckBars(system, tick, values);
+        CheckBars(system, clock.Tick, values);
         BaseValueDefaults.Apply(map, system, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
-        var measures = new MeasureBinder(system, keys, values, tick * ticks);
+        var measures = new MeasureBinder(system, keys, values, clock.ProvisionalGrid.Horizon);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
         var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
         var objectives = measures.ReadObjectives(keys.OptionalMap(map, "objectives"));
@@ -93,7 +95,7 @@ public static class CampaignFile
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         if (!problems.HasErrors)
         {
-            CheckConsistency(system, sweep, stressCases, (tick, tick * ticks), problems);
+            CheckConsistency(system, sweep, stressCases, clock, problems);
         }
 
         var name = ReadName(map, keys, problems);
@@ -112,7 +114,7 @@ public static class CampaignFile
             Seed = (ulong)seed,
             Paths = paths,
             InitialPaths = initialPaths,
-            Grid = TimeGrid.Uniform(tick, ticks),
+            Grid = clock.ProvisionalGrid,
             Instances = system.Instances,
             Shocks = system.Shocks,
             Crises = system.Crises,
@@ -131,7 +133,7 @@ public static class CampaignFile
             Tables = tables,
         };
         UnusedStressChecks.Warn(campaign, system, problems);
-        campaign = campaign with { Warnings = problems.Warnings };
+        campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
         StartChecks.Check(campaign, system, problems);
         return problems.HasErrors ? null : campaign;
     }
@@ -147,16 +149,15 @@ public static class CampaignFile
     }
 
     private static void CheckConsistency(
-        BoundScenario system, Sweep sweep, StressCaseSet stressCases, (double Tick, double Horizon) clock,
-        DiagnosticBag problems)
+        BoundScenario system, Sweep sweep, StressCaseSet stressCases, GridBinder clock, DiagnosticBag problems)
     {
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
         CrossChainChecks.Warn(system, axes, problems);
         SeriesBinder.CheckAlignment(system, axes, problems);
         ParameterWarnings.Warn(system, sweep, stressCases, problems);
         WarnAboutIneffectiveScaling(system, axes, problems);
-        WarnAboutLongWindows(system, sweep, clock.Horizon, problems);
-        new OnsetChecks(system, stressCases, problems).Check(clock.Tick, clock.Horizon);
+        WarnAboutLongWindows(system, sweep, clock.ProvisionalGrid.Horizon, problems);
+        new OnsetChecks(system, stressCases, problems).Check(clock.LatestOnset, clock.ProvisionalGrid.Horizon);
     }
 
     /// <summary>Reads the initial and maximum number of paths, given as one number or as {from, to}.</summary>
@@ -256,8 +257,13 @@ public static class CampaignFile
     }
 
     /// <summary>Checks that one of the bar length and the tick length is an integer multiple of the other.</summary>
-    private static void CheckBars(BoundScenario system, double tick, ValueReader values)
+    private static void CheckBars(BoundScenario system, double? declaredTick, ValueReader values)
     {
+        if (declaredTick is not { } tick)
+        {
+            return;
+        }
+
         foreach (var instance in system.Instances.Where(i => i.Kind.ReadsSeries))
         {
             var bar = (instance.Series ?? RecordedSeries.Default).BarSeconds;
@@ -298,35 +304,5 @@ public static class CampaignFile
         }
 
         return name?.Text ?? "";
-    }
-
-    private static (double Tick, int Ticks) ReadClock(SpecMap? scenario, KeyReader keys, ValueReader values)
-    {
-        keys.CheckKnown(scenario, ScenarioKeys);
-        if (scenario is null)
-        {
-            return (1, 1);
-        }
-
-        var horizon = keys.Required(scenario, "horizon") is { } horizonNode
-            ? values.ReadDuration(horizonNode, "horizon", 1e-3, 100 * Tick.SecondsPerYear)
-            : null;
-        var tick = keys.Required(scenario, "tick") is { } tickNode
-            ? values.ReadDuration(tickNode, "tick", 1e-3, 30 * TimeSpan.SecondsPerDay)
-            : null;
-        if (horizon is null || tick is null)
-        {
-            return (1, 1);
-        }
-
-        var ticks = horizon.Value / tick.Value;
-        if (Math.Abs(ticks - Math.Round(ticks)) > 1e-9 * ticks || ticks is < 1 or > 10_000_000)
-        {
-            values.Problems.Add(keys.Required(scenario, "horizon")!, "HORIZON",
-                FormattableString.Invariant(
-                    $"horizon must be a whole number of ticks, 1 to 10000000; it is {ticks:0.####}"));
-        }
-
-        return (tick.Value, (int)Math.Clamp(Math.Round(ticks), 1, 10_000_000));
     }
 }

@@ -20,21 +20,21 @@ internal sealed class OnsetChecks(BoundScenario system, StressCaseSet stressCase
             .Select(a => ToLatest(a.Item, stressCases.BaseValues[a.Index])));
 
     /// <summary>Reports stresses that never start, and attacks whose onset varies between paths.</summary>
-    /// <param name="tick">The tick length in seconds. An onset after the start of the last tick has no effect.</param>
+    /// <param name="latestOnset">The latest onset at which a stress takes effect, in seconds.</param>
     /// <param name="horizon">Length of the scenario in seconds.</param>
-    public void Check(double tick, double horizon)
+    public void Check(double latestOnset, double horizon)
     {
         // It is enough for one event of a crisis to start in time. Later events only cause a warning.
         foreach (var entry in system.StressLocations.GroupBy(e => e.Value, e => _latest.Of(e.Key).Onset))
         {
             var place = entry.Key.TryGet("at", out var at) ? at : entry.Key;
-            if (entry.Min() > horizon - tick)
+            if (entry.Min() > latestOnset)
             {
                 problems.Add(
                     place, "HORIZON", $"this stress starts after {FormatDuration(entry.Min())}, too late for the "
                     + $"horizon of {FormatDuration(horizon)}; start it earlier or set a longer horizon");
             }
-            else if (entry.Max() > horizon - tick)
+            else if (entry.Max() > latestOnset)
             {
                 problems.Warn(
                     place, "HORIZON", $"part of this crisis starts after {FormatDuration(entry.Max())}, too late for "

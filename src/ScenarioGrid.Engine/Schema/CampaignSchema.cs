@@ -97,9 +97,10 @@ public sealed partial class CampaignSchema
             ("between", List(Identifier())),
             ("correlation", new JsonObject { ["type"] = "number", ["minimum"] = -1, ["maximum"] = 1 }));
         var scenario = Map(("horizon", Quantity(Second.Info)), ("tick", Quantity(Second.Info)),
+            ("stressTick", Quantity(Second.Info)),
             ("instances", instances), ("correlations", List(WithRequired(correlation, "between", "correlation"))),
             ("stress", List(Stress())));
-        return WithRequired(scenario, "horizon", "tick");
+        return WithRequired(scenario, "horizon");
     }
 
     private static JsonObject Include() => new()

@@ -24,9 +24,7 @@ public sealed class ShockSchedule
         Shock Shock, string Target, string StressInput, EffectiveStress Timing, IReadOnlyList<RandomDelay> Jitters)
     {
         /// <summary>Returns the shock's multiplier or increment at the given time after its onset.</summary>
-        public double At(double seconds, bool isFirstTick) => isFirstTick
-            ? Shock.ValueInFirstTick(seconds / Timing.Scale, Timing.Severity)
-            : Shock.ValueAt(seconds / Timing.Scale, Timing.Severity);
+        public double At(double seconds) => Shock.ValueAt(seconds / Timing.Scale, Timing.Severity);
     }
 
     private readonly List<ShockedInput> _inputs = [];
@@ -86,8 +84,7 @@ public sealed class ShockSchedule
                 }
                 else if (tick.Start >= entry.Timing.Onset)
                 {
-                    var isFirstTick = tick.PreviousStart < entry.Timing.Onset;
-                    ApplyToAllPaths(entry.At(tick.Start - entry.Timing.Onset, isFirstTick));
+                    ApplyToAllPaths(entry.At(tick.Start - entry.Timing.Onset));
                 }
             }
         }
@@ -111,8 +108,7 @@ public sealed class ShockSchedule
                     if (elapsed >= 0)
                     {
                         ref var path = ref input.Span[i * Vec.Width + element];
-                        var isFirstTick = tick.PreviousStart - entry.Timing.Onset - delay[element] < 0;
-                        var value = entry.At(elapsed, isFirstTick);
+                        var value = entry.At(elapsed);
                         path = _multiplies ? path * value : path + value;
                     }
                 }

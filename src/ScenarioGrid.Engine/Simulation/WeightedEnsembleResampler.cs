@@ -16,7 +16,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// scores. Then, with sums taken over the paths of the group:
 /// </para>
 /// <code>
-/// minProbability  = 10^(-12 * sqrt(time / horizon))
+/// progress        = (time / horizon + ticksDone / ticks) / 2
+/// minProbability  = 10^(-12 * sqrt(progress))
 /// weightShare     = weight / sum(weight)
 /// importanceShare = weight * importance / sum(weight * importance)
 /// expectedCopies  = groupSize * (weightShare + 3 * importanceShare) / 4
@@ -88,13 +89,12 @@ internal sealed class WeightedEnsembleResampler
     }
 
     /// <summary>Returns true if the paths are resampled after this tick.</summary>
-    public bool IsDue(int tick) => tick < _campaign.Ticks - 1
-        && (tick + 1L) * ResamplingSteps / _campaign.Ticks > (long)tick * ResamplingSteps / _campaign.Ticks;
+    public bool IsDue(int tick) => tick < _campaign.Ticks - 1 && CountSteps(tick + 1) > CountSteps(tick);
 
     /// <summary>Resamples the group and returns the paths to clone, each with the path it replaces.</summary>
     public (int From, int To)[] Resample(in Tick tick, ScoreReader readScores)
     {
-        var minProbability = LaneMath.Exp(-LogProbabilityRange * Math.Sqrt((tick.Index + 1.0) / tick.Count));
+        var minProbability = LaneMath.Exp(-LogProbabilityRange * Math.Sqrt(GetProgress(tick.Index + 1)));
         Array.Clear(_importance);
         foreach (var measure in _events)
         {
@@ -106,6 +106,15 @@ internal sealed class WeightedEnsembleResampler
         AllocateCopies(tick.WithKey(_key).Uniform(0, 0)[0]);
         return [.. _copies];
     }
+
+    /// <summary>
+    /// Returns the mean of the share of the horizon and the share of the ticks that precede a tick. Rare events build
+    /// up both in long calm periods and in the short ticks around shocks, so each gets half of the resampling steps.
+    /// </summary>
+    private double GetProgress(int tick) =>
+        (_campaign.Grid.GetStart(tick) / _campaign.Grid.Horizon + (double)tick / _campaign.Ticks) / 2;
+
+    private int CountSteps(int ticksDone) => (int)(ResamplingSteps * GetProgress(ticksDone) + 1e-9);
 
     private void AddImportance(
         int measure, bool includeHistory, int sign, double minProbability, ScoreReader readScores)

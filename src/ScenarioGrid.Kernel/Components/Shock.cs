@@ -13,10 +13,18 @@ public abstract class Shock
     public abstract double ValueAt(double seconds, double severity);
 
     /// <summary>
-    /// Returns the value to apply in the first tick that starts at or after the onset. Override this method if the
-    /// shock must take effect even when it ends before that tick starts.
+    /// The largest change of the stress input that one tick may span. For a multiplier, it applies to the logarithm.
+    /// The engine also limits the change to 5 % of the shock's peak, which suffices for most inputs other than prices.
     /// </summary>
-    /// <param name="seconds">Seconds from the onset to the start of the tick, at least 0.</param>
+    public virtual double MaxChangePerTick => double.PositiveInfinity;
+
+    /// <summary>
+    /// Returns the times at which the value jumps, peaks or changes its slope abruptly, in seconds since the onset. The
+    /// value must be continuous and monotone from each of them up to the next. The onset need not be listed.
+    /// </summary>
     /// <param name="severity">Scale of the shock.</param>
-    public virtual double ValueInFirstTick(double seconds, double severity) => ValueAt(seconds, severity);
+    /// <returns>
+    /// The times, or null if they are unknown. The engine then finds them by sampling, which can miss a short pulse.
+    /// </returns>
+    public virtual IReadOnlyList<double>? GetBreakpoints(double severity) => null;
 }

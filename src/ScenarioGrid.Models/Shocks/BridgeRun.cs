@@ -27,4 +27,6 @@ public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.Surge(seconds, severity, _logMultiple, 0, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

@@ -23,4 +23,6 @@ public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shoc
     }
 
     public override double ValueAt(double seconds, double severity) => severity * p.Blocks;
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [];
 }

@@ -30,4 +30,6 @@ public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.TemporaryShare(seconds, severity, p.Weight, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

@@ -29,4 +29,6 @@ public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) => seconds < p.For ? severity * p.Bits : 0;
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

@@ -28,4 +28,6 @@ public sealed class ExchangeRateJump(ExchangeRateJump.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) => LaneMath.Exp(severity * _logMultiple);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [];
 }

@@ -19,4 +19,6 @@ public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
     }
 
     public override double ValueAt(double seconds, double severity) => seconds < severity * p.For ? 1 : 0;
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [severity * p.For];
 }

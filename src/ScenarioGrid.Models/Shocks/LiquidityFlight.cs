@@ -43,4 +43,11 @@ public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
         var remaining = Decay.RemainingOrPermanent(seconds - p.For, p.Recovery);
         return LaneMath.Exp(severity * _logShareLeft * progress * remaining);
     }
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity)
+    {
+        // The product of progress and remaining peaks here, if the recovery starts before the withdrawal slows down.
+        var peak = p.HalfLife.Value > 0 ? p.HalfLife * LaneMath.Log1p(p.Recovery / p.HalfLife) / LaneMath.Log(2) : 0;
+        return [p.For, Math.Max(p.For, peak)];
+    }
 }

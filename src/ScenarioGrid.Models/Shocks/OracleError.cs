@@ -12,10 +12,6 @@ namespace ScenarioGrid.Models.Shocks;
 /// a <c>composite-oracle</c>, apply the shock to one of its sources.
 /// </para>
 /// <para>
-/// A fault that is shorter than a tick lasts for one whole tick, so a long tick overstates its effect instead of
-/// missing it.
-/// </para>
-/// <para>
 /// Source of the default size: on 26 November 2020, Compound's oracle priced DAI at about 1.30 USD, and about 89M USD
 /// were liquidated. The duration is assumed, not calibrated.
 /// </para>
@@ -37,5 +33,5 @@ public sealed class OracleError(OracleError.Parameters p) : Shock
     public override double ValueAt(double seconds, double severity) =>
         seconds < p.For ? LaneMath.Exp(severity * _logMultiple) : 1;
 
-    public override double ValueInFirstTick(double seconds, double severity) => ValueAt(0, severity);
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

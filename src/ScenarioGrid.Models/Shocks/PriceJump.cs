@@ -33,6 +33,8 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(86_400);
     }
 
+    public override double MaxChangePerTick => Decay.MaxLogPriceChangePerTick;
+
     public override double ValueAt(double seconds, double severity)
     {
         var fall = p.Fall.Value;
@@ -41,4 +43,6 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
             : Decay.RemainingOrPermanent(seconds - fall, p.Recovery);
         return severity * _logMove * progress;
     }
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.Fall];
 }

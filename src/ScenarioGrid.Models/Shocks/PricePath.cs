@@ -54,6 +54,8 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
         }
     }
 
+    public override double MaxChangePerTick => Decay.MaxLogPriceChangePerTick;
+
     public override double ValueAt(double seconds, double severity)
     {
         var end = _points[^1];
@@ -73,4 +75,7 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
         var share = (seconds - from.Seconds) / (to.Seconds - from.Seconds);
         return severity * (from.Log + share * (to.Log - from.Log));
     }
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) =>
+        [.. _points.Select(point => point.Seconds)];
 }

@@ -36,4 +36,6 @@ public sealed class RateJump(RateJump.Parameters p) : Shock
             : Decay.RemainingOrPermanent(seconds - p.RiseTime, p.HalfLife);
         return severity * p.Rise * progress;
     }
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.RiseTime];
 }

@@ -27,4 +27,6 @@ public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.TemporaryShare(seconds, severity, p.Fraction, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

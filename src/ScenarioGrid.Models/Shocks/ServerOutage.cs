@@ -32,4 +32,6 @@ public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.TemporaryShare(seconds, severity, p.Fraction, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

@@ -30,4 +30,6 @@ public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.Surge(seconds, severity, _logMultiple, p.Ramp, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.Ramp, p.For];
 }

@@ -29,4 +29,6 @@ public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         Decay.TemporaryShare(seconds, severity, p.Share, p.For);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

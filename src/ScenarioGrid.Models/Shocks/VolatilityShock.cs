@@ -37,4 +37,6 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         LaneMath.Exp(severity * _logMultiple * Decay.Remaining(seconds - p.For, p.HalfLife));
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

@@ -42,4 +42,6 @@ public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
 
     public override double ValueAt(double seconds, double severity) =>
         severity * p.Volatility * Decay.Remaining(seconds - p.For, p.HalfLife);
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [p.For];
 }

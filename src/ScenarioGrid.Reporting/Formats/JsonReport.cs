@@ -63,6 +63,7 @@ internal sealed class JsonReport : ReportFormat
         ["paths"] = data.Campaign.Paths,
         ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,
+        ["timeGrid"] = data.Campaign.Grid.Describe(),
         ["provenance"] = JsonSerializer.SerializeToNode(data.Outcome.Provenance, ChartJson.Options),
         ["inputData"] = InputDataSummary.ToJson(data.Campaign),
         ["parameters"] = List(data.Axes.Select(a => new JsonObject

@@ -13,7 +13,10 @@ public static class CampaignKeywords
         new("paths", "Number of Monte Carlo paths per configuration.", "paths: 512"),
         new("scenario", "The simulated system, its stress schedule and its horizon.", "scenario: {horizon: 25h, ...}"),
         new("scenario.horizon", "Total simulated time.", "horizon: 7d"),
-        new("scenario.tick", "Length of one time step.", "tick: 12s"),
+        new("scenario.tick", "Length of a time step away from shocks and attacks. The default follows from the "
+            + "components.", "tick: 10m"),
+        new("scenario.stressTick", "Length of the shortest time step, which is used around shocks and attacks. The "
+            + "default is one block.", "stressTick: 1m"),
         new("scenario.instances", "The components of the system by name, each with its kind, its settings and the "
             + "instances it depends on.", "pool: {kind: constant-product-venue, market: eth}"),
         new("scenario.correlations", "Correlations between the returns of markets.",

@@ -185,7 +185,7 @@ internal static class EditorRoutes
     private static string DescribeSize(ScenarioPlan plan) => string.Create(
         CultureInfo.InvariantCulture,
         $"{plan.Cells.Count:N0} configurations \u00d7 {plan.Campaign.PathsText} paths "
-        + $"of {plan.Campaign.Ticks:N0} ticks.");
+        + $"of {plan.Campaign.Grid.Describe()}.");
 
     /// <summary>
     /// Returns the data for completion as JSON: the schema, the measures of each kind and the statistics.

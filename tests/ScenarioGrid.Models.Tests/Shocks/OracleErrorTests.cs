@@ -16,14 +16,4 @@ public class OracleErrorTests
         Assert.Equal(0.64, shock.ValueAt(seconds: 0, severity: 2), 1e-15);
         Assert.Equal(1, shock.ValueAt(seconds: 600, severity: 2));
     }
-
-    [Theory]
-    [InlineData(1, 0.8)]
-    [InlineData(0, 1)]
-    public void An_error_that_ends_before_the_first_tick_applies_in_it(double duration, double expected)
-    {
-        var shock = new OracleError(new() { Size = new(-0.2), For = new(duration) });
-
-        Assert.Equal(expected, shock.ValueInFirstTick(seconds: 300, severity: 1), 1e-15);
-    }
 }

@@ -6,7 +6,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -73,13 +72,12 @@ internal static class PlanCommand
             _ when axisNames.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
         } + string.Concat(presetNames.Take(MaxCellsShown)) + (presetNames.Count > MaxCellsShown ? ", ..." : "");
-        var tick = QuantityFormat.Text(campaign.Grid.BaseTick, Second.Info);
         var work = Text($"{Terminal.FormatCount(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
         var cores = Text($"{usedCores} of {Environment.ProcessorCount} cores");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
-        Terminal.WriteLine(Text($"ticks      {campaign.Ticks:N0} of {tick}"));
+        terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine(Text($"instances  {campaign.Instances.Count}, and {campaign.Shocks.Count} shocks"));
         Terminal.WriteLine($"memory     {FormatBytes(cost.Bytes)} per worker");
         terminal.WriteItem("time       ", $"{Terminal.FormatDuration(seconds)} on {cores} ({work})");
@@ -95,6 +93,7 @@ internal static class PlanCommand
         json.WriteNumber("cells", plan.Cells.Count);
         json.WriteNumber("paths", plan.Campaign.Paths);
         json.WriteNumber("ticks", plan.Campaign.Ticks);
+        json.WriteString("timeGrid", plan.Campaign.Grid.Describe());
         json.WriteNumber("instances", plan.Campaign.Instances.Count);
         json.WriteNumber("shocks", plan.Campaign.Shocks.Count);
         json.WriteNumber("memoryBytesPerWorker", cost.Bytes);

@@ -39,6 +39,7 @@ internal static class ValidateCommand
                     $"{parsed.GetValue(input.File)}: valid: {campaign.Instances.Count} instances, ")
                     + FormattableString.Invariant($"{campaign.Shocks.Count} shocks, {cells} cells ")
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
+                Terminal.WriteLine($"time grid: {campaign.Grid.Describe()}");
                 PrintInputData(campaign);
                 return ExitCode.Ok;
             }
@@ -73,6 +74,8 @@ internal static class ValidateCommand
             if (campaign is not null)
             {
                 json.WriteNumber("cells", new CellGrid(campaign.Sweep, campaign.Seed).Count);
+                json.WriteNumber("ticks", campaign.Ticks);
+                json.WriteString("timeGrid", campaign.Grid.Describe());
                 json.WritePropertyName("inputData");
                 InputDataSummary.ToJson(campaign).WriteTo(json);
             }

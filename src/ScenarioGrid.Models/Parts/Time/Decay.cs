@@ -4,6 +4,12 @@ namespace ScenarioGrid.Models.Parts.Time;
 internal static class Decay
 {
     /// <summary>
+    /// The largest scripted change of a log price within one tick. It is small compared with liquidation bonuses and
+    /// maintenance margins (assumed).
+    /// </summary>
+    public const double MaxLogPriceChangePerTick = 0.003;
+
+    /// <summary>
     /// Returns the exponential decay factor 2^(-seconds/halfLife). It is 1 for negative times. A half-life of 0 means
     /// immediate decay.
     /// </summary>

@@ -1,8 +1,6 @@
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 
@@ -15,8 +13,7 @@ public sealed class AssumptionsView(ReportData data)
     public override string Title => "Assumptions and limitations";
 
     public string Resolution =>
-        $"Each configuration is simulated on {data.Campaign.PathsText} paths of {data.Campaign.Ticks:N0} ticks of "
-        + $"{DisplayUnit.Format(data.Campaign.Grid.BaseTick, Second.Info)}.";
+        $"Each configuration is simulated on {data.Campaign.PathsText} paths of {data.Campaign.Grid.Describe()}.";
 
     public string FrontierMethod => data.Cells.Count <= Frontier.MaxMembershipCells
         ? "The probability of being on the frontier is estimated by resampling all estimates with their standard "
