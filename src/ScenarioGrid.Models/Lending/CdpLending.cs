@@ -38,6 +38,11 @@ public enum ToxicRule
 /// liquidation feedback loop is 2 * Q / (w * x), where Q tokens become liquidatable if P falls by the share w.
 /// </para>
 /// <para>
+/// Keepers act in rounds, at most one per block. Each round has the block space, keepers' capital and as much of the
+/// venue's depth as has been refilled. They repeat the liquidation of a position until it is healthy at the end of a
+/// round. All rounds of a tick see the same prices.
+/// </para>
+/// <para>
 /// A share of a cohort's positions is liquidated, and the cohort is then averaged again. Aave does not check the age of
 /// a price, so a stale price is still accepted unless maxPriceAge is set. Borrowing, defending positions and
 /// liquidating stop while the price is rejected or the chain is down. An insolvent position is seized for C P / b, so
@@ -60,6 +65,9 @@ public enum ToxicRule
 [MultiAsset(typeof(MultiAssetCdpLending))]
 public sealed class CdpLending : Component
 {
+    /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>
+    internal const int MaxLiquidations = 40;
+
     private readonly Parameters _p;
 
     public CdpLending(Parameters p)
@@ -280,6 +288,19 @@ public sealed class CdpLending : Component
         }
     }
 
+    /// <summary>The limits of keepers in the rounds of one tick.</summary>
+    private struct KeeperBudget
+    {
+        /// <summary>Reserves of a pool that offers the venue's depth once per slice.</summary>
+        public (Vec Base, Vec Quote) Reserves;
+
+        /// <summary>Reserves of a pool that offers the venue's depth in the first round.</summary>
+        public (Vec Base, Vec Quote) FirstReserves;
+
+        /// <summary>Amount that keepers can still spend.</summary>
+        public Vec Capital;
+    }
+
     public Loans Loans { get; }
 
     public Depositors Depositors { get; }
@@ -292,6 +313,12 @@ public sealed class CdpLending : Component
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 
     protected override void Start(in Tick tick, int i)
     {
@@ -307,11 +334,20 @@ public sealed class CdpLending : Component
         {
             var context = Loans.BeginLiquidations(tick, i);
             var position = default(Position);
-            var reserves = Loans.Liquidators.GetExpectedReserves(i);
-            var capital = Loans.Liquidators.CapitalLeft(i);
+            var keepers = Loans.Liquidators;
+            var budget = new KeeperBudget
+            {
+                Reserves = keepers.GetExpectedReserves(keepers.GetMaxSlices(tick, context.Rounds, i), i),
+                FirstReserves = keepers.GetExpectedReserves(slices: 1, i),
+                Capital = keepers.CapitalLeft(context.Rounds, i),
+            };
             while (Loans.MoveToNextLiquidatable(ref position, ref context, i))
             {
-                Liquidate(ref context, ref position, ref capital, reserves, i);
+                var isOpen = position.IsLiquidatable;
+                for (var count = 0; count < MaxLiquidations && isOpen.Any; count++)
+                {
+                    isOpen = Liquidate(ref context, ref position, ref budget, isOpen, i);
+                }
             }
 
             Treasury[i] += context.Seized - context.Sold;
@@ -324,13 +360,14 @@ public sealed class CdpLending : Component
     /// <summary>
     /// Liquidates as much of a position as the protocol's rules, profitability, capital and block space allow.
     /// </summary>
-    private void Liquidate(
-        ref LiquidationContext context, ref Position position, ref Vec capital, (Vec Base, Vec Quote) reserves, int i)
+    /// <returns>The paths on which keepers took all that the rules allow, and the position is still unhealthy.</returns>
+    private Mask Liquidate(
+        ref LiquidationContext context, ref Position position, ref KeeperBudget budget, Mask isOpen, int i)
     {
         var value = position.Collateral * context.Price;
         var terms = _p.GetTerms(
             value, value * _p.LiquidationThreshold, position.Debt, 1 + _p.LiquidationBonus, Grace[i]);
-        var mayLiquidate = position.IsLiquidatable & context.CanAct & terms.IsAllowed;
+        var mayLiquidate = isOpen & context.CanAct & terms.IsAllowed;
         var bonusFactor = terms.BonusFactor;
         var closeFactor = terms.CloseFactor;
         var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
@@ -341,28 +378,45 @@ public sealed class CdpLending : Component
         var costPerDollar = 1 + _p.Loans.Liquidators.KeeperMargin + _p.Loans.Liquidators.FlashFee
             + context.GasCost * position.Debt / (position.Size * maxRepayment);
         var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
+        var keepers = Loans.Liquidators;
+        var feeFactor = 1 - keepers.Sales.Fee[i];
         var sellable = FixedSpread.SellableAtProfit(
-            context.Price, netBonusFactor, reserves.Base, reserves.Quote, 1 - Loans.Liquidators.Sales.Fee[i]);
-        var soldByBorrowers = Loans.Liquidators.Sales.Order[i];
-        var byProfit = (sellable - soldByBorrowers - context.Sold) / (maxSeizure * keeperShare);
-        var byBlockSpace = context.RemainingBlockCapacity * position.Size / position.Debt;
-        var maxShare = Vec.Min(byProfit, Vec.Min(capital / maxRepayment, byBlockSpace));
+            context.Price, netBonusFactor, budget.Reserves.Base, budget.Reserves.Quote, feeFactor);
+        var soldByBorrowers = keepers.Sales.Order[i];
+        var offered = maxSeizure * keeperShare;
+        var byProfit = (sellable - soldByBorrowers - context.Sold) / offered;
+        var sharePerPosition = position.Size / position.Debt;
+        var byCapacity = Vec.Min(budget.Capital / maxRepayment, context.RemainingBlockCapacity * sharePerPosition);
+
+        // They stop after the round that makes the position healthy.
+        var roundCapacity = Vec.Min(
+            keepers.GetRoundCapital(i) / maxRepayment, _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition);
+        var firstSellable = FixedSpread.SellableAtProfit(
+            context.Price, netBonusFactor, budget.FirstReserves.Base, budget.FirstReserves.Quote, feeFactor);
+        var roundShare = Vec.Min(Vec.Max(firstSellable, sellable / context.Rounds.Count) / offered, roundCapacity);
+        var gain = maxRepayment * (1 - bonusFactor * _p.LiquidationThreshold);
+        var byHealth = FixedSpread.ComputeRestoringShare(
+            position.Debt - value * _p.LiquidationThreshold, Vec.Where(!exhaustsCollateral, gain), roundShare);
+        var maxShare = Vec.Min(Vec.Min(byProfit, byCapacity), byHealth);
         var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
+        keepers.Slices[i] += Vec.Where(liquidatedShare > 0, liquidatedShare / roundShare);
 
         // Setting the balances to exactly zero excludes the cohort from all later ticks.
         var isFullyClosed = exhaustsCollateral & (liquidatedShare >= 1);
-        position.ClosedShare = Vec.Where(exhaustsCollateral | (closeFactor >= 1), liquidatedShare);
+        position.ClosedShare += Vec.Where(exhaustsCollateral | (closeFactor >= 1), liquidatedShare);
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
         var badDebt = Vec.Where(exhaustsCollateral, liquidatedShare * (position.Debt - maxRepayment));
-        context.UnliquidatedDebt += Vec.Where(position.IsLiquidatable, maxRepayment - debtRepaid);
+        context.UnliquidatedDebt += Vec.Where(isOpen, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;
         context.Repaid += debtRepaid;
         context.BadDebt += badDebt;
-        capital = Vec.Max(capital - debtRepaid, 0);
+        budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
         context.RecordLiquidations(liquidatedShare * position.Debt / position.Size);
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
+        var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;
+        return (liquidatedShare >= 1) & isUnhealthy & (position.Collateral > 0);
     }
 }

@@ -28,6 +28,10 @@ namespace ScenarioGrid.Models.Lending;
 /// pay.
 /// </para>
 /// <para>
+/// Keepers buy in rounds, at most one per block. Each round has their capital and as much of the venue's depth as has
+/// been refilled.
+/// </para>
+/// <para>
 /// The insurance fund represents the initial reserves. Absorbing an account costs gas but needs no capital. Keepers
 /// absorb a position if its market value exceeds its store front price by more than the gas cost. Comet does not check
 /// the age of a price.
@@ -242,6 +246,12 @@ public sealed class CompoundLending : Component
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
     protected override void Start(in Tick tick, int i)
     {
         Loans.Start(tick, i);
@@ -309,27 +319,35 @@ public sealed class CompoundLending : Component
             return;
         }
 
-        canSell &= tick.Uniform(Loans.FirstProtocolDraw, i) < keepers.ActionProbability(tick, i);
-        var (baseReserve, quoteReserve) = keepers.GetExpectedReserves(i);
+        var rounds = keepers.KeeperBidding.DrawRounds(tick, Loans.FirstProtocolDraw, i);
+        var (baseReserve, quoteReserve) = keepers.GetExpectedReserves(keepers.GetMaxSlices(tick, rounds, i), i);
         var feeFactor = 1 - keepers.Sales.Fee[i];
         var alreadySold = keepers.Sales.Order[i];
         var ask = AskPrice(Loans.Price(i), _p.LiquidationFactor, _p.StoreFront);
         var costPerToken = ask * (1 + _p.Loans.Liquidators.FlashFee);
         var breakEven = ask * (1 + _p.Loans.Liquidators.FlashFee + _p.Loans.Liquidators.KeeperMargin);
         var sellable = FixedSpread.SellableAtProfit(breakEven, 1, baseReserve, quoteReserve, feeFactor) - alreadySold;
-        var capital = Vec.Max(_p.Loans.Liquidators.KeeperCapital / keepers.DebtCost(i) - keepers.InFlight[i], 0);
-        var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, capital / ask), Inventory[i]), 0);
-        var proceeds = ConstantProduct.AmountOut(alreadySold + tokens, baseReserve, quoteReserve, feeFactor)
-            - ConstantProduct.AmountOut(alreadySold, baseReserve, quoteReserve, feeFactor);
-        var profit = proceeds - tokens * costPerToken;
-        tokens = Vec.Where(canSell & (profit > keepers.GasCost(i)), tokens);
-        var isTraded = tokens > 0;
+        var tokens = Vec.Max(Vec.Min(Vec.Min(sellable, keepers.CapitalLeft(rounds, i) / ask), Inventory[i]), 0);
+
+        // One round must pay for its gas. The store front closes after the round in which it reaches its target.
+        var first = keepers.GetExpectedReserves(slices: 1, i);
+        var inFirstRound = FixedSpread.SellableAtProfit(breakEven, 1, first.Base, first.Quote, feeFactor) - alreadySold;
+        var roundDepth = Vec.Max(inFirstRound, sellable / rounds.Count);
+        var roundTokens = Vec.Min(tokens, Vec.Min(roundDepth, keepers.GetRoundCapital(i) / ask));
+        var proceeds = Vec.Max(
+            GetProceeds(roundTokens, first, i),
+            GetProceeds(roundTokens * rounds.Count, (baseReserve, quoteReserve), i) / rounds.Count);
+        var isTraded = canSell & rounds.Occur & (proceeds - roundTokens * costPerToken > keepers.GasCost(i));
+        var toTarget = _p.TargetReserves / Loans.DebtUnitPrice(i) - reserves;
+        tokens = Vec.Where(isTraded, Vec.Min(tokens, (Vec.Floor(toTarget / (roundTokens * ask)) + 1) * roundTokens));
+        var purchases = Vec.Where(isTraded, tokens / roundTokens);
+        keepers.Slices[i] += purchases;
         var paid = tokens * ask;
         var costBasis = Vec.Where(isTraded, InventoryCost[i] * (tokens / Inventory[i]));
         Inventory[i] -= tokens;
         InventoryCost[i] -= costBasis;
         Recovered[i] += paid * Loans.DebtUnitPrice(i);
-        var keeperCost = tokens * costPerToken + Vec.Where(isTraded, keepers.GasCost(i));
+        var keeperCost = tokens * costPerToken + purchases * keepers.GasCost(i);
         Loans.RecordKeeperPurchase(taken: tokens, sold: tokens, paid, keeperCost, i);
         pool.Reserve[i] += Vec.Max(paid - costBasis, 0);
         Loans.RealiseLoss(Vec.Max(costBasis - paid, 0), i);
@@ -338,6 +356,14 @@ public sealed class CompoundLending : Component
         // the borrowers' loss.
         var repayableAtMarket = Vec.Min(costBasis * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
         Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.DebtUnitPrice(i), 0);
+    }
+
+    /// <summary>Returns the proceeds of a sale to a pool that follows this tick's earlier orders.</summary>
+    private Vec GetProceeds(Vec tokens, (Vec Base, Vec Quote) pool, int i)
+    {
+        var sales = Loans.Liquidators.Sales;
+        return ConstantProduct.AmountOut(sales.Order[i] + tokens, pool.Base, pool.Quote, 1 - sales.Fee[i])
+            - ConstantProduct.AmountOut(sales.Order[i], pool.Base, pool.Quote, 1 - sales.Fee[i]);
     }
 
     /// <summary>Returns the price that the protocol asks for seized collateral.</summary>

@@ -32,6 +32,9 @@ namespace ScenarioGrid.Models.Lending;
 /// whose collateral is worth no more than their debt bypass the pool and are redistributed in full.
 /// </para>
 /// <para>
+/// Keepers act in rounds, at most one per block. Redistribution and the total ratio take effect in the next round.
+/// </para>
+/// <para>
 /// A redemption exchanges each coin for 1 / P tokens. It starts with the lowest collateral ratio and stops when the
 /// rising fee removes the profit.
 /// </para>
@@ -269,6 +272,12 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
     protected override void Start(in Tick tick, int i)
     {
         Loans.LoanFee[i] = LoanFee(i);
@@ -329,12 +338,37 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         return Vec.Where(InRecovery(i), Vec.Min(value / debt, p.CriticalRatio));
     }
 
+    /// <summary>Runs keepers' rounds until no position is liquidated any more.</summary>
+    private void Liquidate(in Tick tick, int i)
+    {
+        var start = Loans.BeginLiquidations(tick, i);
+        var remaining = start.Rounds.Count;
+        var sales = default(SlicedSales);
+        Mask isActive = true;
+        for (var pass = 0; isActive.Any; pass++)
+        {
+            var rounds = RoundPasses.GetRounds(pass, remaining);
+            var context = start;
+            context.CanAct &= isActive;
+            context.RemainingBlockCapacity = rounds * p.Loans.Liquidators.LiquidationsPerBlock;
+            var late = Loans.LateLiquidations[i];
+            var ordered = Loans.Liquidators.Sales.Order[i];
+            LiquidatePositions(ref context, i);
+            Loans.LateLiquidations[i] = Vec.Select(isActive, Loans.LateLiquidations[i], late);
+            sales.Add(Loans.Liquidators.Sales.Order[i] - ordered, Vec.Max(rounds, 1));
+            sales.Refill(1);
+            remaining -= rounds;
+            isActive &= (remaining > 0) & (context.Positions > 0);
+        }
+
+        Loans.Liquidators.Slices[i] = sales.Slices;
+    }
+
     /// <summary>
     /// Liquidates positions against the stability pool and redistributes the debt that the pool cannot offset.
     /// </summary>
-    private void Liquidate(in Tick tick, int i)
+    private void LiquidatePositions(ref LiquidationContext context, int i)
     {
-        var context = Loans.BeginLiquidations(tick, i);
         var position = default(Position);
         var debt = Loans.TotalDebt(i);
         var positionSize = p.Loans.Borrowers.PositionSize * PositionGrowth[i];
@@ -472,10 +506,10 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
         }
 
         // Per share of the supply redeemed, the fee rises by 1/beta and the coin's price by redemptionImpact.
-        canRedeem &= tick.Uniform(RedeemDraw, i) < keepers.ActionProbability(tick, i);
+        var rounds = keepers.KeeperBidding.DrawRounds(tick, RedeemDraw, i);
         var costSlope = proceedsPerCoin / p.Beta + p.RedemptionImpact;
         var profitableCoins = Vec.Min(profitPerCoin / costSlope, 1) * supply;
-        var wanted = Vec.Where(canRedeem, Vec.Min(profitableCoins, keepers.CapitalLeft(i)));
+        var wanted = Vec.Where(canRedeem & rounds.Occur, Vec.Min(profitableCoins, keepers.CapitalLeft(rounds, i)));
         var profit = wanted * (profitPerCoin - 0.5 * costSlope * wanted / supply);
         var (debt, tokens) = RedeemFromLowestRatios(Vec.Where(profit > keepers.GasCost(i), wanted), i);
         var redeemedShare = Vec.Where(debt > 0, debt / supply);

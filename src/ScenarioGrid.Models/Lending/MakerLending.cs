@@ -127,29 +127,37 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime + Auctions.Duration;
+
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 
     protected override void Step(in Tick tick, int i)
     {
-        if (Loans.Begin(tick, i))
-        {
-            LiquidateVaults(tick, i);
-        }
-
+        var mayLiquidate = Loans.Begin(tick, i);
         if ((Auctions.AuctionCollateral[i] > 0).Any)
         {
             Auctions.Advance(tick, Loans, out var sale, i);
-            var cost = sale.Paid * (1 + p.Loans.Liquidators.FlashFee) + sale.Gas;
+            var cost = sale.Paid * (1 + p.Loans.Liquidators.FlashFee) + sale.Gas - sale.EarlierValue;
             Loans.RecordKeeperPurchase(sale.Taken + sale.Returned, sale.Taken, sale.Paid, cost, i);
 
             // Proceeds above the debt are the penalty, which the owner loses too.
             var debtRepaid = sale.Paid - sale.Surplus;
-            Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) - debtRepaid;
+            Loans.BonusPaid[i] += sale.Taken * Loans.MarketPrice(i) + sale.EarlierValue - debtRepaid;
             Loans.LoanPool.Reserve[i] += sale.Surplus;
             Recovered[i] += sale.Paid;
             Returned[i] += sale.Returned;
             Surplus[i] += sale.Surplus;
             Loans.RealiseLoss(sale.Lost, i);
+        }
+
+        // Vaults are seized at the prices at the end of the tick, so their auctions start then.
+        if (mayLiquidate)
+        {
+            LiquidateVaults(tick, i);
         }
 
         if (tick.IsLast)

@@ -27,9 +27,6 @@ namespace ScenarioGrid.Models.Lending;
 /// </remarks>
 internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
 {
-    /// <summary>Liquidations of one row in one tick. Halving a debt this often leaves less than one dollar.</summary>
-    private const int MaxRounds = 40;
-
     public MultiAssetLoans MultiAssetLoans { get; } = new(p.Loans, p.Rules, new FactorBook(p.Loans, p.BorrowGap));
 
     public Depositors Depositors { get; } = new(p.Depositors);
@@ -38,6 +35,10 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
     public Lane<Second> Grace { get; } = Lane.State<Second>();
 
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
+
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 
     protected override void Start(in Tick tick, int i)
     {
@@ -56,7 +57,7 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
         while (loans.MoveToNextLiquidatable(tick, ref scan, i))
         {
             var isOpen = scan.Position.IsLiquidatable;
-            for (var round = 0; round < MaxRounds && isOpen.Any; round++)
+            for (var count = 0; count < CdpLending.MaxLiquidations && isOpen.Any; count++)
             {
                 isOpen = Liquidate(ref scan, isOpen, i) & scan.Position.IsLiquidatable;
             }
@@ -86,9 +87,23 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
         var accounts = loans.BookRows.RowAccounts[position.Index, i];
         var gas = accounts * scan.GasCost;
         var cost = payment * (p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee) + gas;
-        var byProfit = factors.FindProfitableShare(offer, cost, isOpen & scan.CanLiquidate & terms.IsAllowed, i);
+        var mayLiquidate = isOpen & scan.CanLiquidate & terms.IsAllowed;
+        var byProfit = factors.FindProfitableShare(offer, cost, DepthScope.Tick, mayLiquidate, i);
         var byCapacity = Vec.Min(scan.Capital / payment, scan.BlockCapacity / accounts);
         var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, byCapacity));
+
+        // They stop after the round that makes the row healthy.
+        var spansRounds = (share > 0) & (scan.Rounds.Count > 1);
+        if (spansRounds.Any)
+        {
+            var roundShare = Vec.Min(
+                factors.FindProfitableShare(offer, cost, DepthScope.Round, spansRounds, i),
+                Vec.Min(scan.RoundCapital / payment, p.Loans.Liquidators.LiquidationsPerBlock / accounts));
+            var gain = Vec.Where(!exhaustsCollateral, maxRepayment - maxSeizure * position.UnitLimit);
+            share = Vec.Min(share, FixedSpread.ComputeRestoringShare(position.Debt - position.Limit, gain, roundShare));
+            factors.AddRounds(legs, Vec.Where((roundShare > 0) & (roundShare < 1), share / roundShare), i);
+        }
+
         loans.LateLiquidations[i] += Vec.Where(isOpen, payment * (1 - share));
         if ((share > 0).None)
         {

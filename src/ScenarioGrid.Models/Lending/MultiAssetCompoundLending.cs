@@ -68,6 +68,10 @@ internal sealed class MultiAssetCompoundLending : Component
 
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
     protected override void Start(in Tick tick, int i)
     {
         MultiAssetLoans.Start(tick, i);
@@ -190,11 +194,19 @@ internal sealed class MultiAssetCompoundLending : Component
         var payment = ask * debtPrice;
         var canSell = (held > 0) & scan.KeepersAct & Factors.AreAccepted(offer.Legs, i)
             & (reserves * debtPrice < _p.TargetReserves);
-        var byProfit =
-            Factors.FindProfitableShare(offer, payment * (keepers.KeeperMargin + keepers.FlashFee), canSell, i);
+        var cost = payment * (keepers.KeeperMargin + keepers.FlashFee);
+        var byProfit = Factors.FindProfitableShare(offer, cost, DepthScope.Tick, canSell, i);
         var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, scan.Capital / payment));
-        var profit = share * (Factors.GetMarginalProceeds(offer, 0.5 * share, i) - payment * keepers.FlashFee);
-        share = Vec.Where(profit > scan.GasCost, share);
+
+        // One round must pay for its gas. The store front closes after the round in which it reaches its target.
+        var byRoundProfit = Factors.FindProfitableShare(offer, cost, DepthScope.RestOfRound, canSell, i);
+        var roundShare = Vec.Where(share > 0, Vec.Min(share, Vec.Min(byRoundProfit, scan.RoundCapital / payment)));
+        var proceeds = Factors.GetMarginalProceeds(offer, 0.5 * roundShare, DepthScope.RestOfRound, i);
+        var isTraded = roundShare * (proceeds - payment * keepers.FlashFee) > scan.GasCost;
+        var roundsToTarget = Vec.Floor((_p.TargetReserves - reserves * debtPrice) / (roundShare * payment)) + 1;
+        share = Vec.Where(isTraded, Vec.Min(share, roundsToTarget * roundShare));
+        var purchases = Vec.Where(isTraded, share / roundShare);
+        Factors.AddRounds(offer.Legs, purchases, i);
 
         var sold = offer.Take(share);
         var costBasis = InventoryCost[factor, i] * share;
@@ -202,7 +214,7 @@ internal sealed class MultiAssetCompoundLending : Component
         InventoryAsk[factor, i] *= 1 - share;
         InventoryCost[factor, i] -= costBasis;
         Recovered[i] += sold.Debt * debtPrice;
-        loans.SettleWithKeepers(ref scan, sold, Vec.Where(share > 0, scan.GasCost), i);
+        loans.SettleWithKeepers(ref scan, sold, purchases * scan.GasCost, i);
         pool.Reserve[i] += Vec.Max(sold.Debt - costBasis, 0);
         var loss = Vec.Max(costBasis - sold.Debt, 0);
         loans.RealiseLoss(loss, i);

@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Margin;
 /// margin call if      E &lt; marginCallRatio * M
 /// margin added        max(initialMargin * |s| * P - E, 0), with isolated margin only
 /// liquidated if       E &lt; M
-/// share closed        1 - E / (restoredMargin * M), at most 1 - (1 - closePerBlock)^blocks
+/// closed in a round   the share 1 - E / (restoredMargin * M), at most closePerBlock
 /// maximum slippage    fillSpread * f * clamp(1 - E / M, 0, 1), as a share of P
 /// funding per year    P * clamp(1095 * (venue price / P - 1) + fundingInterest, -fundingCap, fundingCap)
 /// </code>
@@ -33,6 +33,10 @@ namespace ScenarioGrid.Models.Margin;
 /// is 0. A fill at a better price pays a fee of at most liquidationFee to the insurance fund. The loss from a worse
 /// fill falls on the fund, the backstop vault, profitable traders (pro rata) and the counterparties of the fills, in
 /// that order.
+/// </para>
+/// <para>
+/// A round is a block in which keepers act. The rounds of a long tick follow each other at the same mark price. Each
+/// allows for the fees and slippage of the earlier ones, and has as much of the venue's depth as has been refilled.
 /// </para>
 /// <para>
 /// If the venue cannot absorb a liquidation, the backstop vault takes the position over once E is below
@@ -68,12 +72,14 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>Lower bound of a liquidation order's limit price, as a share of the venue's spot price.</summary>
     private const double MinLimitRatio = 0.01;
 
+    /// <summary>Lower bound of the venue's spot price where it is a divisor.</summary>
+    private const double MinSpot = 1e-12;
+
     /// <summary>Share of a position below which the part that the venue did not absorb is a rounding error.</summary>
     private const double NegligibleShare = 1e-9;
 
     private readonly OpeningBook _book = new(p);
     private readonly double _maintenanceRate = p.InitialMargin * p.MaintenanceFraction;
-    private double _reactionProbability;
 
     /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
     public enum MarginMode
@@ -236,6 +242,37 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         }
     }
 
+    /// <summary>The state of the liquidations in one pass over the positions.</summary>
+    private ref struct Pass
+    {
+        /// <summary>Change in each cohort's equity that the fills of this tick's earlier orders will cause.</summary>
+        public Span<Vec> EquityChanges;
+
+        /// <summary>Change in the insurance fund that these fills will cause.</summary>
+        public Vec FundChange;
+
+        /// <summary>Money in the fund and the vault that no order will need.</summary>
+        public Vec FreeFunds;
+
+        /// <summary>Paths on which the pass takes place.</summary>
+        public Mask IsActive;
+
+        /// <summary>Paths on which keepers act.</summary>
+        public Mask CanAct;
+
+        /// <summary>Largest share of a position that may be closed.</summary>
+        public Vec MaxShare;
+
+        /// <summary>Number of times that the orders can take the venue's depth.</summary>
+        public Vec Slices;
+
+        /// <summary>Tokens that were ordered or deleveraged.</summary>
+        public Vec Closed;
+
+        /// <summary>Market value of the liquidatable positions that remain open.</summary>
+        public Vec Late;
+    }
+
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.delay");
 
     public Accounts Accounts { get; } = new(p.LongRows, p.Rows - p.LongRows);
@@ -252,8 +289,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
-    public MarginCalls MarginCalls { get; } =
-        new(p.Rows, p.InitialMargin * p.MaintenanceFraction * p.MarginCallRatio, p.InitialMargin);
+    public MarginCalls MarginCalls { get; } = new(
+        p.Rows, p.InitialMargin * p.MaintenanceFraction, p.InitialMargin * p.MaintenanceFraction * p.MarginCallRatio,
+        p.InitialMargin);
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -305,6 +343,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     public override IEnumerable<string> CheckStart() =>
         StartingPrices.Check(Accounts.OraclePrice.Span[0], Accounts.Valuation.NamedMarketPrice.Span[0], p.Positions);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetMarginLimit(blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
     protected override void Start(in Tick tick, int i)
     {
         var isCross = p.MarginMode == MarginMode.Cross;
@@ -325,11 +370,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         LiquidatableAtStart[i] = _book.Liquidatable;
     }
 
-    protected override void BeginTick(in Tick tick)
-    {
-        _reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
-        Backstop.Begin(tick);
-    }
+    protected override void BeginTick(in Tick tick) => Backstop.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -359,13 +400,22 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Outflow[i] += externalLoss;
         ReserveLost[i] = lostShare;
 
-        MarginCalls.MeetCalls(tick, Accounts, Keepers.IsOpen(i), _reactionProbability, i);
+        var attempts = Keepers.GetAttempts(tick, i);
+        var race = BorrowerRace.Create(tick, p.ReactionDelay, Keepers, attempts, i);
+        MarginCalls.MarginAdded[i] = 0;
+        var hasLateOwners = MarginCalls.MeetCalls(tick, Accounts, Keepers.IsOpen(i), race, i);
         if (Backstop.TakesPositions)
         {
             Backstop.Deleverage(Accounts, PriceCheck.IsAccepted(i) & Keepers.IsOpen(i), i);
         }
 
-        PlaceOrders(tick, i);
+        PlaceOrders(tick, attempts, i);
+        if (hasLateOwners.Any)
+        {
+            MarginCalls.MeetCalls(tick, Accounts, hasLateOwners, race with { IsOver = true }, i);
+        }
+
+        Keepers.EndTick(tick, i);
         PublishMeasures(tick, i);
     }
 
@@ -444,80 +494,107 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     }
 
     /// <summary>Sends the liquidation orders and the backstop vault's orders to the venue.</summary>
-    private void PlaceOrders(in Tick tick, int i)
+    private void PlaceOrders(in Tick tick, in Attempts attempts, int i)
     {
-        var tokensToBuy = Accounts.HasLiquidatable(_maintenanceRate, i).Any ? Liquidate(tick, i) : 0;
+        var recovery = Sales.GetRecovery(tick, i);
+        var sales = new SlicedSales { Consumed = Sales.Consumed[i] };
+        var purchases = new SlicedSales { Consumed = Purchases.Consumed[i] / Vec.Max(Sales.Spot[i], MinSpot) };
+        if (Accounts.HasLiquidatable(_maintenanceRate, i).Any)
+        {
+            var rounds = new KeeperRounds(attempts, tick.Uniform(KeeperDraw, i));
+            Liquidate(rounds, recovery.GetShareBetween(rounds), ref sales, ref purchases, i);
+        }
+
         if (Backstop.TakesPositions)
         {
-            Sales.Order[i] += UnwindBackstop(isLong: true, Sales.Order[i], i);
-            tokensToBuy += UnwindBackstop(isLong: false, tokensToBuy, i);
+            UnwindBackstop(isLong: true, recovery.Refills, ref sales, i);
+            UnwindBackstop(isLong: false, recovery.Refills, ref purchases, i);
         }
 
-        if ((tokensToBuy > 0).Any)
+        Sales.Order[i] = sales.Total;
+        Sales.Slice(tick, i, sales.Slices);
+        if ((purchases.Total > 0).Any)
         {
             var asks = Purchases.Ladder(i, stackalloc Vec[LiquidityLadder.ExtendedMemorySize]);
-            Purchases.Order[i] = Vec.Where(tokensToBuy > 0, asks.AmountIn(tokensToBuy) / (1 - Sales.Fee[i]));
+            var cost = purchases.Slices * asks.AmountIn(purchases.Total / purchases.Slices) / (1 - Sales.Fee[i]);
+            Purchases.Order[i] = Vec.Where(purchases.Total > 0, cost);
         }
+
+        Purchases.Slice(tick, i, purchases.Slices);
     }
 
-    /// <summary>Returns the tokens that the backstop vault trades in the depth that liquidations leave.</summary>
-    private Vec UnwindBackstop(bool isLong, Vec liquidationOrders, int i)
+    /// <summary>Adds the backstop vault's trades, which use the depth that liquidations leave in the tick.</summary>
+    private void UnwindBackstop(bool isLong, Vec refills, ref SlicedSales trades, int i)
     {
         var limitPrice = Backstop.LimitPrice(Accounts.MarketPrice(i), isSale: isLong);
-        var capacity = CapacityUntilPrice(limitPrice, isSale: isLong, i) - liquidationOrders;
-        return Backstop.Unwind(isLong, Vec.Where(Keepers.IsOpen(i) & Sales.IsUp[i], capacity), i);
+        var depth = CapacityUntilPrice(limitPrice, isSale: isLong, i);
+        var capacity = depth + (refills - 1) * (depth + trades.Consumed) - trades.Total;
+        trades.Displacement = trades.Total / refills;
+        trades.Add(Backstop.Unwind(isLong, Vec.Where(Keepers.IsOpen(i) & Sales.IsUp[i], capacity), i), refills);
     }
 
     /// <summary>
     /// Places liquidation orders on the paths where the price is accepted, the chain and the venue are up, and the
     /// liquidation fee covers the gas. The backstop vault needs neither the venue nor the fee.
     /// </summary>
-    /// <returns>The number of tokens to buy on the venue.</returns>
-    private Vec Liquidate(in Tick tick, int i)
+    private void Liquidate(
+        in KeeperRounds rounds, Vec refillPerRound, ref SlicedSales sales, ref SlicedSales purchases, int i)
     {
-        var blocks = Keepers.Blocks[i];
-        var inclusionProbability = Keepers.InclusionProbability(blocks, i);
-        var actionProbability = Keepers.ReactionProbability(tick.Seconds, i) * inclusionProbability;
-        var canAct = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & (tick.Uniform(KeeperDraw, i) < actionProbability);
+        var canAct = PriceCheck.IsAccepted(i) & Keepers.IsOpen(i) & rounds.Occur;
         var canTrade = canAct & Sales.IsUp[i] & (Keepers.Cost(i) <= p.LiquidationFee * p.PositionSize);
-        var maxShare = Vec.Where(canTrade, 1 - LaneMath.Pow(1 - p.ClosePerBlock, blocks));
+        var pass = new Pass { EquityChanges = stackalloc Vec[Accounts.Rows], IsActive = true, CanAct = canAct };
+        pass.EquityChanges.Clear();
 
-        // Estimate the money in the fund and the vault that pending orders will not need.
-        var freeFunds = InsuranceFund[i] + Accounts.Waterfall.Fund[i];
+        // Estimate the money in the fund and the vault that pending orders will need.
         for (var row = 0; row < Accounts.Rows && (InFlight[i] > 0).Any; row++)
         {
             var owed = Vec.Max(-Accounts.Equity(row, Accounts.NetPrice(i), i), 0);
-            freeFunds -= Accounts.ShareOf(row, Accounts.OrderedEarlier[row, i], i) * owed;
+            pass.FundChange -= Accounts.ShareOf(row, Accounts.OrderedEarlier[row, i], i) * owed;
         }
 
-        freeFunds = Vec.Max(freeFunds, 0);
-        Sales.Order[i] = CloseSide(isLong: true, canAct, maxShare, ref freeFunds, i);
-        var tokensToBuy = CloseSide(isLong: false, canAct, maxShare, ref freeFunds, i);
-        Keepers.GasUsed[i] = (Sales.Order[i] + tokensToBuy) * Accounts.MarketPrice(i)
-            * (p.Keepers.LiquidationGas / p.PositionSize);
-        return tokensToBuy;
+        var remaining = rounds.Count;
+        for (var index = 0; pass.IsActive.Any; index++)
+        {
+            var count = RoundPasses.GetRounds(index, remaining);
+            var refilled = Vec.Where(pass.IsActive & index > 0, count * refillPerRound);
+            sales.Refill(refilled);
+            purchases.Refill(refilled);
+            pass.FreeFunds = Vec.Max(InsuranceFund[i] + Accounts.Waterfall.Fund[i] + pass.FundChange, 0);
+            pass.MaxShare = Vec.Where(canTrade, 1 - LaneMath.Pow(1 - p.ClosePerBlock, count));
+            pass.Slices = Vec.Max(refilled, 1);
+            pass.Closed = 0;
+            pass.Late = 0;
+            CloseSide(isLong: true, ref pass, ref sales, i);
+            CloseSide(isLong: false, ref pass, ref purchases, i);
+            LateLiquidations[i] = Vec.Select(pass.IsActive, pass.Late, LateLiquidations[i]);
+            remaining -= count;
+            var isRefilling = sales.Consumed + sales.Displacement + purchases.Consumed + purchases.Displacement > 0;
+            pass.IsActive &= (remaining > 0) & ((pass.Closed > 0) | (canTrade & isRefilling & (pass.Late > 0)));
+        }
+
+        var tokens = sales.Total + purchases.Total;
+        InFlight[i] += tokens;
+        Keepers.GasUsed[i] = tokens * Accounts.MarketPrice(i) * (p.Keepers.LiquidationGas / p.PositionSize);
     }
 
     /// <summary>
     /// Places the liquidation orders for one side, offers the backstop vault what the venue cannot absorb, and
     /// auto-deleverages the part whose loss the funds cannot pay.
     /// </summary>
-    /// <returns>The number of tokens to trade on the venue.</returns>
-    private Vec CloseSide(bool isLong, Mask canAct, Vec maxShare, ref Vec freeFunds, int i)
+    private void CloseSide(bool isLong, ref Pass pass, ref SlicedSales trades, int i)
     {
         Span<Vec> adlSizes = stackalloc Vec[Accounts.RowCount(isLong)];
+        Span<Vec> orderSizes = stackalloc Vec[adlSizes.Length];
         adlSizes.Clear();
+        orderSizes.Clear();
         var price = Accounts.OraclePrice[i];
-        var netPrice = Accounts.NetPrice(i);
         Vec orders = 0;
         for (var k = 0; k < adlSizes.Length; k++)
         {
             var row = Accounts.FirstRow(isLong) + k;
-            var size = Accounts.CohortSize[row, i];
-            var held = Vec.Abs(size);
+            var (held, equity) = GetRemainingPosition(pass, row, i);
             var maintenance = held * price * _maintenanceRate;
-            var equity = Accounts.Equity(row, netPrice, i);
-            var isLiquidatable = equity < maintenance;
+            var isLiquidatable = pass.IsActive & (equity < maintenance) & (held > 0);
             if (isLiquidatable.None)
             {
                 continue;
@@ -525,42 +602,95 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
             var waiting = Accounts.OrderedEarlier[row, i];
             var needed = held * Vec.Min(1 - equity / (maintenance * p.RestoredMargin), 1) - waiting;
-            var wanted = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(needed, held * maxShare), 0));
+            var wanted = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(needed, held * pass.MaxShare), 0));
 
             var loss = Vec.Where(wanted > 0, wanted / held * Vec.Max(-equity, 0));
             var uncovered = loss;
-            freeFunds -= Waterfall.Pay(ref uncovered, freeFunds);
+            pass.FreeFunds -= Waterfall.Pay(ref uncovered, pass.FreeFunds);
             adlSizes[k] = Vec.Where(uncovered > 0, wanted * (uncovered / loss));
 
+            var size = isLong ? held : -held;
             var limitPrice = PerpetualLiquidation.FillablePrice(
                 size, size * price, maintenance, equity, maintenance, spread: p.FillSpread);
-            var capacity = CapacityUntilPrice(limitPrice, isSale: isLong, i) - orders;
-            var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - adlSizes[k], capacity), 0));
-            Accounts.Ordered[row, i] = ordered;
+            var capacity = (CapacityUntilPrice(limitPrice, isSale: isLong, i) - trades.Displacement) * pass.Slices;
+            var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted - adlSizes[k], capacity - orders), 0));
+            orderSizes[k] = ordered;
             Accounts.RecordOrder(row, ordered + adlSizes[k] > 0, _maintenanceRate, i);
             orders += ordered;
+            pass.Closed += ordered + adlSizes[k];
             var lateTokens = Vec.Max(held - waiting - ordered - adlSizes[k], 0);
-            var isUnabsorbed = isLiquidatable & canAct & (needed - ordered - adlSizes[k] > NegligibleShare * held);
+            var isUnabsorbed = isLiquidatable & pass.CanAct & (needed - ordered - adlSizes[k] > NegligibleShare * held);
             if (Backstop.TakesPositions && isUnabsorbed.Any)
             {
                 // The money set aside for tokens that were not ordered can pay for their takeover.
                 var setAside = Vec.Where(loss > 0, loss * ((wanted - ordered - adlSizes[k]) / wanted));
-                var budget = freeFunds + Vec.Max(setAside, 0);
+                var budget = pass.FreeFunds + Vec.Max(setAside, 0);
                 var offered = Vec.Where(isUnabsorbed, lateTokens);
                 lateTokens -= Backstop.TakeOver(Accounts, row, offered, ref budget, ref InsuranceFund[i], i);
-                freeFunds = Vec.Min(freeFunds, budget);
+                pass.FreeFunds = Vec.Min(pass.FreeFunds, budget);
             }
 
-            LateLiquidations[i] += Vec.Where(isLiquidatable, lateTokens * Accounts.MarketPrice(i));
+            pass.Late += Vec.Where(isLiquidatable, lateTokens * Accounts.MarketPrice(i));
         }
 
-        InFlight[i] += orders;
+        if ((orders > 0).Any)
+        {
+            var fillPrice = EstimateFillPrice(Vec.Max(trades.Displacement, 0), orders / pass.Slices, isSale: isLong, i);
+            RecordOrders(isLong, orderSizes, fillPrice, ref pass, i);
+            trades.Add(orders, pass.Slices);
+        }
+
         Accounts.Deleverage(isLong, adlSizes, i);
-        return orders;
+    }
+
+    /// <summary>Returns the unsigned size and the equity of a cohort after this tick's orders so far.</summary>
+    private (Vec Size, Vec Equity) GetRemainingPosition(in Pass pass, int row, int i)
+    {
+        var held = Vec.Abs(Accounts.CohortSize[row, i]);
+        var remaining = held - Accounts.Ordered[row, i];
+        var equity = Accounts.Equity(row, Accounts.NetPrice(i), i) + pass.EquityChanges[row];
+        return (Vec.Where(remaining > NegligibleShare * held, remaining), equity);
+    }
+
+    /// <summary>Records the orders of a pass, and the effect that their fills will have on equity and the fund.</summary>
+    private void RecordOrders(bool isLong, scoped ReadOnlySpan<Vec> sizes, Vec fillPrice, ref Pass pass, int i)
+    {
+        for (var k = 0; k < sizes.Length; k++)
+        {
+            var isOrdered = sizes[k] > 0;
+            if (isOrdered.None)
+            {
+                continue;
+            }
+
+            var row = Accounts.FirstRow(isLong) + k;
+            var (held, equity) = GetRemainingPosition(pass, row, i);
+            var closed = isLong ? sizes[k] : -sizes[k];
+            var markValue = closed * Accounts.OraclePrice[i];
+            var bankruptcyValue = markValue - equity * sizes[k] / Vec.Max(held, sizes[k]);
+            var fundChange = PerpetualLiquidation.InsuranceDelta(closed * fillPrice, bankruptcyValue, p.LiquidationFee);
+            pass.EquityChanges[row] += Vec.Where(isOrdered, closed * fillPrice - markValue - fundChange);
+            pass.FundChange += Vec.Where(isOrdered, fundChange);
+            Accounts.Ordered[row, i] += sizes[k];
+        }
+    }
+
+    /// <summary>Returns the average price of a slice that follows tokens which the venue has not replaced.</summary>
+    private Vec EstimateFillPrice(Vec displacement, Vec tokens, bool isSale, int i)
+    {
+        var feeFactor = 1 - Sales.Fee[i];
+        Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
+        var ladder = isSale ? Sales.Ladder(i, memory) : Purchases.Ladder(i, memory);
+        var total = displacement + tokens;
+        var value = isSale
+            ? ladder.AmountOut(feeFactor * total) - ladder.AmountOut(feeFactor * displacement)
+            : (ladder.AmountIn(total) - ladder.AmountIn(displacement)) / feeFactor;
+        return value / tokens;
     }
 
     /// <summary>
-    /// Returns the tokens that can be sold or bought on the venue before its price reaches the limit.
+    /// Returns the tokens that can be sold or bought on the venue before its price reaches the limit. The result is
+    /// negative while the price is beyond the limit.
     /// </summary>
     private Vec CapacityUntilPrice(Vec limitPrice, bool isSale, int i)
     {
@@ -568,6 +698,9 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
         var ladder = isSale ? Sales.Ladder(i, memory) : Purchases.Ladder(i, memory);
         var input = ladder.InputUntilPrice(price);
-        return isSale ? input / (1 - Sales.Fee[i]) : ladder.AmountOut(input);
+        var spot = Vec.Max(Sales.Spot[i], MinSpot);
+        var root = Vec.Sqrt(isSale ? spot / price : price / spot);
+        var excess = Sales.EquivalentReserve(i, LiquidityLadder.OnePercentIndex) * Vec.Where(root < 1, 1 - root);
+        return (isSale ? input / (1 - Sales.Fee[i]) : ladder.AmountOut(input)) - excess;
     }
 }

@@ -14,12 +14,13 @@ namespace ScenarioGrid.Models.Margin;
 /// price, which lags behind M. dt is the tick length and Z a standard normal draw:
 /// </para>
 /// <code>
-/// demand        = volume * exp(-tradeFee / feeTolerance) * dt * exp(burst * Z - burst^2 / 2)
+/// demand        = volume * exp(-tradeFee / feeTolerance) * dt * exp(s * Z - s^2 / 2)
+/// s^2           = ln(1 + (exp(minuteBurst^2) - 1) * 1 minute / dt)
 /// opened        = min(the side's share of demand, openInterestCap - C, reserveFactor * pool - q * P)
 /// share closed  = 1 - exp(-dt / holdingTime), or 1 once its equity is at most maintenanceMargin * q * P
 /// long profit   = max(q * P - C, -C / leverage)
 /// short profit  = max(C - q * P, -C / leverage)
-/// arbitrage     = min(informedVolume * dt, openInterestCap) * max(|M / P - 1| - 2 * tradeFee, 0)
+/// arbitrage     = min(informedVolume, openInterestCap / 12 s) * dt * max(|M / P - 1| - 2 * tradeFee, 0)
 /// fees          = tradeFee * (opened + closed) + borrowFee * q * P * dt
 /// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
@@ -52,6 +53,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
 
     private double _closedShare;
     private double _trendDecay;
+    private double _burst;
 
     public sealed record Parameters : IDataDependentParameters, IConstrainedParameters
     {
@@ -95,8 +97,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         /// </summary>
         [Bounds(1e-5, 1)] public Quantity<Fraction> FeeTolerance { get; init; } = new(0.002);
 
-        /// <summary>Standard deviation of the logarithm of demand in a tick.</summary>
-        [Bounds(0, 3)] public Quantity<Number> Burst { get; init; } = new(0.5);
+        /// <summary>
+        /// Standard deviation of the logarithm of the demand in one minute. Different minutes are independent
+        /// (assumed).
+        /// </summary>
+        [Bounds(0, 3)] public Quantity<Number> MinuteBurst { get; init; } = new(0.5);
 
         /// <summary>Sensitivity of the long share of demand to the price trend over about one day.</summary>
         [Bounds(0, 20)] public Quantity<Number> Momentum { get; init; } = new(3);
@@ -244,6 +249,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     {
         _closedShare = -LaneMath.Expm1(-tick.Seconds / p.HoldingTime);
         _trendDecay = LaneMath.Exp(-tick.Seconds / 86_400);
+        _burst = Math.Sqrt(LaneMath.Log(1 + LaneMath.Expm1(p.MinuteBurst * p.MinuteBurst) * 60 / tick.Seconds));
     }
 
     protected override void Step(in Tick tick, int i)
@@ -256,7 +262,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
         var demand = _volume * tick.Seconds
-            * LaneMath.Exp(p.Burst * tick.Normal(DemandDraw, i) - 0.5 * p.Burst * p.Burst);
+            * LaneMath.Exp(_burst * tick.Normal(DemandDraw, i) - 0.5 * _burst * _burst);
         var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
         RequestedVolume[i] = Vec.Where(isOpen, demand);
@@ -282,7 +288,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         }
 
         var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        var arbitrageVolume = Vec.Min(p.InformedVolume * tick.Seconds, MaxOpenInterest(i));
+        var arbitrageVolume = Vec.Min(p.InformedVolume, MaxOpenInterest(i) / Keepers.DefaultBlockSeconds) * tick.Seconds;
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
         Settle(i, traderProfit, arbitrageProfit);

@@ -21,6 +21,10 @@ namespace ScenarioGrid.Models.Margin;
 /// bid              = f * min(value to bidder, opening price)
 /// </code>
 /// <para>
+/// The auction takes over a share of the account in every block, so that the hedges of a long tick are spread over the
+/// venue's refills.
+/// </para>
+/// <para>
 /// The insurance fund pays a negative bid. At the end of the run, accounts with V below 0 are taken over in full, even
 /// if liquidation is not possible. Market makers hedge their delta with perpetuals at fixed intervals, and arbitrageurs
 /// pass these trades on to the venues. With isolated margin, a trader's options and perpetuals are held in two separate
@@ -51,6 +55,9 @@ public sealed class PortfolioMargin : Component
 
     private bool _isMarginUpdateDue;
     private bool _isHedgeDue;
+    private double _hedgesInTick;
+    private double _auctionProgress;
+    private double _auctionSliceShare;
     /// <summary>Market equity below which an account is taken over in full. It applies only in the last tick.</summary>
     private double _writeOffEquity;
 
@@ -155,6 +162,13 @@ public sealed class PortfolioMargin : Component
     /// <summary>Net value bought or sold as a hedge.</summary>
     [Bounds(0)] public Lane<Usd> HedgeFlow { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetMarginLimit(blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => _p.RiskInterval + 5 * _p.AuctionTime;
+
     protected override void Start(in Tick tick, int i)
     {
         Book.Open(tick, i, OptionAccounts.OraclePrice[i]);
@@ -180,6 +194,11 @@ public sealed class PortfolioMargin : Component
         Book.Begin(tick);
         _isMarginUpdateDue = tick.CompletesInterval(_p.RiskInterval);
         _isHedgeDue = tick.CompletesInterval(_p.MakerInterval);
+        _hedgesInTick = Math.Max(tick.Seconds / _p.MakerInterval, 1);
+        _auctionProgress = -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime);
+
+        // The slices shrink exponentially. Equal slices over this share of the tick have the same price impact.
+        _auctionSliceShare = 2 * _p.AuctionTime / tick.Seconds * _auctionProgress / (2 - _auctionProgress);
         _writeOffEquity = tick.IsLast ? 0 : double.NegativeInfinity;
         Margin.Begin(Book);
     }
@@ -197,10 +216,17 @@ public sealed class PortfolioMargin : Component
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
-        var tokensBought = _isHedgeDue ? HedgeMakers(i, isOpen) : Vec.Zero;
-        tokensBought += Liquidate(i, isOpen, -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime));
+        var refills = Sales.Refills(tick, i);
+        var hedgeSlices = Vec.Min(refills, _hedgesInTick);
+        var auctionSlices = Vec.Max(refills * _auctionSliceShare, 1);
+        var hedged = _isHedgeDue ? HedgeMakers(i, isOpen, hedgeSlices) : Vec.Zero;
+        var takenOver = Liquidate(i, isOpen, auctionSlices);
+        var tokensBought = hedged + takenOver;
+        var slices = Vec.Select(Vec.Abs(takenOver) > Vec.Abs(hedged), auctionSlices, hedgeSlices);
         Sales.Send(i, -tokensBought);
+        Sales.Slice(tick, i, slices);
         Purchases.Send(i, tokensBought * Purchases.Spot[i]);
+        Purchases.Slice(tick, i, slices);
         HedgeFlow[i] = Vec.Abs(tokensBought) * OptionAccounts.MarketPrice(i);
         OptionAccounts.PublishFund(i);
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
@@ -299,7 +325,7 @@ public sealed class PortfolioMargin : Component
 
     /// <summary>Hedges the market makers' delta with perpetuals.</summary>
     /// <returns>The number of tokens bought.</returns>
-    private Vec HedgeMakers(int i, Mask isOpen)
+    private Vec HedgeMakers(int i, Mask isOpen, Vec slices)
     {
         var first = _traders.Hedger * _accountsPerKind;
         var remainingShare = Vec.Zero;
@@ -311,7 +337,7 @@ public sealed class PortfolioMargin : Component
         ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
         var bought = change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare;
-        var costRate = TradingCostRate(i, bought);
+        var costRate = TradingCostRate(i, bought / slices);
         hedge += change;
         for (var a = first; a < first + _accountsPerKind; a++)
         {
@@ -335,7 +361,7 @@ public sealed class PortfolioMargin : Component
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
     /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
-    private Vec Liquidate(int i, Mask isOpen, double auctionProgress)
+    private Vec Liquidate(int i, Mask isOpen, Vec slices)
     {
         Span<Vec> takenShares = stackalloc Vec[OptionAccounts.Balance.Rows];
         var tokensBought = Vec.Zero;
@@ -349,7 +375,7 @@ public sealed class PortfolioMargin : Component
             var targetShare = Margin.GetLiquidationShare(
                 i, equity, requiredMargin, _p.Discount * requiredMargin, share * _traders.Size(kind));
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
-            var auctionedShare = Vec.Where(isOpen & (share > 1e-6), auctionProgress * targetShare);
+            var auctionedShare = Vec.Where(isOpen & (share > 1e-6), _auctionProgress * targetShare);
             takenShares[a] = Vec.Select(isWrittenOff, 1, auctionedShare);
             isLiquidating |= (takenShares[a] > 0).Any;
             tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
@@ -363,7 +389,7 @@ public sealed class PortfolioMargin : Component
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         ComputeMarketMaintenance(i, marketMaintenance);
-        var costPerToken = TradingCostRate(i, tokensBought) * OptionAccounts.MarketPrice(i);
+        var costPerToken = TradingCostRate(i, tokensBought / slices) * OptionAccounts.MarketPrice(i);
         var loss = Vec.Zero;
         for (var a = 0; a < takenShares.Length; a++)
         {

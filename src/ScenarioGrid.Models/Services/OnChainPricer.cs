@@ -108,7 +108,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         PriceError[i] = _pricingError;
         FitsGasLimit[i] = headroom > 0;
         var reactionProbability = Keepers.ReactionProbability(tick.Seconds, i);
-        var inclusionProbability = Keepers.InclusionProbability(Keepers.Blocks[i] * Math.Max(headroom, 0), i);
+        var inclusionProbability = Keepers.InclusionProbability(Keepers.GetBlocks(tick, i) * Math.Max(headroom, 0), i);
         InclusionShare[i] = Vec.Where(Keepers.IsOpen(i), reactionProbability * inclusionProbability);
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _pricingError) / _accountValue;

@@ -190,9 +190,9 @@ public class CdpLendingTests
             rig.Step(_ => price);
         }
 
-        Assert.Equal(15221217.375632208, rig.Lending.LoanPool.Waterfall.BadDebt.Span[0]);
-        Assert.Equal(80554660.45265134, rig.Lending.Debt.Span[3]);
-        Assert.Equal(2916371.5524392463, rig.KeeperProfit);
-        Assert.Equal(0.08451470492787949, rig.Lending.LoanPool.Haircut.Span[1]);
+        var pool = rig.Lending.LoanPool;
+        Assert.Equal(
+            (15023597.853497226, 80554660.425305, 2932144.645417521, 0.0840455974408335),
+            (pool.Waterfall.BadDebt.Span[0], rig.Lending.Debt.Span[3], rig.KeeperProfit, pool.Haircut.Span[1]));
     }
 }

@@ -35,7 +35,7 @@ internal sealed class MarginRig
         _harness.Set(ClearingHouse.Sales.IsUp, 1).Set(ClearingHouse.Purchases.IsUp, 1)
             .Set(ClearingHouse.Sales.Latency, 1);
         _harness.Set(ClearingHouse.Keepers.ChainIsUp, 1).Set(ClearingHouse.Keepers.Inclusion, 1)
-            .Set(ClearingHouse.Keepers.Blocks, 60);
+            .Set(ClearingHouse.Keepers.Blocks, 1);
         _harness.Set(ClearingHouse.Keepers.GasCost.NativePrice, 1);
         Depth = depth;
         SetPrices(_ => price);

@@ -224,7 +224,8 @@ public partial class PerpetualMarginTests
     public void A_fixed_crash_gives_the_pinned_result()
     {
         var rig = new MarginRig(
-            new() { Leverage = new(8), InitialInsuranceFund = new(1e6) }, depth: 50e6, slippage: 0.01);
+            new() { Leverage = new(8), InitialInsuranceFund = new(1e6), ClosePerBlock = new(1) }, depth: 50e6,
+            slippage: 0.01);
         for (var tick = 0; tick < 60; tick++)
         {
             rig.Step(100 - 0.5 * tick);
@@ -232,7 +233,7 @@ public partial class PerpetualMarginTests
 
         var house = rig.ClearingHouse;
         Lane[] pinned = [house.Accounts.Waterfall.BadDebt, house.Accounts.AdlLoss, house.Accounts.LongsClosed];
-        Assert.Equal([3813229.4008561885, 2722077.0307559394, 0.812398892219942], pinned.Select(lane => lane.Span[0]));
+        Assert.Equal([3806736.1290669404, 2715586.0804761304, 0.8125], pinned.Select(lane => lane.Span[0]));
     }
 
     private static double Normal(Random random) =>

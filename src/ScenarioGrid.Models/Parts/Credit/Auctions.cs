@@ -35,6 +35,11 @@ public enum AuctionKind
 /// auction must be restarted after the time tail, or when its price falls below the share cusp of the starting price.
 /// </para>
 /// <para>
+/// A long tick is divided into steps in which the price of a clip auction falls by at most 0.5 %. The tick's change in
+/// the market price takes place at a uniformly distributed instant. This is exact for a jump, and gives a diffusion the
+/// right mean and variance. Lots whose flip auctions started in different blocks are resold in different blocks.
+/// </para>
+/// <para>
 /// There are 16 batches. When all are in use, new lots join the most recent batch. Unsold lots stay in their batch.
 /// </para>
 /// <para>
@@ -48,6 +53,19 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     private const int SaleDraw = Loans.FirstProtocolDraw;
     private const int NoBidDraw = SaleDraw + 1;
     private const int SingleBidDraw = NoBidDraw + Batches;
+    private const int PriceMoveDraw = SingleBidDraw + Batches;
+
+    /// <summary>Draw number of the first step of a tick. It is above all of borrowers' draws.</summary>
+    private const int FirstStepDraw = 1 << 24;
+
+    private const int MaxSteps = 512;
+
+    /// <summary>Largest relative fall in the price of a clip auction in one step of a tick.</summary>
+    private const double MaxStepFall = 0.005;
+
+    /// <summary>Mean time in which the price of a clip auction falls by its own size, in seconds.</summary>
+    private readonly double _decayTime =
+        p.PriceDecay == AuctionPriceDecay.Linear ? p.LinearDecayTime : p.StepTime / -LaneMath.Log(p.Cut);
 
     public sealed record Parameters : PartParameters
     {
@@ -140,8 +158,17 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// <summary>Capital that keepers have left.</summary>
         public Vec Capital;
 
-        /// <summary>Tokens sold on the venue in this tick, including sales that precede the auctions.</summary>
-        public Vec Sold;
+        /// <summary>Keepers' sales at the venue in this tick.</summary>
+        public SlicedSales Resales;
+
+        /// <summary>Share of the tick after which the market price changes.</summary>
+        public Vec PriceMoveTime;
+
+        /// <summary>Market price before that change, divided by the price after it.</summary>
+        public Vec EarlierPriceRatio;
+
+        /// <summary>Market value of the tokens bought when they were resold, less their value at the tick's end.</summary>
+        public Vec EarlierValue;
 
         /// <summary>Tokens that keepers bought in the auctions.</summary>
         public Vec Taken;
@@ -164,17 +191,27 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// <summary>Paths on which keepers can trade.</summary>
         public Mask CanAct;
 
+        /// <summary>Returns the market price after a share of the tick, divided by the price at its end.</summary>
+        public readonly Vec GetPriceRatio(Vec elapsedShare) =>
+            Vec.Select(elapsedShare < PriceMoveTime, EarlierPriceRatio, 1);
+
         /// <summary>Records a purchase by keepers.</summary>
         public void Add(Vec taken, Vec paid, Vec returned, Vec gas)
         {
             Taken += taken;
-            Sold += taken;
             Paid += paid;
             Returned += returned;
             Gas += gas;
             Capital = Vec.Max(Capital - paid, 0);
         }
     }
+
+    /// <summary>A part of a tick in which the price of a Dutch auction is taken as constant.</summary>
+    /// <param name="Seconds">Length of the step.</param>
+    /// <param name="KeepersAct">Paths on which keepers act.</param>
+    /// <param name="Slices">Number of times that they can take the venue's depth.</param>
+    /// <param name="PriceRatio">Market price divided by the price at the end of the tick.</param>
+    private readonly record struct DutchStep(double Seconds, Mask KeepersAct, Vec Slices, Vec PriceRatio);
 
     /// <summary>Amount that each batch of auctions still has to raise, including the penalty.</summary>
     public Lane<Usd> AuctionTab { get; } = Lane.State<Usd>(0, Batches);
@@ -199,6 +236,12 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Number of lots in each batch.</summary>
     public Lane<Count> AuctionCount { get; } = Lane.State<Count>(0, Batches);
 
+    /// <summary>Number of blocks that it took to start the auctions of each batch.</summary>
+    public Lane<Block> AuctionBlocks { get; } = Lane.State<Block>(0, Batches);
+
+    /// <summary>Market price at the end of the latest tick with open auctions.</summary>
+    public Lane<UsdPerToken> PreviousMarketPrice { get; } = Lane.State<UsdPerToken>(1);
+
     /// <summary>Collateral in all auctions.</summary>
     [Balance("base")] public Lane<Token> AuctionCollateral { get; } = Lane.State<Token>();
 
@@ -221,6 +264,14 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
     /// <summary>Cumulative value of collateral sold for a zero bid, at the venue's spot price.</summary>
     [Bounds(0)] public Lane<Usd> ZeroBidCollateral { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Usual duration of an auction in seconds. For a clip auction, it is the time until the price is 10 % below the
+    /// oracle price at the start.
+    /// </summary>
+    public double Duration => p.Auction == AuctionKind.Flip
+        ? Math.Min(p.BidTime, p.AuctionTime)
+        : Math.Clamp(_decayTime * LaneMath.Log(p.TopMultiple / 0.9), 0, p.Tail);
 
     /// <summary>Returns the loss on open auctions if their lots were sold at a price.</summary>
     public Vec LossAt(Vec price, int i)
@@ -252,12 +303,16 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     {
         var pending = context.Seized > 0;
         AuctionCollateral[i] += context.Seized;
+        PreviousMarketPrice[i] = loans.MarketPrice(i);
 
         // A flip auction splits a vault into lots. A clip auction sells it as one lot.
         var isClip = p.Auction == AuctionKind.Clip;
         var unroundedLots = isClip ? context.Positions : context.Seized * (1 / p.LotSize);
         var lots = Vec.Where(pending, Vec.Max(Vec.Floor(unroundedLots + 0.5), 1));
         var tab = context.Absorbed * (1 + penalty);
+        var blocks = Vec.Max(context.Positions / keepers.LiquidationsPerBlock, 1);
+        InAuction[i] += tab;
+        AuctionsOpen[i] += lots;
         if (isClip)
         {
             PayKeeperReward(loans, lots, tab, i);
@@ -284,6 +339,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AuctionTab[batch, i] += Vec.Where(joins, tab);
             AuctionOwed[batch, i] += Vec.Where(joins, context.Absorbed);
             AuctionCount[batch, i] += Vec.Where(joins, lots);
+            AuctionBlocks[batch, i] = Vec.Where(existingShare > 0, AuctionBlocks[batch, i]) + Vec.Where(joins, blocks);
         }
     }
 
@@ -298,15 +354,17 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Advances all open auctions by one tick.</summary>
     public void Advance(in Tick tick, Loans loans, out Sale sale, int i)
     {
-        var (x, y) = loans.Liquidators.GetExpectedReserves(i);
+        var (x, y) = loans.Liquidators.GetExpectedReserves(slices: 1, i);
         var sales = loans.Liquidators.Sales;
-        var capital = loans.Liquidators.CapitalLeft(i);
-        var canAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i];
+        var marketPrice = loans.MarketPrice(i);
         sale = new Sale
         {
-            BaseReserve = x, QuoteReserve = y, FeeFactor = 1
-                - sales.Fee[i], Capital = capital, Sold = sales.Order[i], CanAct = canAct,
+            BaseReserve = x, QuoteReserve = y, FeeFactor = 1 - sales.Fee[i],
+            CanAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i],
+            PriceMoveTime = tick.Uniform(PriceMoveDraw, i), EarlierPriceRatio = PreviousMarketPrice[i] / marketPrice,
+            Resales = new SlicedSales { Consumed = sales.Consumed[i] },
         };
+        PreviousMarketPrice[i] = marketPrice;
         if (p.Auction == AuctionKind.Flip)
         {
             AdvanceEnglishAuctions(tick, loans, ref sale, i);
@@ -316,6 +374,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AdvanceDutchAuctions(tick, loans, ref sale, i);
         }
 
+        loans.Liquidators.Slices[i] = sale.Resales.Slices;
         Vec tabs = 0;
         Vec lots = 0;
         Vec counts = 0;
@@ -335,8 +394,34 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Advances Dutch auctions. Prices fall, and keepers buy as much as is profitable.</summary>
     private void AdvanceDutchAuctions(in Tick tick, Loans loans, ref Sale sale, int i)
     {
-        var acts = sale.CanAct & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
+        var liquidators = loans.Liquidators;
+        var longestStep = Math.Max(MaxStepFall * _decayTime, Keepers.DefaultBlockSeconds);
+        var steps = (int)Math.Min(Math.Ceiling(tick.Seconds / longestStep), MaxSteps);
+        var attempts = liquidators.KeeperBidding.GetAttempts(tick, i).Divide(steps);
+        var refills = liquidators.Sales.Refills(tick, i);
+        var refilledShare = (refills - 1) * (1.0 / Math.Max(steps - 1, 1));
+        var hasOpenLots = true;
+        for (var index = 0; index < steps && hasOpenLots; index++)
+        {
+            var rounds = new KeeperRounds(attempts, tick.Uniform(FirstStepDraw + index, i));
+            sale.Capital = index == 0
+                ? liquidators.CapitalLeft(rounds, i)
+                : liquidators.GetRoundCapital(i) * rounds.Count * liquidators.GetTurnover(rounds, i);
+            var slices = Vec.Clamp(refills * (1.0 / steps), 1, rounds.Count);
+            var priceRatio = sale.GetPriceRatio((index + 1.0) / steps);
+            var step = new DutchStep(tick.Seconds / steps, sale.CanAct & rounds.Occur, slices, priceRatio);
+            hasOpenLots = SellInDutchAuctions(loans, step, ref sale, i);
+            sale.Resales.Refill(refilledShare);
+        }
+    }
+
+    /// <summary>Advances Dutch auctions by one step of a tick.</summary>
+    /// <returns>False if no auction was open.</returns>
+    private bool SellInDutchAuctions(Loans loans, in DutchStep step, ref Sale sale, int i)
+    {
+        var acts = step.KeepersAct;
         var gas = loans.Liquidators.GasCost(i);
+        var hasOpenLots = false;
         for (var batch = 0; batch < Batches; batch++)
         {
             ref var lot = ref AuctionLot[batch, i];
@@ -351,7 +436,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
                 continue;
             }
 
-            age += Vec.Where(open, tick.Seconds);
+            hasOpenLots = true;
+            age += Vec.Where(open, step.Seconds);
             var price = AuctionRules.PriceAt(p.PriceDecay, top, age, p.Cut, p.StepTime, p.LinearDecayTime);
             var isOver = open & ((age > p.Tail) | (price < top * p.Cusp));
             var restarts = isOver & acts & loans.PriceCheck.IsAccepted(i);
@@ -363,9 +449,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             }
 
             var breakEven = price * (1 + keepers.KeeperMargin + keepers.FlashFee) + gas * count / lot;
-            var wanted = FixedSpread.SellableAtProfit(breakEven, 1, sale.BaseReserve, sale.QuoteReserve, sale.FeeFactor)
-                - sale.Sold;
-            wanted = Vec.Min(wanted, sale.Capital / price);
+            var sellable = FixedSpread.SellableAtProfit(
+                breakEven, step.PriceRatio, sale.BaseReserve, sale.QuoteReserve, sale.FeeFactor);
+            var wanted = Vec.Min((sellable - sale.Resales.Displacement) * step.Slices, sale.Capital / price);
             var buys = open & acts & !isOver & (price > 0) & (wanted > 0);
             if (buys.None)
             {
@@ -380,6 +466,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             var isRaised = buys & !(tabLeft > 0);
             var isFinished = buys & (isRaised | !(lotLeft > 0));
             sale.Add(taken, paid, Vec.Where(isRaised, lotLeft), gas * count * Vec.Where(buys, taken / lot));
+            sale.Resales.Add(taken, Vec.Clamp(Vec.Where(buys, taken / sellable), 1, step.Slices));
+            sale.EarlierValue += Vec.Where(buys, taken * (step.PriceRatio - 1) * PreviousMarketPrice[i]);
             owed -= paid;
             sale.Lost += Vec.Where(isFinished, Vec.Max(owed, 0));
             sale.Surplus += Vec.Where(isFinished, Vec.Max(-owed, 0));
@@ -389,6 +477,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             owed = Vec.Where(!isFinished, owed);
             count = Vec.Where(!isFinished, count);
         }
+
+        return hasOpenLots;
     }
 
     /// <summary>Advances English auctions. Lots whose bidding time has expired go to the highest bidder.</summary>
@@ -396,8 +486,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     {
         var meanBidders = Vec.Zero;
         var hasMeanBidders = false;
-        // The auction may expire before the bidding time does.
-        var window = Math.Min(p.BidTime, p.AuctionTime);
+        var window = Duration;
+        var hasBlock = loans.Liquidators.Keepers.GetBlocks(tick, i) > 0;
+        sale.Capital = loans.Liquidators.GetRoundCapital(i);
         for (var batch = 0; batch < Batches; batch++)
         {
             ref var age = ref AuctionAge[batch, i];
@@ -409,14 +500,16 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             if (isOver.Any)
             {
                 // Keepers restart auctions that expired without a bid.
-                var starts = isOver & sale.CanAct
-                    & (tick.Uniform(SaleDraw, i) < loans.Liquidators.ActionProbability(tick, i));
+                var rounds = loans.Liquidators.KeeperBidding.DrawRounds(tick, SaleDraw, i);
+                var starts = isOver & sale.CanAct & rounds.Occur;
+                var sinceStart = tick.Seconds * (1 - 1 / rounds.Count);
                 sale.Gas += Vec.Where(starts, AuctionCount[batch, i] * loans.Liquidators.GasCost(i));
-                age = Vec.Where(!starts, age);
-                duration = Vec.Where(!starts, duration);
+                age = Vec.Select(starts, sinceStart, age);
+                duration = Vec.Select(starts, sinceStart, duration);
+                isOver &= !starts;
             }
 
-            var due = open & !isOver & sale.CanAct & (age >= window);
+            var due = open & !isOver & sale.CanAct & (age >= window) & hasBlock;
             if (due.Any)
             {
                 meanBidders = hasMeanBidders ? meanBidders : ComputeMeanBidders(tick, loans.Liquidators, window, i);
@@ -429,7 +522,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Returns the mean number of bidders per lot, before their capital constraint is applied.</summary>
     private Vec ComputeMeanBidders(in Tick tick, Liquidators liquidators, double window, int i)
     {
-        var blocks = Vec.Max(liquidators.Keepers.Blocks[i], 0) * Math.Max(window / tick.Seconds, 1);
+        var waited = liquidators.Keepers.TimeSinceBlock[i];
+        var blocks = liquidators.Keepers.GetBlocks(tick, i) * (window / (waited + tick.Seconds));
         var bidding = liquidators.KeeperBidding;
         return p.Bidders * bidding.SufficientBidShare(i) * bidding.InclusionProbability(blocks, i)
             * bidding.Keepers.ReactionProbability(window, i) * bidding.GatewayPassShare(i);
@@ -443,23 +537,34 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         ref var owed = ref AuctionOwed[batch, i];
         ref Vec count = ref AuctionCount[batch, i];
         var dueLots = Vec.Where(due, count);
-        var bidders = meanBidders * Vec.Where(due, Vec.Min(sale.Capital / tab, 1));
+        var blocks = AuctionBlocks[batch, i];
+        var bidders = meanBidders * Vec.Where(due, Vec.Min(sale.Capital * blocks / tab, 1));
+
+        // In a long tick, a lot without a bidder gets a further bidTime as often as it fits.
+        ref var age = ref AuctionAge[batch, i];
+        var windows = Vec.Max(Vec.Floor(age / Duration), 1);
+        var priceRatio = sale.GetPriceRatio(1 - (age - Duration) / tick.Seconds);
         var pNoBid = LaneMath.Exp(-bidders);
-        var unsold = Counts.Binomial(dueLots, pNoBid, tick.Uniform(NoBidDraw + batch, i));
+        var unsold = Counts.Binomial(dueLots, LaneMath.Exp(-bidders * windows), tick.Uniform(NoBidDraw + batch, i));
         var pSingleBid = Vec.Clamp(bidders * pNoBid / Vec.Max(1 - pNoBid, 1e-300), 0, 1);
         var zeroBidLots = Counts.Binomial(dueLots - unsold, pSingleBid, tick.Uniform(SingleBidDraw + batch, i));
         var lotShare = Vec.Where(due, 1 / count);
         var zeroBidShare = zeroBidLots * lotShare;
         var wonShare = (dueLots - unsold - zeroBidLots) * lotShare;
 
-        // Bidders value the lot at the venue's average price for everything sold in this tick.
-        var reserveAfterSale = sale.BaseReserve + sale.FeeFactor * (sale.Sold + (zeroBidShare + wonShare) * lot);
-        var averagePrice = Vec.Where(reserveAfterSale > 0, sale.FeeFactor * sale.QuoteReserve / reserveAfterSale);
+        // Bidders value the lot at the venue's average price for everything sold in the same block.
+        var slices = 1 + Vec.Where(due, (blocks - 1) * loans.Liquidators.Sales.GetRecovery(tick, i).Share);
+        var sold = sale.Resales.Displacement + (zeroBidShare + wonShare) * lot / slices;
+        var reserveAfterSale = sale.BaseReserve + sale.FeeFactor * sold;
+        var averagePrice =
+            Vec.Where(due & (reserveAfterSale > 0), priceRatio * sale.FeeFactor * sale.QuoteReserve / reserveAfterSale);
         var value = averagePrice * (1 - p.BidMargin * Bids.ExpectedSecondLowestMargin(bidders));
         var wonTokens = wonShare * lot;
         var zeroBidTokens = zeroBidShare * lot;
         var (taken, paid) = AuctionRules.Settle(wonShare * tab, wonTokens, value, 1 + p.BidStep);
         sale.Add(taken + zeroBidTokens, paid, wonTokens - taken, (dueLots - unsold) * loans.Liquidators.GasCost(i));
+        sale.Resales.Add(taken + zeroBidTokens, slices);
+        sale.EarlierValue += Vec.Where(due, (taken + zeroBidTokens) * (priceRatio - 1) * PreviousMarketPrice[i]);
         sale.Lost += zeroBidShare * owed + Vec.Max(wonShare * owed - paid, 0);
         sale.Surplus += Vec.Max(paid - wonShare * owed, 0);
         LotsSold[i] += dueLots - unsold;
@@ -468,7 +573,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
 
         var isFinished = due & !(unsold > 0);
         var unsoldShare = 1 - (zeroBidShare + wonShare);
-        AuctionAge[batch, i] = Vec.Where(!due, AuctionAge[batch, i]);
+        age = Vec.Select(due, Vec.Where(!isFinished, age - windows * Duration), age);
         AuctionDuration[batch, i] = Vec.Where(!isFinished, AuctionDuration[batch, i]);
         count = Vec.Select(due, unsold, count);
         lot = Vec.Where(!isFinished, lot * unsoldShare);

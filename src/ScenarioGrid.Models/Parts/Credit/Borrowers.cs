@@ -368,7 +368,13 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Moves cohorts below topUpHealthFactor, and bots above releverageHealthFactor, towards targetHealth.
     /// </summary>
-    public void Defend(in Tick tick, ref BorrowerActions actions, Mask isOpen, Vec inclusionProbability, int i)
+    /// <param name="tick">The tick.</param>
+    /// <param name="actions">Prices and limits, and the transactions so far.</param>
+    /// <param name="isOpen">Paths on which borrowers can act.</param>
+    /// <param name="race">Probabilities that a borrower acts.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <returns>The paths on which the owners of a liquidatable cohort act only after keepers.</returns>
+    public Mask Defend(in Tick tick, ref BorrowerActions actions, Mask isOpen, in BorrowerRace race, int i)
     {
         var scaledPrice = actions.Price / DebtIndex[i];
 
@@ -378,29 +384,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         RescuedPenalty[i] = Vec.Where(!isReached, RescuedPenalty[i]);
         RescuedPrice[i] = Vec.Where(!isReached, RescuedPrice[i]);
 
-        var reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
-        var actionProbability = inclusionProbability * reactionProbability;
-        var changedRows = 0;
-        for (var row = 0; row < Rows; row++)
-        {
-            var value = CohortCollateral[row, i] * scaledPrice;
-            var isWeak = value * rules.Threshold < CohortDebt[row, i] * p.TopUpHealthFactor;
-            if (isWeak.None)
-            {
-                break;
-            }
-
-            var (collateral, debt, _) = GetCohort(row, i);
-            var isWorthRescuing = p.Policy == BorrowerPolicy.Sell
-                ? CohortSells[row, i] & actions.HasEquity(collateral, debt, p.BotCost)
-                : actions.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
-            var canAct = isWeak & isOpen & isWorthRescuing;
-            if (canAct.Any)
-            {
-                RestoreHealth(ref actions, canAct & (tick.Uniform(GetDraw(row), i) < actionProbability), row, i);
-                changedRows = row + 1;
-            }
-        }
+        var (changedRows, isLate) = DefendWeakCohorts(tick, ref actions, isOpen, race, i);
 
         // A cohort is never both weak and strong, so the two loops can use the same random draw.
         for (var row = Rows - 1; row >= 0 && p.Policy == BorrowerPolicy.Band; row--)
@@ -415,15 +399,60 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             var canAct = isStrong & isOpen & (CohortCash[row, i] > 0) & (CohortDebt[row, i] > 0);
             if (canAct.Any)
             {
-                Releverage(ref actions, canAct & (tick.Uniform(GetDraw(row), i) < actionProbability), row, i);
+                Releverage(ref actions, canAct & (tick.Uniform(GetDraw(row), i) < race.InTick), row, i);
                 changedRows = Rows;
             }
         }
 
+        RecordActions(actions, changedRows, i);
+        return isLate;
+    }
+
+    /// <summary>Lets the owners that were slower than keepers defend what is left of their positions.</summary>
+    public void DefendLate(in Tick tick, ref BorrowerActions actions, Mask isLate, in BorrowerRace race, int i)
+    {
+        var (changedRows, _) = DefendWeakCohorts(tick, ref actions, isLate, race with { IsOver = true }, i);
+        RecordActions(actions, changedRows, i);
+    }
+
+    private (int ChangedRows, Mask IsLate) DefendWeakCohorts(
+        in Tick tick, ref BorrowerActions actions, Mask isOpen, in BorrowerRace race, int i)
+    {
+        var scaledPrice = actions.Price / DebtIndex[i];
+        var changedRows = 0;
+        Mask isLate = false;
+        for (var row = 0; row < Rows; row++)
+        {
+            var limit = CohortCollateral[row, i] * scaledPrice * rules.Threshold;
+            var isWeak = limit < CohortDebt[row, i] * p.TopUpHealthFactor;
+            if (isWeak.None)
+            {
+                break;
+            }
+
+            var (collateral, debt, _) = GetCohort(row, i);
+            var isWorthRescuing = p.Policy == BorrowerPolicy.Sell
+                ? CohortSells[row, i] & actions.HasEquity(collateral, debt, p.BotCost)
+                : actions.IsWorthRescuing(p.Policy, collateral, debt, CohortCash[row, i], p.BotCost);
+            var canAct = isWeak & isOpen & isWorthRescuing;
+            if (canAct.Any)
+            {
+                var (acts, actsLater) = race.Decide(tick.Uniform(GetDraw(row), i), limit < CohortDebt[row, i]);
+                isLate |= canAct & actsLater;
+                RestoreHealth(ref actions, canAct & acts, row, i);
+                changedRows = row + 1;
+            }
+        }
+
+        return (changedRows, isLate);
+    }
+
+    private void RecordActions(in BorrowerActions actions, int changedRows, int i)
+    {
         Collateral[i] += actions.Pledged - actions.Withdrawn;
         BorrowersDebt[i] = Vec.Max(BorrowersDebt[i] + (actions.Borrowed + actions.Fees) - actions.Repaid, 0);
         PenaltySaved[i] -= actions.SwapCost * actions.DebtUnitPrice;
-        Defended[i] = (actions.Repaid + Vec.Where(!(actions.Borrowed > 0), actions.Pledged * actions.MarketPrice))
+        Defended[i] += (actions.Repaid + Vec.Where(!(actions.Borrowed > 0), actions.Pledged * actions.MarketPrice))
             * actions.DebtUnitPrice;
 
         // Liquidation stops at the first cohort that is healthy on all paths, so the cohorts must be sorted.

@@ -5,6 +5,19 @@ using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
+/// <summary>The part of a venue's depth that a trade can use.</summary>
+internal enum DepthScope
+{
+    /// <summary>The depth of all of keepers' rounds in the tick, less the orders placed so far.</summary>
+    Tick,
+
+    /// <summary>The depth of one round.</summary>
+    Round,
+
+    /// <summary>The depth of one round, less its share of the orders placed so far.</summary>
+    RestOfRound,
+}
+
 /// <summary>The oracle and the venue of one price factor.</summary>
 /// <remarks>
 /// <para>
@@ -29,10 +42,17 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 
     private const double MinReserve = 1e-9;
 
-    private Vec _saleBase;
-    private Vec _saleInvariant;
-    private Vec _purchaseQuote;
-    private Vec _purchaseInvariant;
+    private Vec _rounds;
+    private Pool _firstSales;
+    private Pool _allSales;
+    private Pool _firstPurchases;
+    private Pool _allPurchases;
+
+    /// <summary>A constant-product pool that stands for the venue.</summary>
+    /// <param name="Reserve">Reserve of the asset that keepers pay in.</param>
+    /// <param name="Invariant">Product of the two reserves.</param>
+    /// <param name="Slices">Number of times that it offers the venue's depth.</param>
+    private readonly record struct Pool(Vec Reserve, Vec Invariant, Vec Slices);
 
     public PriceCheck PriceCheck { get; } = new(p, slot: GetOracle(factor));
 
@@ -82,45 +102,55 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 
     /// <summary>Sends this tick's purchases, and the sales that the venue returned.</summary>
     /// <returns>The paths on which anything remains to be settled or sent.</returns>
-    public Mask SendOrders(int i)
+    public Mask SendOrders(in Tick tick, int i)
     {
-        OfferUnsold(i);
+        SendSales(tick, i);
         ToSpend[i] -= Purchases.Send(i, ToSpend[i]);
+        Purchases.Slice(tick, i, Slices[i]);
         var sales = Sales.Order[i] + Sales.Open[i] + InFlight[i] + Spent[i];
         return (sales > 0) | (Purchases.Open[i] + ToSpend[i] > 0);
     }
 
     /// <summary>Reads the venue's depth. Call it before the first price or purchase of a vector and tick.</summary>
-    public void ReadDepth(int i)
+    public void ReadDepth(in Tick tick, in KeeperRounds rounds, int i)
     {
-        var (baseReserve, quoteReserve) = GetExpectedReserves(debtCost: 1, i);
-        _saleBase = Vec.Max(baseReserve, MinReserve);
-        _saleInvariant = Vec.Where(Sales.IsUp[i] & (baseReserve > 0), _saleBase * quoteReserve);
-        _purchaseQuote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve);
-        _purchaseInvariant = _purchaseQuote * _purchaseQuote / Vec.Max(Purchases.Spot[i], MinReserve);
+        var slices = Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
+        _rounds = rounds.Count;
+        _firstSales = GetSalePool(slices: 1, i);
+        _allSales = GetSalePool(slices, i);
+        _firstPurchases = GetPurchasePool(slices: 1, i);
+        _allPurchases = GetPurchasePool(slices, i);
     }
 
     /// <summary>Returns the proceeds of the last unit of a further sale. They are 0 while the venue is down.</summary>
-    public Vec GetSalePrice(Vec units, int i)
+    public Vec GetSalePrice(Vec units, DepthScope scope, int i)
     {
-        var feeFactor = 1 - Sales.Fee[i];
-        var reserve = _saleBase + feeFactor * (Sales.Order[i] + units * TokensPerUnit[i]);
-        return feeFactor * _saleInvariant * TokensPerUnit[i] / (reserve * reserve);
+        var earlier = scope == DepthScope.Round ? 0 : Sales.Order[i];
+        return scope == DepthScope.Tick
+            ? GetSalePrice(_allSales, earlier, units, i)
+            : Vec.Max(
+                GetSalePrice(_firstSales, earlier / _allSales.Slices, units, i),
+                GetSalePrice(_allSales, earlier, units * _rounds, i));
     }
 
     /// <summary>Returns the cost of the last unit of a further purchase. It is prohibitive without a venue.</summary>
-    public Vec GetPurchasePrice(Vec units, int i)
+    public Vec GetPurchasePrice(Vec units, DepthScope scope, int i)
     {
-        var reserve = GetReserveAfterPurchase(Vec.Select(Purchases.IsUp[i], units, double.PositiveInfinity), i);
-        return _purchaseInvariant * TokensPerUnit[i] / ((1 - Purchases.Fee[i]) * reserve * reserve);
+        var earlier = scope == DepthScope.Round ? 0 : ToSpend[i];
+        return scope == DepthScope.Tick
+            ? GetPurchasePrice(_allPurchases, earlier, units, i)
+            : Vec.Min(
+                GetPurchasePrice(_firstPurchases, earlier / _allPurchases.Slices, units, i),
+                GetPurchasePrice(_allPurchases, earlier, units * _rounds, i));
     }
 
     /// <summary>Orders the purchase of an amount at the book's prices, and returns its expected cost.</summary>
     public Vec Buy(Vec units, int i)
     {
-        var quote = _purchaseInvariant / GetReserveAfterPurchase(units, i);
+        var quote = _allPurchases.Invariant / GetReserveAfterPurchase(_allPurchases, ToSpend[i], units, i);
         var tokens = units * TokensPerUnit[i];
-        var cost = Vec.Where(units > 0, quote * tokens / ((1 - Purchases.Fee[i]) * GetReserveAfterPurchase(0, i)));
+        var reserve = GetReserveAfterPurchase(_allPurchases, ToSpend[i], units: 0, i);
+        var cost = Vec.Where(units > 0, quote * tokens / ((1 - Purchases.Fee[i]) * reserve));
         ToSpend[i] += cost;
         return cost;
     }
@@ -140,9 +170,37 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
 
     private static string GetRouter(string factor) => $"{FactorPricing.RoutersKey}.{factor}";
 
-    private Vec GetReserveAfterPurchase(Vec units, int i)
+    private Pool GetSalePool(Vec slices, int i)
     {
-        var reserve = _purchaseInvariant / (_purchaseQuote + (1 - Purchases.Fee[i]) * ToSpend[i]);
+        var (baseReserve, quoteReserve) = GetExpectedReserves(debtCost: 1, slices, i);
+        var reserve = Vec.Max(baseReserve, MinReserve);
+        return new Pool(reserve, Vec.Where(Sales.IsUp[i] & (baseReserve > 0), reserve * quoteReserve), slices);
+    }
+
+    private Pool GetPurchasePool(Vec slices, int i)
+    {
+        var quote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve) * slices;
+        var restored = Vec.Min((slices - 1) * Purchases.Consumed[i], MaxRestoredShare * quote);
+        return new Pool(quote - restored, quote * quote / Vec.Max(Purchases.Spot[i], MinReserve), slices);
+    }
+
+    private Vec GetSalePrice(in Pool pool, Vec sold, Vec units, int i)
+    {
+        var feeFactor = 1 - Sales.Fee[i];
+        var reserve = pool.Reserve + feeFactor * (sold + units * TokensPerUnit[i]);
+        return feeFactor * pool.Invariant * TokensPerUnit[i] / (reserve * reserve);
+    }
+
+    private Vec GetPurchasePrice(in Pool pool, Vec spent, Vec units, int i)
+    {
+        var amount = Vec.Select(Purchases.IsUp[i], units, double.PositiveInfinity);
+        var reserve = GetReserveAfterPurchase(pool, spent, amount, i);
+        return pool.Invariant * TokensPerUnit[i] / ((1 - Purchases.Fee[i]) * reserve * reserve);
+    }
+
+    private Vec GetReserveAfterPurchase(in Pool pool, Vec spent, Vec units, int i)
+    {
+        var reserve = pool.Invariant / (pool.Reserve + (1 - Purchases.Fee[i]) * spent);
         return Vec.Max(reserve - units * TokensPerUnit[i], reserve * MinRemainingShare);
     }
 }

@@ -36,6 +36,19 @@ internal static class FixedSpread
     }
 
     /// <summary>
+    /// Returns the share of the largest allowed liquidation after which keepers stop, because the position is healthy
+    /// at the end of a round. It is infinite if no liquidation makes the position healthy.
+    /// </summary>
+    /// <param name="deficit">Debt in excess of the liquidation limit.</param>
+    /// <param name="gain">Amount by which the largest allowed liquidation reduces that excess.</param>
+    /// <param name="roundShare">Share of the largest allowed liquidation that keepers can take in one round.</param>
+    public static Vec ComputeRestoringShare(Vec deficit, Vec gain, Vec roundShare)
+    {
+        var rounds = Vec.Floor(deficit / (gain * roundShare)) + 1;
+        return Vec.Select((gain > 0) & (roundShare > 0), rounds * roundShare, double.PositiveInfinity);
+    }
+
+    /// <summary>
     /// Returns a bonus factor that the equity of a position with the given collateral ratio can pay. The bonus is
     /// <paramref name="slope"/> times the equity per unit of debt, and the factor is at most
     /// <paramref name="bonusFactor"/>.

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </para>
 /// <code>
 /// sufficient bid share  = Phi(ln(staticBid * mean gas price / gas price) / bidSpread)
-/// probability of acting = P(reacts in time) * P(included) * (1 - share rejected) * sufficient bid share
+/// acting in a block     = P(reacts in time) * P(included) * (1 - share rejected) * sufficient bid share
 /// </code>
 /// <para>
 /// The gateway is the service, such as an RPC provider, through which keepers send their transactions. Under the
@@ -45,6 +45,7 @@ public sealed class KeeperBidding(Liquidators.Parameters p) : Part
     /// <summary>Updates the mean gas price and publishes the gas loop gain.</summary>
     public void EndTick(in Tick tick, int i)
     {
+        Keepers.EndTick(tick, i);
         if (p.GasPolicy == KeeperGasPolicy.Static)
         {
             var weight = -LaneMath.Expm1(-tick.Seconds / p.GasBidLookback);
@@ -61,10 +62,16 @@ public sealed class KeeperBidding(Liquidators.Parameters p) : Part
         GasLoopGain[i] = FeeResponse[i] * Bids.Elasticity(includedShare, p.BidSpread);
     }
 
-    /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
-    public Vec ActionProbability(in Tick tick, int i) =>
-        Keepers.ReactionProbability(tick.Seconds, i) * InclusionProbability(Keepers.Blocks[i], i)
-        * GatewayPassShare(i) * SufficientBidShare(i);
+    /// <summary>Returns keepers' attempts to act in the blocks of this tick.</summary>
+    public Attempts GetAttempts(in Tick tick, int i)
+    {
+        var inclusion = p.GasPolicy == KeeperGasPolicy.ChainRule ? StaticInclusion[i] : Keepers.Inclusion[i];
+        var success = Vec.Clamp(inclusion, 0, 1) * GatewayPassShare(i) * SufficientBidShare(i);
+        return Keepers.GetAttempts(tick, Keepers.GetLatency(i), success, i);
+    }
+
+    /// <summary>Draws the number of blocks of this tick in which keepers act.</summary>
+    public KeeperRounds DrawRounds(in Tick tick, int draw, int i) => new(GetAttempts(tick, i), tick.Uniform(draw, i));
 
     /// <summary>Returns the share of keepers' requests that reach the chain.</summary>
     public Vec GatewayPassShare(int i) => 1 - Vec.Clamp(GatewayRejects[i], 0, 1);

@@ -9,6 +9,9 @@ public struct LiquidationContext
     /// <summary>Paths on which keepers act.</summary>
     public Mask CanAct;
 
+    /// <summary>The blocks in which keepers act.</summary>
+    public KeeperRounds Rounds;
+
     /// <summary>
     /// Collateral ratio below which otherwise healthy positions are also liquidatable (recovery mode).
     /// </summary>

@@ -21,11 +21,15 @@ public enum KeeperGasPolicy
 /// <summary>Keepers that repay debt or buy seized collateral, and then sell the collateral on a venue.</summary>
 /// <remarks>
 /// <code>
-/// capital left = keeperCapital - cost of unsold collateral
+/// capital per round = keeperCapital - cost of unsold collateral
+/// depth in a tick   = depth of the venue * (1 + (rounds - 1) * share refilled between two rounds)
 /// </code>
 /// <para>
-/// A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself. Money is
-/// measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
+/// A round is a block in which keepers act. A sale returns their capital in the next block, or one block later at a
+/// router. A venue returns the unfilled part of an order, and keepers offer it again. A router retries by itself.
+/// </para>
+/// <para>
+/// Money is measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
 /// </para>
 /// </remarks>
 public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router")
@@ -93,8 +97,19 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
     /// <summary>Returns the gas cost of one liquidation in units of debt.</summary>
     public Vec GasCost(int i) => Keepers.Cost(i) / DebtCost(i);
 
-    /// <summary>Returns keepers' capital less unsettled sales and spending in this tick.</summary>
-    public Vec CapitalLeft(int i) => Vec.Max(p.KeeperCapital / DebtCost(i) - InFlight[i] - Spent[i], 0);
+    /// <summary>Returns the capital that keepers can spend in one round, apart from unsettled sales.</summary>
+    public Vec GetRoundCapital(int i) => Vec.Max(p.KeeperCapital / DebtCost(i) - UnsoldCost[i], 0);
+
+    /// <summary>Returns the amount that keepers can still spend in the rounds of this tick.</summary>
+    public Vec CapitalLeft(in KeeperRounds rounds, int i)
+    {
+        var free = Vec.Max(p.KeeperCapital / DebtCost(i) - InFlight[i], 0);
+        return Vec.Max(free + GetRoundCapital(i) * (rounds.Count - 1) * GetTurnover(rounds, i) - Spent[i], 0);
+    }
+
+    /// <summary>Returns the number of times that keepers can take the venue's depth in their rounds.</summary>
+    public Vec GetMaxSlices(in Tick tick, in KeeperRounds rounds, int i) =>
+        Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
 
     /// <summary>Settles the filled part of earlier sales.</summary>
     public void Settle(int i)
@@ -106,16 +121,16 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
     /// <summary>Offers unfilled tokens again and updates the gas bids.</summary>
     public void EndTick(in Tick tick, int i)
     {
-        OfferUnsold(i);
+        SendSales(tick, i);
         KeeperBidding.EndTick(tick, i);
     }
 
     /// <summary>Adds the unrealised profit of unsettled sales at a price to keepers' profit.</summary>
     public void MarkToMarket(Vec price, int i) => KeeperProfit[i] += GetUnrealisedProfit(price, DebtCost(i), i);
 
-    /// <summary>Returns the reserves that keepers expect at the venue, with money in units of debt.</summary>
-    public (Vec Base, Vec Quote) GetExpectedReserves(int i) => GetExpectedReserves(DebtCost(i), i);
-
-    /// <summary>Returns the probability that keepers react and are included in a block in this tick.</summary>
-    public Vec ActionProbability(in Tick tick, int i) => KeeperBidding.ActionProbability(tick, i);
+    /// <summary>
+    /// Returns the reserves of a pool that offers as much as the venue does in a number of slices, with money in units
+    /// of debt.
+    /// </summary>
+    public (Vec Base, Vec Quote) GetExpectedReserves(Vec slices, int i) => GetExpectedReserves(DebtCost(i), slices, i);
 }

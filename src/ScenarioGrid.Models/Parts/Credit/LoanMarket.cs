@@ -5,6 +5,9 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="rules">The protocol's rules.</param>
 public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 {
+    /// <summary>Time without a liquidation that ends a cascade, in seconds (assumed).</summary>
+    private const double CascadeGap = 600;
+
     private readonly double _externalRate = p.ExternalRate;
     private readonly double _rateElasticity = p.RateElasticity;
     private readonly double _initialDebt = p.Borrowers.Debt;
@@ -60,8 +63,13 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>Number of consecutive ticks with liquidations.</summary>
-    [Bounds(0)] public Lane<Count> CascadeDepth { get; } = Lane.Output<Count>(0, Aggregation.Max);
+    /// <summary>
+    /// Duration of a cascade: a series of liquidations that are less than 10 minutes apart. The resolution is one tick.
+    /// </summary>
+    [Bounds(0)] public Lane<Second> CascadeDuration { get; } = Lane.Output<Second>(0, Aggregation.Max);
+
+    /// <summary>Time since the latest liquidation of the current cascade.</summary>
+    public Lane<Second> CascadePause { get; } = Lane.State<Second>();
 
     /// <summary>
     /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
@@ -143,9 +151,13 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     }
 
     /// <summary>Publishes the losses so far and the utilisation, given the total debt in units of debt.</summary>
-    protected void PublishLosses(Vec debt, int i)
+    protected void PublishLosses(in Tick tick, Vec debt, int i)
     {
-        CascadeDepth[i] = Vec.Where(Liquidated[i] > 0, CascadeDepth[i] + 1);
+        var isLiquidating = Liquidated[i] > 0;
+        var pause = CascadePause[i] + tick.Seconds;
+        var isPaused = !isLiquidating & (CascadeDuration[i] > 0) & (pause < CascadeGap);
+        CascadeDuration[i] = Vec.Where(isLiquidating | isPaused, CascadeDuration[i] + Vec.Where(isLiquidating, pause));
+        CascadePause[i] = Vec.Where(isPaused, pause);
 
         // A borrower who gains from an oracle that is too high does not compensate those who lose at other times.
         BonusPaid[i] = Vec.Max(BonusPaid[i], 0);

@@ -32,6 +32,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     private readonly Parameters _p = p;
     private readonly LoanRules _rules = rules;
 
+    /// <summary>Paths of the vector that is being advanced on which borrowers act after keepers.</summary>
+    private Mask _hasLateBorrowers;
+
+    private BorrowerRace _race;
+
     public sealed record Parameters : PartParameters
     {
         /// <summary>
@@ -185,6 +190,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Buy[i] = 0;
         ResetMeasures(i);
         Borrowers.Defended[i] = 0;
+        _hasLateBorrowers = false;
 
         // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
         var borrowed = Borrowers.BorrowersDebt[i];
@@ -224,10 +230,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         PayAttackers(lent, DebtUnitPrice(i), i);
     }
 
-    /// <summary>Lets borrowers defend their positions before liquidations start.</summary>
-    private void Defend(in Tick tick, int i)
+    /// <summary>Returns the prices and limits that borrowers face.</summary>
+    private BorrowerActions BeginBorrowerActions(int i)
     {
-        var keepers = Liquidators.Keepers;
         var price = MonitoredPrice(i);
         var actions = new BorrowerActions
         {
@@ -236,14 +241,18 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         };
         if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
         {
-            var reserves = Liquidators.GetExpectedReserves(i);
+            var reserves = Liquidators.GetExpectedReserves(slices: 1, i);
             actions.BaseReserve = reserves.Base;
             actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], reserves.Quote);
             actions.FeeFactor = 1 - Liquidators.Sales.Fee[i];
         }
 
-        Borrowers.Defend(tick, ref actions, IsOpen(i), keepers.InclusionProbability(keepers.Blocks[i], i), i);
+        return actions;
+    }
 
+    /// <summary>Records borrowers' payments and sends their orders.</summary>
+    private void EndBorrowerActions(in BorrowerActions actions, int i)
+    {
         // Loans that use all the cash can exceed it by a rounding error.
         LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (actions.Repaid - actions.Borrowed), 0);
         LoanPool.UsdIn[i] += actions.Repaid;
@@ -259,20 +268,23 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// </summary>
     public LiquidationContext BeginLiquidations(in Tick tick, int i)
     {
+        var rounds = Liquidators.KeeperBidding.DrawRounds(tick, KeeperDraw, i);
         if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
         {
-            Defend(tick, i);
+            _race = BorrowerRace.Create(tick, _p.Borrowers.ReactionDelay, Liquidators.Keepers, rounds.Attempts, i);
+            var actions = BeginBorrowerActions(i);
+            _hasLateBorrowers = Borrowers.Defend(tick, ref actions, IsOpen(i), _race, i);
+            EndBorrowerActions(actions, i);
         }
 
-        var isIncluded = tick.Uniform(KeeperDraw, i) < Liquidators.ActionProbability(tick, i);
-        var canAct = IsOpen(i) & Liquidators.Sales.IsUp[i] & isIncluded;
         return new()
         {
-            CanAct = canAct,
+            CanAct = IsOpen(i) & Liquidators.Sales.IsUp[i] & rounds.Occur,
+            Rounds = rounds,
             Price = Price(i),
             MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             GasCost = Liquidators.GasCost(i),
-            RemainingBlockCapacity = Liquidators.Keepers.Blocks[i] * _p.Liquidators.LiquidationsPerBlock,
+            RemainingBlockCapacity = rounds.Count * _p.Liquidators.LiquidationsPerBlock,
         };
     }
 
@@ -345,10 +357,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Borrowers.UpdateTriggerPrices(i);
         var keeperCost = context.Repaid * (1 + _p.Liquidators.FlashFee) + context.Gas;
         RecordKeeperPurchase(context.Sold, context.Sold, context.Repaid, keeperCost, i);
-        Liquidators.Keepers.GasUsed[i] = context.Positions * _p.Liquidators.Keepers.LiquidationGas;
+        Liquidators.Keepers.GasUsed[i] += context.Positions * _p.Liquidators.Keepers.LiquidationGas;
         var debtRepaid = context.Repaid + context.Absorbed;
         var debtUnitPrice = DebtUnitPrice(i);
-        Liquidated[i] = context.ClosedDebt * debtUnitPrice;
+        Liquidated[i] += context.ClosedDebt * debtUnitPrice;
         LiquidatedShare[i] += context.ClosedDebt / _p.Borrowers.Debt;
         BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
         LateLiquidations[i] = context.UnliquidatedDebt * debtUnitPrice;
@@ -386,6 +398,14 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// </remarks>
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {
+        if (_hasLateBorrowers.Any)
+        {
+            var actions = BeginBorrowerActions(i);
+            Borrowers.DefendLate(tick, ref actions, _hasLateBorrowers, _race, i);
+            Borrowers.UpdateTriggerPrices(i);
+            EndBorrowerActions(actions, i);
+        }
+
         Liquidators.EndTick(tick, i);
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
@@ -396,7 +416,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
-        PublishLosses(debt, i);
+        PublishLosses(tick, debt, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
         if (tick.IsLast)
         {

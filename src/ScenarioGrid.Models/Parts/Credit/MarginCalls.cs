@@ -10,9 +10,10 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// </code>
 /// </remarks>
 /// <param name="rows">Total number of long and short cohorts.</param>
+/// <param name="maintenanceMargin">Share of a position's value below which it is liquidatable.</param>
 /// <param name="callMargin">Share of a position's value below which its owner is called.</param>
 /// <param name="initialMargin">Share of its value to which the owner restores the margin.</param>
-public sealed class MarginCalls(int rows, double callMargin, double initialMargin) : Part
+public sealed class MarginCalls(int rows, double maintenanceMargin, double callMargin, double initialMargin) : Part
 {
     /// <summary>First random draw number. Each cohort uses one draw.</summary>
     private const int FirstDraw = 1;
@@ -27,11 +28,12 @@ public sealed class MarginCalls(int rows, double callMargin, double initialMargi
     /// <param name="tick">The tick.</param>
     /// <param name="accounts">Accounts of the exchange.</param>
     /// <param name="isOpen">Paths on which the exchange takes deposits.</param>
-    /// <param name="reactionProbability">Probability that a called owner answers within the tick.</param>
+    /// <param name="race">Probabilities that a called owner answers, before and after keepers act.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public void MeetCalls(in Tick tick, Accounts accounts, Mask isOpen, double reactionProbability, int i)
+    /// <returns>The paths on which the owner of a liquidatable position answers only after keepers.</returns>
+    public Mask MeetCalls(in Tick tick, Accounts accounts, Mask isOpen, in BorrowerRace race, int i)
     {
-        MarginAdded[i] = 0;
+        Mask isLate = false;
         var oraclePrice = accounts.OraclePrice[i];
         var netOraclePrice = accounts.NetPrice(i);
         for (var row = 0; row < rows; row++)
@@ -39,18 +41,22 @@ public sealed class MarginCalls(int rows, double callMargin, double initialMargi
             var value = Vec.Abs(accounts.CohortSize[row, i]) * oraclePrice;
             var equity = accounts.Equity(row, netOraclePrice, i);
             var cash = CohortCash[row, i];
-            var isCalled = (equity < value * callMargin) & (cash > 0) & isOpen;
+            var isCalled = (equity < value * callMargin) & (cash > 0) & isOpen & !(accounts.Ordered[row, i] > 0);
             if (isCalled.None)
             {
                 continue;
             }
 
             var isWorthRescuing = (accounts.MarketEquity(row, i) > 0) & (equity + cash > 0);
-            var answers = isCalled & isWorthRescuing & (tick.Uniform(FirstDraw + row, i) < reactionProbability);
+            var (now, later) = race.Decide(tick.Uniform(FirstDraw + row, i), equity < value * maintenanceMargin);
+            var answers = isCalled & isWorthRescuing & now;
+            isLate |= isCalled & isWorthRescuing & later;
             var paid = Vec.Where(answers, Vec.Min(Vec.Max(value * initialMargin - equity, 0), cash));
             accounts.CohortBalance[row, i] += paid;
             CohortCash[row, i] -= paid;
             MarginAdded[i] += paid;
         }
+
+        return isLate;
     }
 }

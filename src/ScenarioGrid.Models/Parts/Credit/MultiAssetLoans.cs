@@ -161,6 +161,12 @@ internal sealed class MultiAssetLoans : LoanMarket
         var next = 0;
         if (position.Row is not null)
         {
+            if (scan.HasLateBorrowers.Any)
+            {
+                LetBorrowersAct(ref scan, scan.HasLateBorrowers, i);
+                scan.HasLateBorrowers = false;
+            }
+
             ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
             next = position.Index + 1;
         }
@@ -171,7 +177,11 @@ internal sealed class MultiAssetLoans : LoanMarket
             position.IsDue = ReviewSchedule.IsDue(row, i);
             if (RowBorrowers.WantsToAct(position, i) is { Any: true } wantsToAct)
             {
-                LetBorrowersAct(tick, ref scan, wantsToAct, i);
+                Prepare(tick, ref scan, i);
+                var canAct = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(position.Row.Legs, i);
+                var (now, later) = scan.Race.Decide(RowBorrowers.DrawReaction(tick, row, i), position.IsLiquidatable);
+                scan.HasLateBorrowers = canAct & later;
+                LetBorrowersAct(ref scan, canAct & now, i);
             }
 
             if (position.IsLiquidatable.Any)
@@ -197,9 +207,15 @@ internal sealed class MultiAssetLoans : LoanMarket
 
         var keepers = KeeperBidding.Keepers;
         scan.IsPrepared = true;
-        scan.KeepersAct = IsUp(i) & (tick.Uniform(KeeperDraw, i) < KeeperBidding.ActionProbability(tick, i));
-        scan.Capital = Vec.Max(_p.Liquidators.KeeperCapital - PriceFactors.ReadVenues(i), 0);
-        scan.BlockCapacity = keepers.Blocks[i] * _p.Liquidators.LiquidationsPerBlock;
+        scan.Rounds = KeeperBidding.DrawRounds(tick, KeeperDraw, i);
+        scan.KeepersAct = IsUp(i) & scan.Rounds.Occur;
+        if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
+        {
+            scan.Race = BorrowerRace.Create(tick, _p.Borrowers.ReactionDelay, keepers, scan.Rounds.Attempts, i);
+        }
+
+        PriceFactors.ReadVenues(tick, ref scan, _p.Liquidators.KeeperCapital, i);
+        scan.BlockCapacity = scan.Rounds.Count * _p.Liquidators.LiquidationsPerBlock;
         scan.GasCost = keepers.Cost(i);
     }
 
@@ -262,7 +278,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
-        PublishLosses(PublishBalances(IsUp(i), i), i);
+        PublishLosses(tick, PublishBalances(IsUp(i), i), i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -307,19 +323,15 @@ internal sealed class MultiAssetLoans : LoanMarket
         return AssetCaps.LimitSupply(row, Caps.GetSupplyRoom(pledged, startPrice: 1, i) / row.Total.Collateral, i);
     }
 
-    private void LetBorrowersAct(in Tick tick, ref RowScan scan, Mask wantsToAct, int i)
+    private void LetBorrowersAct(ref RowScan scan, Mask acts, int i)
     {
         ref var position = ref scan.Position;
         var row = position.Row;
-        var keepers = KeeperBidding.Keepers;
-        var acts = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(row.Legs, i)
-            & RowBorrowers.Reacts(tick, position.Index, keepers.InclusionProbability(keepers.Blocks[i], i), i);
         if (acts.None)
         {
             return;
         }
 
-        Prepare(tick, ref scan, i);
         var maxDeposit = GetMaxDeposit(row, i);
         var maxLoan = GetLendable(GetTotalDebt(i), i) / row.Total.Debt;
         maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);

@@ -169,43 +169,62 @@ internal sealed class PriceFactors : Part
     public Vec GetSaleRatio(int factor, int i) =>
         factor == _dollar ? 1 : Markets[factor].GetSaleValue(i) * Markets[factor].TokensPerUnit[i];
 
-    /// <summary>Reads the venues' depths, and returns the capital that keepers have tied up in sales.</summary>
+    /// <summary>Reads the venues' depths, and sets the amounts that keepers can spend in their rounds.</summary>
     /// <remarks>Call it before the first trade of a vector and tick.</remarks>
-    public Vec ReadVenues(int i)
+    public void ReadVenues(in Tick tick, ref RowScan scan, double capital, int i)
     {
         _mayHaveActivity = true;
         var committed = Vec.Zero;
+        var unsold = Vec.Zero;
+        Vec turnover = 1;
         for (var factor = 0; factor < _dollar; factor++)
         {
-            Markets[factor].ReadDepth(i);
-            committed += Markets[factor].InFlight[i] + Markets[factor].Spent[i];
+            var market = Markets[factor];
+            market.ReadDepth(tick, scan.Rounds, i);
+            committed += market.InFlight[i] + market.Spent[i];
+            unsold += market.UnsoldCost[i];
+            turnover = Vec.Min(turnover, market.GetTurnover(scan.Rounds, i));
         }
 
-        return committed;
+        scan.RoundCapital = Vec.Max(capital - unsold, 0);
+        scan.Capital = Vec.Max(capital - committed, 0) + scan.RoundCapital * (scan.Rounds.Count - 1) * turnover;
+    }
+
+    /// <summary>Records that keepers' trades in the factors of a row take a further number of rounds.</summary>
+    public void AddRounds(FactorLeg[] legs, Vec rounds, int i)
+    {
+        foreach (ref readonly var leg in legs.AsSpan())
+        {
+            if (leg.Factor != _dollar)
+            {
+                Markets[leg.Factor].Slices[i] += rounds;
+            }
+        }
     }
 
     /// <summary>Returns the largest share of an exchange, up to 1, whose last part still covers its cost.</summary>
     /// <param name="exchange">The largest exchange that the protocol allows.</param>
     /// <param name="cost">The margin, fees and gas of the whole exchange, in dollars.</param>
+    /// <param name="scope">The part of the venues' depth that the exchange can use.</param>
     /// <param name="isWanted">The paths for which the result is needed. It is 0 on the others.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public Vec FindProfitableShare(in Exchange exchange, Vec cost, Mask isWanted, int i)
+    public Vec FindProfitableShare(in Exchange exchange, Vec cost, DepthScope scope, Mask isWanted, int i)
     {
-        var lowSurplus = GetMarginalProceeds(exchange, 0, i) - cost;
+        var lowSurplus = GetMarginalProceeds(exchange, 0, scope, i) - cost;
         var isProfitable = isWanted & (lowSurplus >= 0);
         if (isProfitable.None)
         {
             return 0;
         }
 
-        var highSurplus = GetMarginalProceeds(exchange, 1, i) - cost;
+        var highSurplus = GetMarginalProceeds(exchange, 1, scope, i) - cost;
         var isLimited = isProfitable & (highSurplus < 0);
         Vec low = 0;
         Vec high = 1;
         for (var step = 0; step < Bisections && isLimited.Any; step++)
         {
             var middle = 0.5 * (low + high);
-            var surplus = GetMarginalProceeds(exchange, middle, i) - cost;
+            var surplus = GetMarginalProceeds(exchange, middle, scope, i) - cost;
             var isCovered = surplus >= 0;
             low = Vec.Select(isCovered, middle, low);
             lowSurplus = Vec.Select(isCovered, surplus, lowSurplus);
@@ -218,7 +237,7 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Returns the net proceeds of an exchange at the prices that a share of it leads to.</summary>
-    public Vec GetMarginalProceeds(in Exchange exchange, Vec share, int i)
+    public Vec GetMarginalProceeds(in Exchange exchange, Vec share, DepthScope scope, int i)
     {
         var proceeds = Vec.Zero;
         foreach (ref readonly var leg in exchange.Legs.AsSpan())
@@ -231,8 +250,8 @@ internal sealed class PriceFactors : Part
             }
 
             var market = Markets[leg.Factor];
-            var salePrice = leg.Collateral > 0 ? market.GetSalePrice(net * share, i) : 0;
-            var purchasePrice = leg.Debt > 0 ? market.GetPurchasePrice(-net * share, i) : 0;
+            var salePrice = leg.Collateral > 0 ? market.GetSalePrice(net * share, scope, i) : 0;
+            var purchasePrice = leg.Debt > 0 ? market.GetPurchasePrice(-net * share, scope, i) : 0;
             proceeds += net * Vec.Select(net > 0, salePrice, purchasePrice);
         }
 
@@ -325,7 +344,7 @@ internal sealed class PriceFactors : Part
         for (var factor = 0; factor < _dollar; factor++)
         {
             var market = Markets[factor];
-            HasActivity[i] |= market.SendOrders(i);
+            HasActivity[i] |= market.SendOrders(tick, i);
             if (tick.IsLast)
             {
                 KeeperProfit[i] += market.GetUnrealisedProfit(market.GetSaleValue(i), debtCost: 1, i);

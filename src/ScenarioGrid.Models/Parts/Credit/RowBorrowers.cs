@@ -92,15 +92,8 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             : slack;
     }
 
-    /// <summary>
-    /// Returns the paths on which the owners of a row react in this tick and get a transaction included.
-    /// </summary>
-    public Mask Reacts(in Tick tick, int row, Vec inclusionProbability, int i)
-    {
-        var reactionProbability = p.ReactionDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.ReactionDelay) : 1;
-        var draw = FirstDraw + book.Rows[row].Source;
-        return tick.Uniform(draw, i) < inclusionProbability * reactionProbability;
-    }
+    /// <summary>Returns the uniform variate that decides whether and when the owners of a row act in a tick.</summary>
+    public Vec DrawReaction(in Tick tick, int row, int i) => tick.Uniform(FirstDraw + book.Rows[row].Source, i);
 
     /// <summary>Moves a weak row towards its target health factor.</summary>
     /// <param name="position">The row.</param>
@@ -224,9 +217,9 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         {
             // A sale leaves the health factor unchanged if it repays the same share as it sells.
             var neutral = sale with { Debt = soldShare * position.DebtShare };
-            share = factors.FindProfitableShare(neutral, cost: 0, acts, i);
-            var surplus = factors.GetMarginalProceeds(neutral, 0.5 * share, i);
-            var planned = factors.GetMarginalProceeds(sale, 0.5 * share, i);
+            share = factors.FindProfitableShare(neutral, cost: 0, DepthScope.RestOfRound, acts, i);
+            var surplus = factors.GetMarginalProceeds(neutral, 0.5 * share, DepthScope.RestOfRound, i);
+            var planned = factors.GetMarginalProceeds(sale, 0.5 * share, DepthScope.RestOfRound, i);
             var affordable = neutral.Debt + (sale.Debt - neutral.Debt) * surplus / (surplus - planned);
             sale = sale with { Debt = Vec.Clamp(affordable, neutral.Debt, position.DebtShare) };
         }

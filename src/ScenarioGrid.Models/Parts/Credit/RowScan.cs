@@ -12,6 +12,18 @@ internal struct RowScan
     /// <summary>Paths on which keepers act in this tick.</summary>
     public Mask KeepersAct;
 
+    /// <summary>The blocks in which keepers act.</summary>
+    public KeeperRounds Rounds;
+
+    /// <summary>The race between borrowers and keepers.</summary>
+    public BorrowerRace Race;
+
+    /// <summary>Paths on which the owners of the current row act after keepers.</summary>
+    public Mask HasLateBorrowers;
+
+    /// <summary>Capital that keepers can spend in one round, in dollars.</summary>
+    public Vec RoundCapital;
+
     /// <summary>Keepers' remaining capital in dollars.</summary>
     public Vec Capital;
 

@@ -173,8 +173,9 @@ public class AuctionsTests
         }
 
         // The price starts at 1.2 times the market and falls by 1 % per tick. After 19 ticks it is below the keepers'
-        // break-even of 0.997 / 1.0015 (venue fee, margin and flash-loan fee). The tick of the liquidation adds one.
-        Assert.Equal(20, ticks);
+        // break-even of 0.997 / 1.0015 (venue fee, margin and flash-loan fee). The oracle's lag and the liquidation
+        // take one tick each.
+        Assert.Equal(21, ticks);
     }
 
     [Fact]

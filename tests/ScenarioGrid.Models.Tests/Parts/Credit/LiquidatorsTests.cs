@@ -35,7 +35,6 @@ public class LiquidatorsTests
             new { GasPolicy = KeeperGasPolicy.ChainRule, Cohorts = 2, MinInitialHealthFactor = 1.001 });
         var rig = new LendingRig(p, paths: Paths, seconds: 12);
         rig.Set(rig.Lending.Liquidators.KeeperBidding.StaticInclusion, 0.3);
-        rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 5);
         rig.Step(_ => 190);
         rig.Step(_ => 190);
         Assert.InRange(rig.TotalLiquidated.Count(x => x > 0) / (double)Paths, 0.27, 0.33);
@@ -101,7 +100,7 @@ public class LiquidatorsTests
     public void Keeper_capital_stays_tied_up_in_unsold_collateral(double latency)
     {
         var p = Unconstrained.With(new { KeeperCapital = 2e6, MinInitialHealthFactor = 1.001 });
-        var rig = new LendingRig(p, poolQuote: 1e9, latency: latency) { Capacity = 500 };
+        var rig = new LendingRig(p, poolQuote: 1e9, seconds: 12, latency: latency) { Capacity = 500 };
         var proceeds = 0.0;
         for (var tick = 0; tick < 40; tick++)
         {

@@ -150,10 +150,10 @@ public class LoansTests
     }
 
     [Theory]
-    [InlineData("compound-lending", 24372510.183828942, 21442015.421341386, 868192.93850509869)]
-    [InlineData("maker-lending", 2710066.481587966, 20095034.833720129, 32365478.95307561)]
-    [InlineData("maker-flip", 1113128.4067604067, 13173143.92348369, 28365857.903801985)]
-    [InlineData("liquity-lending", 0, 39905956.554621711, 7937746.2690725345)]
+    [InlineData("compound-lending", 25574146.063594837, 18364825.705949865, 874876.591975027)]
+    [InlineData("maker-lending", 2338047.8180641164, 23220376.726748884, 27559802.197808824)]
+    [InlineData("maker-flip", 423092.45078341995, 13173143.92348369, 20581367.15029214)]
+    [InlineData("liquity-lending", 0, 39903348.12603969, 9746540.811793258)]
     public void A_fixed_seed_gives_the_pinned_result(string kind, double badDebt, double debt, double profit)
     {
         var rig = new LendingRig(Create(kind), count: 60);

@@ -25,6 +25,7 @@ public class PairBookTests
         var debt = accounts.Sum(account => account.Debt);
         var liquity = new Dictionary<string, double> { ["poolShare"] = 0.05, ["criticalRatio"] = 1 / Threshold };
         var rig = Start(lender, ToBook(accounts), lender == "liquity-lending" ? liquity : null);
+        rig.Set(rig.Lending.Liquidators.Keepers.Blocks, 1);
         var references = Enumerable.Range(0, 8)
             .Select(_ => new ReferenceLender(lender, accounts, 0.05 * debt)).ToList();
         for (var tick = 0; tick < 24; tick++)
@@ -194,10 +195,13 @@ public class PairBookTests
         Assert.Equal((65, 10_000), LendingCases.Positions(rig.Lending)[0]);
     }
 
-    /// <summary>With a mean delay of 30 minutes, 1 - exp(-65 / 30) = 89 % of the owners act within 13 ticks.</summary>
+    /// <summary>
+    /// With a mean delay of 30 minutes, 1 - exp(-60.2 / 30) = 87 % of the owners act in an hour and one block. Without
+    /// notice, they have only the block in which keepers act.
+    /// </summary>
     [Theory]
-    [InlineData(0, 0.846)]
-    [InlineData(1, 0.115)]
+    [InlineData(0, 0.993)]
+    [InlineData(1, 0.134)]
     public void Owners_who_see_the_next_price_have_an_hour_to_act(int anticipates, double liquidatedShare)
     {
         var settings = new Dictionary<string, double>
