@@ -36,10 +36,10 @@ public enum VoteSource
 /// </code>
 /// <para>
 /// The attack starts if the gain exceeds the cost and the capital is within the budget. Borrowed votes are useless
-/// unless votes count immediately. A gradual purchase must finish within maxWait. In each tick it is limited by
-/// buyImpact and volumeShare, and the market price rises with the square root of the attacker's holding. The attacker
-/// makes the proposal once the votes are held. After it has failed, been vetoed or been executed, the attacker sells as
-/// fast as buyImpact allows.
+/// unless votes count immediately. A gradual purchase must finish within maxWait. It is a steady flow that is limited
+/// by volumeShare, and by buyImpact in each block. The market price rises with the square root of the attacker's
+/// holding. The attacker makes the proposal once the votes are held. After it has failed, been vetoed or been executed,
+/// the attacker sells as fast as buyImpact and the recovery of the venue allow.
 /// </para>
 /// <para>
 /// The capital is not a cost, because the tokens are resold. They sell for less once the attack is public, and the
@@ -69,7 +69,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         /// <summary>Fall in the token price once the attack is public (Compound: 6 %).</summary>
         [Bounds(0, 0.99)] public Quantity<Fraction> Fall { get; init; } = new(0.06);
 
-        /// <summary>Maximum price impact accepted per tick of buying or selling (assumed, not calibrated).</summary>
+        /// <summary>Maximum price impact accepted per block of buying or selling (assumed, not calibrated).</summary>
         [Bounds(0.0001, 0.5)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.005);
 
         /// <summary>Daily trading volume of the whole market, in tokens (assumed, not calibrated).</summary>
@@ -177,6 +177,17 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 
     /// <summary>Attacker's wealth at the market price, minus the budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [AttackWindow.GetTickLimit(GetResponseTime(blockSeconds), blockSeconds)];
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds)
+    {
+        var buyingTime = VotesNeeded[0][0] * (1 + p.Margin) / (p.VolumeShare * p.DailyVolume) * SecondsPerDay;
+        return ExecutionDelay[0][0] + (p.Source == VoteSource.Bought && buyingTime <= p.MaxWait ? buyingTime : 0);
+    }
 
     protected override void Start(in Tick tick, int i) => Trader.Start(i, p.Budget, 0);
 
@@ -300,7 +311,6 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
     private void Trade(in Tick tick, int i, Vec needed)
     {
         var spot = Trader.Sales.Spot[i];
-        Vec sqrtPriceRatio = Math.Sqrt(1 + p.BuyImpact);
         var isUp = Trader.Sales.IsUp[i];
         var maxBuyPrice = spot * (1 + p.BuyImpact);
         var minSellPrice = spot / (1 + p.BuyImpact);
@@ -308,14 +318,17 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var gradualTokens = Vec.Min(missing, p.VolumeShare * p.DailyVolume * tick.Seconds / SecondsPerDay);
         var gradualCost = Vec.Min(
             gradualTokens * maxBuyPrice / (1 - Trader.Sales.Fee[i]),
-            Trader.Purchases.InputToReach(i, maxBuyPrice, sqrtPriceRatio));
+            Trader.Purchases.DepthWithinTick(tick, i, maxBuyPrice).Total);
         var singleOrderCost = SingleOrderCost(i, missing);
         var singleOrder = Vec.Where(singleOrderCost < Unaffordable, singleOrderCost);
         var spent = Vec.Select(IsSingleOrder[i], singleOrder, gradualCost) - Trader.Purchases.Open[i];
-        var sold = Vec.Min(Trader.Inventory[i], Trader.Sales.InputToReach(i, minSellPrice, sqrtPriceRatio));
+        var sellDepth = Trader.Sales.DepthWithinTick(tick, i, minSellPrice);
+        var sold = Vec.Min(Trader.Inventory[i], sellDepth.Total);
         var buyOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i]));
         var sellOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold);
         Trader.Send(i, buyOrder, sellOrder, 0);
+        Trader.Purchases.SetSteady(tick, i, Vec.Where(!IsSingleOrder[i], buyOrder));
+        Trader.Sales.SetLimit(tick, i, sellOrder, sellDepth);
     }
 
     /// <summary>Returns the cost of buying the tokens from a constant product pool with a fee of 1 - gamma.</summary>

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Services;
 /// <remarks>
 /// <code>
 /// attempts = new requests + retries
-/// failed   = share of attempts that are rejected, lost at a failed server, or timed out
+/// failed   = share of recent attempts that are rejected, lost at a failed server, or timed out
 /// delay    = latency of an answered critical attempt + failed / (1 - failed) * (timeout + backoff)
 /// </code>
 /// <para>
@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Services;
 /// <para>
 /// Pools of up to 64 servers are simulated request by request. Larger pools and longer ticks use a deterministic
 /// mean-field model, which tracks the share of servers that hold at least k requests. Latency quantiles come from a
-/// gamma distribution with the mean and variance of all requests in the tick.
+/// gamma distribution with the mean and variance of the requests in a moving window of length latencyWindow.
 /// </para>
 /// <para>
 /// For an RPC gateway, use servers 16, serviceVariability 4 and hedge 5 %, which sends a second copy of the slowest 5 %
@@ -64,6 +64,7 @@ public sealed class ServicePool : Component
     private bool _isExact;
 
     private bool _wasExact;
+    private double _latencyDecay;
     private QueueTiming _timing;
     private QueueTiming _previousTiming;
 
@@ -112,6 +113,12 @@ public sealed class ServicePool : Component
         /// </summary>
         [Bounds(0.0001, 0.2)] public Quantity<Fraction> TailShare { get; init; } = new(0.01);
 
+        /// <summary>
+        /// Time constant of the moving window of requests to which the latency quantiles and the share of failed
+        /// attempts in the delay refer (assumed).
+        /// </summary>
+        [Bounds(0.01, 3600)] public Quantity<Second> LatencyWindow { get; init; } = new(5);
+
         /// <summary>Method used to simulate the queues.</summary>
         public QueueModel Resolution { get; init; } = QueueModel.Auto;
 
@@ -141,6 +148,18 @@ public sealed class ServicePool : Component
     public RequestQueues RequestQueues { get; }
 
     public MeanFieldQueues MeanFieldQueues { get; }
+
+    /// <summary>Latencies of recent requests.</summary>
+    public LatencyWindow Latencies { get; } = new();
+
+    /// <summary>Latencies of recent critical requests.</summary>
+    public LatencyWindow CriticalLatencies { get; } = new();
+
+    /// <summary>Number of critical attempts in the moving window.</summary>
+    public Lane<Count> RecentAttempts { get; } = Lane.State<Count>();
+
+    /// <summary>Number of critical attempts in the moving window that failed.</summary>
+    public Lane<Count> RecentFailures { get; } = Lane.State<Count>();
 
     /// <summary>True while the chain that completes the requests is producing blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
@@ -213,7 +232,7 @@ public sealed class ServicePool : Component
     [DisplayName("tail latency of critical requests")]
     public Lane<Second> CriticalP99 { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
-    /// <summary>Highest value of criticalP99, the tail latency of critical requests, in any tick.</summary>
+    /// <summary>Highest value of criticalP99, the tail latency of critical requests, at any time.</summary>
     [Bounds(0)] [DisplayName("peak tail latency of critical requests")]
     [DefinedWhen(nameof(CriticalAnswered))]
     public Lane<Second> CriticalP99Max { get; } = Lane.Output<Second>(0, Aggregation.Max);
@@ -311,6 +330,7 @@ public sealed class ServicePool : Component
         _wasExact = IsExact(tick.PreviousSeconds);
         _timing = Divide(tick.Start, tick.Seconds);
         _previousTiming = Divide(Math.Max(tick.PreviousStart, 0), tick.PreviousSeconds);
+        _latencyDecay = LaneMath.Exp(-tick.Seconds / _p.LatencyWindow);
         RequestQueues.Begin(tick, _timing);
         ServerFleet.Begin(tick);
         Traffic.Begin(tick);
@@ -428,21 +448,26 @@ public sealed class ServicePool : Component
     private void RecordLatencies(int i, in ServiceFlow flow)
     {
         var hasSamples = flow.Latency.Count > 0;
-        P50[i] = Vec.Select(hasSamples, flow.Latency.Quantile(0), P50[i]);
-        P99[i] = Vec.Select(hasSamples, flow.Latency.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
-        hasSamples = flow.CriticalLatency.Count > 0;
-        CriticalP99[i] = Vec.Select(hasSamples, flow.CriticalLatency.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
-        CriticalP99Max[i] = CriticalP99[i];
-        CriticalDelay[i] = Vec.Select(hasSamples, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
+        var recent = Latencies.Add(i, flow.Latency, Answered[i], _latencyDecay);
+        P50[i] = Vec.Select(hasSamples, recent.Quantile(0), P50[i]);
+        P99[i] = Vec.Select(hasSamples, recent.HedgedQuantile(_tailZ, _hedgeZ), P99[i]);
+
         CriticalAttempts[i] = flow.CriticalAttempts;
         CriticalAnswered[i] = Vec.Max(flow.CriticalAttempts - flow.CriticalUnanswered, 0);
+        hasSamples = flow.CriticalLatency.Count > 0;
+        recent = CriticalLatencies.Add(i, flow.CriticalLatency, CriticalAnswered[i], _latencyDecay);
+        CriticalP99[i] = Vec.Select(hasSamples, recent.HedgedQuantile(_tailZ, _hedgeZ), CriticalP99[i]);
+        CriticalP99Max[i] = CriticalP99[i];
+        CriticalDelay[i] = Vec.Select(hasSamples, Vec.Min(flow.CriticalLatency.Mean, MaxDelay), CriticalDelay[i]);
         var attempts = Vec.Max(flow.CriticalAttempts, 1e-9);
         var hasCritical = flow.CriticalAttempts > 0;
         CriticalRejectShare[i] =
             Vec.Select(hasCritical, Vec.Clamp(flow.CriticalUnanswered / attempts, 0, 1), CriticalRejectShare[i]);
 
         // Each failed attempt costs one timeout and one backoff before the next attempt.
-        var failedShare = Vec.Clamp(flow.CriticalFailed / attempts, 0, 1 - 1e-5);
+        RecentAttempts[i] = RecentAttempts[i] * _latencyDecay + flow.CriticalAttempts;
+        RecentFailures[i] = RecentFailures[i] * _latencyDecay + flow.CriticalFailed;
+        var failedShare = Vec.Clamp(RecentFailures[i] / Vec.Max(RecentAttempts[i], 1e-9), 0, 1 - 1e-5);
         var retryTime = failedShare / (1 - failedShare) * RetryQueue.GetRetryDelay(0);
         Delay[i] = Vec.Select(hasCritical, Vec.Min(CriticalDelay[i] + retryTime, MaxDelay), Delay[i]);
         StaleLoss[i] = StaleQuote.MeanMove(Vec.Max(Traffic.MarketVolatility[i], 0), Delay[i]);

@@ -72,8 +72,8 @@ public class ServicePoolTests
 
     /// <summary>Pins the results of both queue models after an outage during a traffic burst.</summary>
     [Theory]
-    [InlineData(ServicePool.QueueModel.Exact, 1200, 0.33963331026921162, 0.088888888888888892)]
-    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.38186871688736873, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.Exact, 1200, 0.36991513257852876, 0.088888888888888892)]
+    [InlineData(ServicePool.QueueModel.MeanField, 1200, 0.38185528739934899, 0.088888888888888892)]
     public void The_same_seed_gives_the_same_results(
         ServicePool.QueueModel resolution, double waiting, double criticalP99, double cost)
     {
