@@ -1,4 +1,5 @@
 using System.Reflection;
+using ScenarioGrid.Testing.Convergence;
 using ScenarioGrid.Testing.PropertyChecks;
 
 namespace ScenarioGrid.Testing;
@@ -17,6 +18,7 @@ namespace ScenarioGrid.Testing;
 /// <item>Every balance changes by its inflows minus its outflows.</item>
 /// <item>A step allocates no memory.</item>
 /// <item>Every parameter affects an output in some scenario.</item>
+/// <item>Results do not depend on the length of the tick. See <see cref="ConvergenceCheck"/>.</item>
 /// </list>
 /// <para>
 /// A shock must target a stress input that exists, be neutral at severity 0, return finite and deterministic values,
@@ -51,10 +53,12 @@ public static class CommonProperties
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
     /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
+    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> with its own setup.</param>
     /// <exception cref="ComponentAssertionException">A property is violated. The message lists them all.</exception>
-    public static void Verify(ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1)
+    public static void Verify(
+        ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1, bool checksConvergence = true)
     {
-        var violations = FindViolations(kind, catalog, firstScenario);
+        var violations = FindViolations(kind, catalog, firstScenario, checksConvergence);
         if (violations.Count > 0)
         {
             throw new ComponentAssertionException(string.Join('\n', violations));
@@ -65,8 +69,9 @@ public static class CommonProperties
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
     /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
+    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> with its own setup.</param>
     public static IReadOnlyList<PropertyViolation> FindViolations(
-        ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1)
+        ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1, bool checksConvergence = true)
     {
         ArgumentNullException.ThrowIfNull(kind);
         ArgumentNullException.ThrowIfNull(catalog);
@@ -74,6 +79,11 @@ public static class CommonProperties
         var results = kind.Shock is null
             ? ComponentProperty.All.Select(property => (property.Name, Details: property.FindViolation(subject)))
             : ShockProperties.All.Select(property => (Name: property.Key, Details: property.Value(kind, catalog)));
+        if (kind.Shock is null && checksConvergence && ConvergenceCheck.FindFailures(kind, catalog) is [_, ..] failures)
+        {
+            results = results.Append((ConvergenceCheck.Name, string.Join('\n', failures)));
+        }
+
         return
         [
             .. from result in results

@@ -26,7 +26,7 @@ public class BrokenComponentsTests
     [InlineData("broken-parameters", "every parameter matters")]
     public void Each_property_check_detects_its_broken_component(string kind, params string[] properties)
     {
-        var violations = CommonProperties.FindViolations(Catalog.Components[kind], Catalog);
+        var violations = CommonProperties.FindViolations(Catalog.Components[kind], Catalog, checksConvergence: false);
         Assert.Equal(properties, violations.Select(violation => violation.Property));
     }
 
@@ -68,7 +68,8 @@ public class BrokenComponentsTests
     [Fact]
     public void An_unused_parameter_and_equivalent_choices_are_reported()
     {
-        var violations = CommonProperties.FindViolations(Catalog.Components["broken-parameters"], Catalog);
+        var violations = CommonProperties.FindViolations(
+            Catalog.Components["broken-parameters"], Catalog, checksConvergence: false);
         var message = Assert.Single(violations).Details;
         Assert.Contains("parameter rate affects no output or push", message, StringComparison.Ordinal);
         Assert.Contains("parameter policy: trebles and also-trebles never differ", message, StringComparison.Ordinal);

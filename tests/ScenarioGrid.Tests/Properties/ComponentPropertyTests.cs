@@ -24,7 +24,9 @@ public class ComponentPropertyTests
         // One of the first scenarios of the service pool overloads its request-by-request simulation with millions of
         // events per tick, and would run for many minutes.
         var firstScenario = kind == "service-pool" ? 9 : 1;
-        CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario);
+
+        // The tests of the models check convergence, because some kinds need a setup.
+        CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario, checksConvergence: false);
     }
 
     [Theory]

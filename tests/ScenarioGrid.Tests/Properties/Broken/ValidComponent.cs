@@ -13,7 +13,7 @@ public sealed class ValidComponent(ValidComponent.Parameters p) : Component
     {
         [Bounds(0, 1e6)] public Quantity<Usd> OpeningBalance { get; init; } = new(1000);
 
-        [Bounds(0, 1)] public Quantity<Fraction> MaxPayoutShare { get; init; } = new(0.1);
+        [Bounds(0, 100)] public Quantity<PerYear> MaxPayoutRate { get; init; } = new(10);
     }
 
     [Inflow("usd")] public Lane<Usd> Deposits { get; } = Lane.Inbox<Usd>();
@@ -28,7 +28,7 @@ public sealed class ValidComponent(ValidComponent.Parameters p) : Component
     {
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Payments[i] = Held[i] * p.MaxPayoutShare * tick.Uniform(0, i);
+            Payments[i] = Held[i] * (p.MaxPayoutRate * tick.Years) * tick.PathUniform(0, i);
             Held[i] += Deposits[i] - Payments[i];
         }
     }

@@ -1,0 +1,39 @@
+using ScenarioGrid.Testing.Convergence;
+
+namespace ScenarioGrid.Models.Tests.Convergence;
+
+/// <summary>Setups that replace the defaults of a kind, so that its mechanisms act. A kind can have several.</summary>
+internal static class ConvergenceSetups
+{
+    private static readonly ILookup<string, ConvergenceSetup> Setups = new[]
+    {
+        // The request-by-request simulation is too slow for these horizons. Its own tests compare it with this one.
+        Setup("service-pool", ("resolution", 2)),
+
+        // The fall of the price must reduce the depth by more than one step.
+        Setup("risk-steward", ("maxStep", 0.1)),
+
+        // These attacks are attempted only if they are profitable.
+        Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),
+
+        Setup("double-spend",
+            ("target.doubleSpendProbability", 0.2), ("target/chain.attackerBlockShare", 0.3), ("target.prize", 1e7)),
+
+        Setup("vote-buying", ("governance.votesNeeded", 2000), ("governance.passProbability", 0.9)),
+    }.ToLookup(entry => entry.Kind, entry => entry.Setup, StringComparer.Ordinal);
+
+    public static IEnumerable<string> Kinds => Setups.Select(group => group.Key);
+
+    public static IEnumerable<ConvergenceSetup> Get(string kind) => Setups[kind].DefaultIfEmpty(new ConvergenceSetup());
+
+    /// <summary>Creates a setup. A name with a dot is the route of an input, and any other is a parameter.</summary>
+    private static (string Kind, ConvergenceSetup Setup) Setup(string kind, params (string Name, double Value)[] values)
+    {
+        var byIsInput = values.ToLookup(value => value.Name.Contains('.'));
+        return (kind, new ConvergenceSetup
+        {
+            Parameters = byIsInput[false].ToDictionary(),
+            Inputs = byIsInput[true].ToDictionary(),
+        });
+    }
+}
