@@ -77,7 +77,7 @@ public sealed class ConvergenceCheck
         {
             var isStressed = shape != InputShape.Constant || _subject.Kind.IsAttack;
             var limit = limits.Where(l => isStressed || !l.AppliesOnlyUnderStress)
-                .Select(l => l.LongestTick).DefaultIfEmpty(double.MaxValue).Min();
+                .Select(l => l.LongestTick).Append(_subject.LongestTick).Min();
             foreach (var pair in StepPair.GetAll(block, limit))
             {
                 CheckScenario(new Scenario(values, shape, pair), changesStep: isFirst && shape == InputShape.Pulse);

@@ -13,4 +13,10 @@ public sealed record ConvergenceSetup
 
     /// <summary>Values that inputs have without stress, by route, such as "venue.reserveQuote".</summary>
     public IReadOnlyDictionary<string, double> Inputs { get; init; } = ReadOnlyDictionary<string, double>.Empty;
+
+    /// <summary>
+    /// The longest tick to check, in seconds. The horizon is 80 such ticks, so this bounds the cost of a kind that
+    /// divides long ticks into short steps. It is no substitute for <see cref="Component.GetTickLimits"/>.
+    /// </summary>
+    public double LongestTick { get; init; } = double.MaxValue;
 }

@@ -38,6 +38,8 @@ internal sealed class ConvergenceSubject
 
     public ComponentKind Kind { get; }
 
+    public double LongestTick => _setup.LongestTick;
+
     /// <summary>Returns the calm value of each row of an input, and the kind that supplies it.</summary>
     public (double[] Calm, ComponentKind? Source) GetInput(PortInfo input) => _inputs[input.Name];
 

@@ -5,10 +5,13 @@ namespace ScenarioGrid.Models.Tests.Convergence;
 /// <summary>Setups that replace the defaults of a kind, so that its mechanisms act. A kind can have several.</summary>
 internal static class ConvergenceSetups
 {
+    private const string LongestTick = nameof(ConvergenceSetup.LongestTick);
+
     private static readonly ILookup<string, ConvergenceSetup> Setups = new[]
     {
         // The request-by-request simulation is too slow for these horizons. Its own tests compare it with this one.
-        Setup("service-pool", ("resolution", 2)),
+        // The mean-field model divides long ticks into short steps, so hours would cost more than all other kinds.
+        Setup("service-pool", ("resolution", 2), (LongestTick, 60)),
 
         // The fall of the price must reduce the depth by more than one step.
         Setup("risk-steward", ("maxStep", 0.1)),
@@ -29,11 +32,12 @@ internal static class ConvergenceSetups
     /// <summary>Creates a setup. A name with a dot is the route of an input, and any other is a parameter.</summary>
     private static (string Kind, ConvergenceSetup Setup) Setup(string kind, params (string Name, double Value)[] values)
     {
-        var byIsInput = values.ToLookup(value => value.Name.Contains('.'));
+        var byIsInput = values.Where(value => value.Name != LongestTick).ToLookup(value => value.Name.Contains('.'));
         return (kind, new ConvergenceSetup
         {
             Parameters = byIsInput[false].ToDictionary(),
             Inputs = byIsInput[true].ToDictionary(),
+            LongestTick = values.ToDictionary().GetValueOrDefault(LongestTick, double.MaxValue),
         });
     }
 }
