@@ -10,12 +10,12 @@ namespace ScenarioGrid.Models.Services;
 /// <remarks>
 /// <para>
 /// An account holds n positions, one option price costs g gas, and L is the gas limit of a transaction. G is the gas
-/// needed to liquidate the account. A keeper reacts within the tick with probability r, and each of the tick's B blocks
-/// includes a small transaction with probability q.
+/// needed to liquidate the account. A keeper reacts between two blocks with probability r, and a block includes a small
+/// transaction with probability q.
 /// </para>
 /// <code>
 /// G                 = liquidationGas + n * (positionGas + scenarios * g)
-/// included share    = r * (1 - (1 - q)^(B * (1 - G / L)))                 0 if G is at least L
+/// included share    = r * (1 - (1 - q)^(1 - G / L))                per block; 0 if G is at least L
 /// cost share        = (G * gas price + total pricing error) / notional value of the account
 /// margin multiplier = max(1, sqrt(makerPositions / n))
 /// </code>
@@ -86,8 +86,15 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     /// <summary>True if the liquidation of an account fits within the transaction gas limit.</summary>
     public FlagLane FitsGasLimit { get; } = FlagLane.Output(true, Aggregation.Final);
 
-    /// <summary>Share of liquidations that are included on chain within a tick.</summary>
+    /// <summary>Share of liquidations that are included on chain within one block.</summary>
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> InclusionShare { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
+
+    /// <summary>Share of liquidations that are included in any of the blocks of this tick.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> IncludedInTick { get; } = Lane.Output<Fraction>(1);
+
+    /// <summary>Time between blocks.</summary>
+    public Lane<Second> BlockInterval { get; } =
+        Lane.Input<Second>("chain.blockInterval", fallback: Keepers.DefaultBlockSeconds);
 
     /// <summary>Cost of gas and pricing error to the liquidator, as a share of the account's notional value.</summary>
     [Bounds(0)] public Lane<Fraction> CostShare { get; } = Lane.Output<Fraction>();
@@ -107,11 +114,13 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         AccountGas[i] = _accountGas;
         PriceError[i] = _pricingError;
         FitsGasLimit[i] = headroom > 0;
-        var reactionProbability = Keepers.ReactionProbability(tick.Seconds, i);
-        var inclusionProbability = Keepers.InclusionProbability(Keepers.GetBlocks(tick, i) * Math.Max(headroom, 0), i);
-        InclusionShare[i] = Vec.Where(Keepers.IsOpen(i), reactionProbability * inclusionProbability);
+        var canLiquidate = Keepers.IsOpen(i) & (headroom > 0);
+        var inclusion = Vec.Where(canLiquidate, Keepers.InclusionProbability(Math.Max(headroom, 0), i));
+        InclusionShare[i] = inclusion * Keepers.ReactionProbability(BlockInterval[i], i);
+        IncludedInTick[i] = Keepers.GetAttempts(tick, Keepers.GetLatency(i), inclusion, i).Probability;
         LiquidationCost[i] = Keepers.GasCost.Compute(i, _accountGas);
         CostShare[i] = (LiquidationCost[i] + _pricingError) / _accountValue;
         Keepers.GasUsed[i] = Liquidated[i] / _accountValue * _accountGas;
+        Keepers.EndTick(tick, i);
     }
 }

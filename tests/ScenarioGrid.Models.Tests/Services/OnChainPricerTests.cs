@@ -38,7 +38,7 @@ public class OnChainPricerTests
             var (pricer, harness) = Create(
                 new() { Positions = new(positions), Keepers = new() { KeeperLatency = new(0) } });
             harness.Set(pricer.Keepers.Inclusion, 0.5).Set(pricer.Keepers.Blocks, blocks).Step();
-            return pricer.InclusionShare.Span[0];
+            return pricer.IncludedInTick.Span[0];
         }
 
         Assert.Equal(0, IncludedShare(positions: 94, blocks: 300));

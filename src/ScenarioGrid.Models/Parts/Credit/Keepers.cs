@@ -70,7 +70,7 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
         Vec.Select(Blocks[i] < 0, tick.Seconds * (1 / DefaultBlockSeconds), Blocks[i]);
 
     /// <summary>Returns the share of keepers that react within the given time.</summary>
-    public Vec ReactionProbability(double seconds, int i) => ReactionProbability(seconds, GetLatency(i));
+    public Vec ReactionProbability(Vec seconds, int i) => ReactionProbability(seconds, GetLatency(i));
 
     /// <summary>Returns the attempts in this tick of keepers that make a standard bid.</summary>
     public Attempts GetAttempts(in Tick tick, int i) => GetAttempts(tick, GetLatency(i), Inclusion[i], i);

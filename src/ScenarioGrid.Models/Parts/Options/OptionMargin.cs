@@ -126,7 +126,7 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// Share of liquidations that reach the chain in a tick. It is 0 if a liquidation does not fit into one
     /// transaction.
     /// </summary>
-    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.inclusionShare", fallback: 1);
+    public Lane<Fraction> Reach { get; } = Lane.Input<Fraction>("pricer.includedInTick", fallback: 1);
 
     /// <summary>Liquidator's cost from gas and pricing errors, as a share of the account's notional value.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", fallback: 0);
