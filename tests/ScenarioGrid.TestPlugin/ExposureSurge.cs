@@ -7,4 +7,6 @@ namespace ScenarioGrid.TestPlugin;
 public sealed class ExposureSurge : Shock
 {
     public override double ValueAt(double seconds, double severity) => 1 + severity;
+
+    public override IReadOnlyList<double> GetBreakpoints(double severity) => [];
 }

@@ -20,6 +20,7 @@ internal sealed class ComponentNeeds
 
     private readonly InstanceNeeds[] _instances;
     private double? _blockSeconds;
+    private double? _slowestBlockSeconds;
 
     public ComponentNeeds(ScenarioPlan plan, SettingValues values)
     {
@@ -42,6 +43,9 @@ internal sealed class ComponentNeeds
 
     /// <summary>The shortest time between the blocks of any chain, in seconds.</summary>
     public double BlockSeconds => _blockSeconds ?? DefaultBlockSeconds;
+
+    /// <summary>The time between the blocks of the slowest chain, but at most that of Ethereum, in seconds.</summary>
+    public double SlowestBlockSeconds => Math.Min(_slowestBlockSeconds ?? DefaultBlockSeconds, DefaultBlockSeconds);
 
     /// <summary>The needs of all instances, including attacks, in tick order.</summary>
     public IReadOnlyList<InstanceNeeds> Instances => _instances;
@@ -93,6 +97,7 @@ internal sealed class ComponentNeeds
             .ToDictionary(chain => chain.Name, chain => chain.Component.BlockSeconds, StringComparer.Ordinal);
         var shortest = chains.Values.Min();
         _blockSeconds = chains.Values.Append(_blockSeconds).Min();
+        _slowestBlockSeconds = new[] { chains.Values.Max(), _slowestBlockSeconds }.Min();
         foreach (var (index, instance) in instances.Index())
         {
             var names = specs[index].Slots.Values.SelectMany(slot => slot);

@@ -59,9 +59,6 @@ internal sealed class GridScheduler
     /// <summary>True if recorded prices are replayed. They are a stress that lasts for the whole horizon.</summary>
     public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Name == ReplayKind);
 
-    /// <summary>The default tick at a jump: one block, but no longer than a block of Ethereum.</summary>
-    private double DefaultStressTick => Math.Min(Needs.BlockSeconds, ComponentNeeds.DefaultBlockSeconds);
-
     /// <summary>Returns a tick that divides the horizon, fits recorded bars and does not exceed a limit.</summary>
     public double FindTick(double limit)
     {
@@ -77,7 +74,7 @@ internal sealed class GridScheduler
         var calm = Math.Max(CalmTickMultiple * Needs.LongestStressTick, _horizon / MaxCalmTicks);
         var preferred = Math.Min(Math.Min(calm, _horizon / MinDefaultTicks), TimeSpan.SecondsPerDay);
         var limits = Needs.Components.Select(needs => (ReplaysPrices ? needs.StressLimit : needs.Limit)?.LongestTick);
-        var longest = limits.Append(Math.Max(preferred, DefaultStressTick)).Min()!.Value;
+        var longest = limits.Append(Math.Max(preferred, Needs.SlowestBlockSeconds)).Min()!.Value;
         var tick = FindTick(longest);
         return tick < stressTick ? _horizon / Math.Max(1, Math.Floor(_horizon / stressTick.Value + 1e-9)) : tick;
     }
@@ -87,7 +84,7 @@ internal sealed class GridScheduler
     /// <param name="stressTick">The shortest tick, or null to choose it.</param>
     public ScheduledGrid? Schedule(double tick, double? stressTick)
     {
-        var shortest = TickLengths.FindPart(tick, stressTick ?? Math.Min(DefaultStressTick, GetShortestLimit()));
+        var shortest = TickLengths.FindPart(tick, stressTick ?? ChooseStressTick());
         var windows = new StressWindows(Needs, tick, shortest);
         foreach (var shock in Shocks)
         {
@@ -110,8 +107,10 @@ internal sealed class GridScheduler
         return scheduled is null ? null : scheduled with { IsOverBudget = jumpTick > shortest };
     }
 
-    private double GetShortestLimit() => Math.Max(
-        TickLengths.Shortest, Needs.Instances.Select(needs => needs.LongestStressTick).Append(double.MaxValue).Min());
+    /// <summary>Returns one block. A faster chain beside a slower one counts only if an instance needs it.</summary>
+    private double ChooseStressTick() => Math.Max(
+        TickLengths.Shortest,
+        Needs.Instances.Select(needs => needs.LongestStressTick).Append(Needs.SlowestBlockSeconds).Min());
 
     private sealed class Builder(double tick, int count, TickCeiling preferred, TickCeiling required)
     {

@@ -14,6 +14,7 @@ internal static class ShockProperties
             ["severity 0 is neutral"] = ZeroIsNeutral,
             ["values are finite"] = IsFinite,
             ["values are deterministic"] = IsDeterministic,
+            ["monotone between breakpoints"] = IsMonotoneBetweenBreakpoints,
             ["no allocation"] = AllocatesNothing,
             ["every parameter matters"] = EveryParameterMatters,
         };
@@ -49,6 +50,27 @@ internal static class ShockProperties
             return first.Equals(second)
                 ? null
                 : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is {first:R}, then {second:R}");
+        });
+
+    /// <summary>Checks the piece that contains each sampled time, so that no peak escapes the time grid.</summary>
+    private static string? IsMonotoneBetweenBreakpoints(ComponentKind kind, ComponentCatalog catalog) =>
+        FindViolation(kind, (shock, seconds, severity) =>
+        {
+            if (shock.GetBreakpoints(severity) is not { } breakpoints)
+            {
+                return null;
+            }
+
+            var start = breakpoints.Where(time => time <= seconds).Append(0).Max();
+            var end = Math.BitDecrement(breakpoints.Where(time => time > seconds).Append(2 * HundredDays).Min());
+            var first = shock.ValueAt(start, severity);
+            var last = shock.ValueAt(end, severity);
+            var value = shock.ValueAt(seconds, severity);
+            var excess = Math.Max(Math.Min(first, last) - value, value - Math.Max(first, last));
+            return excess <= 1e-9 * Math.Abs(value)
+                ? null
+                : FormattableString.Invariant($"ValueAt({seconds:R}, {severity:R}) is not between its values at the ")
+                    + FormattableString.Invariant($"breakpoints {start} and {end}");
         });
 
     private static string? AllocatesNothing(ComponentKind kind, ComponentCatalog catalog) =>
