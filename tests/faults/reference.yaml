@@ -6,6 +6,7 @@ paths: 1024
 scenario:
   horizon: 4h
   tick: 2m
+  stressTick: 2m
   instances:
     eth: {kind: merton-jump-market, spot: 1570 USD, systemicIntensity: 12 /yr}
     btc: {kind: merton-jump-market, spot: 21000 USD, volatility: 55 %/yr, systemicIntensity: 12 /yr,

@@ -59,7 +59,7 @@ public class ScheduledGridTests
     [InlineData("sweep: {halt.at: [70m, 1001m, 31h], halt.for: [5s, 7m, 5h]}")]
     [InlineData("sweep: {halt.at: {from: 1h, to: 3h, steps: 1000}, halt.for: {from: 2m, to: 1h, steps: 1000}}")]
     [InlineData("sweep: {halt.for: {from: 0s, to: 20h, steps: 5000}, halt.scale: [0.5, 1]}")]
-    [InlineData("sweep: {design: {sobol: 4096}, halt.for: {from: 1m, to: 9h}, halt.at: {from: 1h, to: 2h}}")]
+    [InlineData("sweep: {sample: {design: sobol, points: 4096}, halt.for: {from: 1m, to: 9h}}")]
     [InlineData("presets: {late: {halt.at: 1234m, halt.severity: 0.01}}")]
     public void Every_cell_keeps_the_length_of_a_halt(string settings)
     {
