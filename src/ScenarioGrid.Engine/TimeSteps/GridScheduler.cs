@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.TimeSteps;
@@ -39,6 +38,7 @@ internal sealed class GridScheduler
         var variants = new StressVariants(plan, values);
         Needs = new ComponentNeeds(plan, values);
         Shocks = [.. campaign.Shocks.SelectMany(variants.GetVariants)];
+        ScannedShocks = variants.ScannedShocks;
         _attacks = [.. Needs.Instances.Where(needs => needs.Instance.Kind.IsAttack)
             .SelectMany(attack => variants.GetOnsets(attack.Instance), (attack, onsets) => (attack, onsets))];
     }
@@ -49,9 +49,7 @@ internal sealed class GridScheduler
     public IReadOnlyList<ShockVariant> Shocks { get; }
 
     /// <summary>The names of the shocks that declare no breakpoints.</summary>
-    public IEnumerable<string> ScannedShocks => _campaign.Shocks
-        .Where(shock => shock.Kind.CreateShock(shock.Values).GetBreakpoints(severity: 1) is null)
-        .Select(shock => shock.Name);
+    public IReadOnlyCollection<string> ScannedShocks { get; }
 
     /// <summary>True if any cell or stress case has a shock or an attack.</summary>
     public bool HasStress => Shocks.Count + _attacks.Count > 0;
@@ -59,13 +57,8 @@ internal sealed class GridScheduler
     /// <summary>True if recorded prices are replayed. They are a stress that lasts for the whole horizon.</summary>
     public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Name == ReplayKind);
 
-    /// <summary>Returns a tick that divides the horizon, fits recorded bars and does not exceed a limit.</summary>
-    public double FindTick(double limit)
-    {
-        var bars = _campaign.Instances.Where(instance => instance.Kind.ReadsSeries)
-            .Select(instance => (instance.Series ?? RecordedSeries.Default).BarSeconds);
-        return TickLengths.FindDivisor(_horizon, Math.Max(limit, 2 * _horizon / MaxTicks), [.. bars]);
-    }
+    /// <summary>Returns a tick that divides the horizon and does not exceed a limit, if that is affordable.</summary>
+    public double FindTick(double limit) => TickLengths.FindDivisor(_horizon, Math.Max(limit, 5 * _horizon / MaxTicks));
 
     /// <summary>Returns the tick of a campaign that sets none.</summary>
     /// <param name="stressTick">The campaign's shortest tick, or null if it sets none.</param>

@@ -26,6 +26,9 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
         .Concat(plan.Campaign.Instances.Where(i => i.Time is not null).Select(i => (i.Name, Time: i.Time!)))
         .ToDictionary(entry => entry.Name, entry => entry.Time, StringComparer.Ordinal);
 
+    /// <summary>The names of the shocks examined so far that declare no breakpoints.</summary>
+    public SortedSet<string> ScannedShocks { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Returns the variants of a shock that have an effect within the horizon.</summary>
     public IEnumerable<ShockVariant> GetVariants(ShockSpec shock)
     {
@@ -69,9 +72,26 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
     private ShockProfile? CreateProfile(ShockSpec shock, double[] settings, EffectiveStress timing)
     {
         var parameters = plan.GetParameterValues(shock, settings);
-        return shock.Kind.Check(parameters).Any()
-            ? null
-            : new ShockProfile(shock.Kind.CreateShock(parameters), timing, _horizon);
+        if (shock.Kind.Check(parameters).Any())
+        {
+            return null;
+        }
+
+        try
+        {
+            var created = shock.Kind.CreateShock(parameters);
+            if (created.GetBreakpoints(timing.Severity) is null)
+            {
+                ScannedShocks.Add(shock.Name);
+            }
+
+            return new ShockProfile(created, timing, _horizon);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // A defective plug-in fails again when it is simulated, and the run reports the error for that cell.
+            return null;
+        }
     }
 
     private OnsetRange GetOnsets(string name, EffectiveStress timing, double[]? next)

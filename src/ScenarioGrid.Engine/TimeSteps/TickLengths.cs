@@ -38,15 +38,12 @@ internal static class TickLengths
     /// <summary>Returns a tick that divides a period and does not exceed a limit. A round length is preferred.</summary>
     /// <param name="period">The period to divide.</param>
     /// <param name="limit">The longest acceptable tick.</param>
-    /// <param name="bars">Lengths that a round tick must divide or be a multiple of.</param>
-    public static double FindDivisor(double period, double limit, params IReadOnlyList<double> bars)
+    public static double FindDivisor(double period, double limit)
     {
-        bool IsAligned(double tick) => bars.All(bar => Divides(tick, bar) || Divides(bar, tick));
-
         var longest = Math.Clamp(limit, Shortest, Math.Max(period, Shortest));
-        var candidates = RoundLengths.Where(tick => Fits(tick, longest) && (bars.Count > 0 || tick >= longest / 5));
+        var candidates = RoundLengths.Where(tick => Fits(tick, longest) && tick >= longest / 5);
         var even = period / Math.Ceiling(period / longest * (1 - Tolerance));
-        return candidates.FirstOrDefault(tick => Divides(tick, period) && IsAligned(tick), even);
+        return candidates.FirstOrDefault(tick => Divides(tick, period), even);
     }
 
     /// <summary>

@@ -5,6 +5,7 @@ paths: 64
 scenario:
   horizon: 2d
   tick: 2m
+  stressTick: 2m
   instances:
     eth: {kind: merton-jump-market, spot: 2000 USD}
     btc: {kind: gbm-market, spot: 40000 USD}

@@ -30,6 +30,7 @@ public static class SettingsText
             ["seed"] = campaign.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture),
             ["paths"] = QuantityFormat.Number(campaign.Paths),
             ["tick"] = DisplayUnit.Format(campaign.Grid.BaseTick, Second.Info),
+            ["stressTick"] = DisplayUnit.Format(campaign.Grid.ShortestTick, Second.Info),
             ["horizon"] = DisplayUnit.Format(campaign.Grid.Horizon, Second.Info),
         };
         foreach (var instance in campaign.Instances)

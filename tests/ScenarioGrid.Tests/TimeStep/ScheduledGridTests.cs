@@ -37,7 +37,7 @@ public class ScheduledGridTests
     public void The_shortest_tick_divides_the_tick_and_does_not_exceed_a_block(
         string clock, string block, double expected)
     {
-        var grid = TestCampaigns.Parse(Write(Halt, clock, chain: $", blockTime: {block}")).Grid;
+        var grid = TestCampaigns.Parse(Write(Halt, clock, chain: $", slot: {block}")).Grid;
 
         Assert.Equal(expected, grid.ShortestTick, 1e-9);
         Assert.InRange(grid.Count - grid.Horizon / grid.BaseTick, 1, 600);
@@ -59,7 +59,7 @@ public class ScheduledGridTests
     [InlineData("sweep: {halt.at: [70m, 1001m, 31h], halt.for: [5s, 7m, 5h]}")]
     [InlineData("sweep: {halt.at: {from: 1h, to: 3h, steps: 1000}, halt.for: {from: 2m, to: 1h, steps: 1000}}")]
     [InlineData("sweep: {halt.for: {from: 0s, to: 20h, steps: 5000}, halt.scale: [0.5, 1]}")]
-    [InlineData("sweep: {sample: {design: sobol, points: 4096}, halt.for: {from: 1m, to: 9h}}")]
+    [InlineData("sweep: {sample: {design: sobol, points: 4096}, halt.for: [1m, 9h], halt.at: [1h, 2h]}")]
     [InlineData("presets: {late: {halt.at: 1234m, halt.severity: 0.01}}")]
     public void Every_cell_keeps_the_length_of_a_halt(string settings)
     {
@@ -167,7 +167,7 @@ public class ScheduledGridTests
         {
             var expected = windows.Where(w => w.Start < start + length && w.End > start)
                 .Select(w => w.LongestTick).Append(double.PositiveInfinity).Min();
-            return expected == new TickCeiling(windows, horizon: 100).GetLongestTick(start, start + length);
+            Assert.Equal(expected, new TickCeiling(windows, horizon: 100).GetLongestTick(start, start + length));
         });
     }
 

@@ -62,6 +62,7 @@ public class BridgeScenarioTests
             scenario:
               horizon: 12h
               tick: 2m
+              stressTick: 2m
               instances:
                 eth: {kind: gbm-market, spot: 2000 USD}
                 bridge: {kind: multisig-bridge, market: eth, tvl: 50M USD, limit: none, commonCause: 1000 /yr,

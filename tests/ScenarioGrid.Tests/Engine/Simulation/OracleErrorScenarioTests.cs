@@ -31,24 +31,24 @@ public class OracleErrorScenarioTests
 
     [Theory]
     [MemberData(nameof(PriceOracles))]
-    public void An_error_between_two_ticks_falsifies_every_oracle_for_one_tick(string kind)
+    public void An_error_between_two_ticks_falsifies_every_oracle_for_its_duration(string kind)
     {
         var oracle = $"it: {{kind: {kind}, {Slots[kind]}}}";
 
         var faulty = Run([oracle], "{at: 63m, shock: oracle-error, oracle: it, size: -20 %, for: 12s}");
-        var healthy = Run([oracle], "");
+        var healthy = Run([oracle], "{at: 63m, shock: oracle-error, oracle: it, size: 1e-9, for: 12s}");
 
         Assert.Equal(-Math.Log(0.8), faulty("it.lagMax"), 0.01);
-        Assert.Equal(1.0 / 36, faulty("it.falseShare"), 1e-12);
+        Assert.Equal(12, 21_600 * (faulty("it.falseShare") - healthy("it.falseShare")), 1e-6);
         Assert.Equal(healthy("it.price"), faulty("it.price"));
     }
 
     [Fact]
     public void A_short_error_with_a_random_onset_occurs_once_on_every_path()
     {
-        var mean = Run([], "{at: 1h, jitter: 2h, shock: oracle-error, oracle: feed, for: 1s}");
+        var mean = Run([], "{at: 1h, jitter: 20m, shock: oracle-error, oracle: feed, for: 30s}");
 
-        Assert.Equal(1.0 / 36, mean("feed.falseShare"), 1e-12);
+        Assert.Equal(30, 21_600 * mean("feed.falseShare"), 3.0);
     }
 
     [Fact]

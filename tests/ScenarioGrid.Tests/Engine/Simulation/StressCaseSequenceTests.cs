@@ -98,6 +98,7 @@ public class StressCaseSequenceTests
             scenario:
               horizon: 4h
               tick: 10m
+              stressTick: 10m
               instances:
                 eth: {kind: gbm-market}
                 pool: {kind: constant-product-venue, market: eth, liquidity: {{liquidity}}, fee: 30 bps}

@@ -71,6 +71,7 @@ public class StressInputTests
         scenario:
           horizon: 4h
           tick: 10m
+          stressTick: 10m
           instances:
             eth: {kind: gbm-market, volatility: 1 %/yr}
             pool: {kind: constant-product-venue, market: eth, liquidity: 20M USD, fee: 30 bps}
