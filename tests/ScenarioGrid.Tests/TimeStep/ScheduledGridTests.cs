@@ -31,7 +31,7 @@ public class ScheduledGridTests
     [Theory]
     [InlineData("tick: 1h", "0.4s", 0.4)]
     [InlineData("tick: 30s", "12s", 10)]
-    [InlineData("tick: 1h", "13s", 3600.0 / 280)]
+    [InlineData("tick: 1h", "7s", 3600.0 / 520)]
     [InlineData("tick: 1h", "60s", 12)]
     [InlineData("tick: 1h, stressTick: 1m", "12s", 60)]
     public void The_shortest_tick_divides_the_tick_and_does_not_exceed_a_block(

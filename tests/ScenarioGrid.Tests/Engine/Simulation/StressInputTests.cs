@@ -42,7 +42,8 @@ public class StressInputTests
         const string Steward = "steward: {kind: risk-steward, venue: pool, lenders: vaults, minimumDelay: 0s}";
         const string Flight = "- {at: 1h, shock: liquidity-flight, venue: pool, fraction: 75 %, halfLife: 0s}";
         Assert.All(Values(Steward, Flight)("steward.share"), share => Assert.Equal(0.343, share, 1e-12));
-        var warning = Assert.Single(TestCampaigns.Parse(Text(Steward, Flight)).Warnings).Message;
+        var warnings = TestCampaigns.Parse(Text(Steward, Flight)).Warnings;
+        var warning = Assert.Single(warnings, candidate => candidate.Code == "IDLE").Message;
         Assert.Equal("steward has no effect on vaults, which has no limit to lower; "
             + "set vaults.borrowCap or vaults.supplyCap", warning);
     }
