@@ -40,7 +40,9 @@ public enum AuctionKind
 /// right mean and variance. Lots whose flip auctions started in different blocks are resold in different blocks.
 /// </para>
 /// <para>
-/// There are 16 batches. When all are in use, new lots join the most recent batch. Unsold lots stay in their batch.
+/// There are 16 batches. New lots join a batch that is younger than a sixteenth of the usual duration of an auction,
+/// so that short ticks do not use them up. When all are in use, new lots join the most recent batch. Unsold lots stay
+/// in their batch.
 /// </para>
 /// <para>
 /// Source: dss, flip.sol, clip.sol, abaci.sol; whiterabbit, "Black Thursday for MakerDAO", for the share of zero bids
@@ -318,16 +320,23 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             PayKeeperReward(loans, lots, tab, i);
         }
 
-        // The first pass looks for a free batch. If there is none, the second pass adds to the most recent batch.
+        // The first pass looks for a batch that has just started, and the second for a free one. If there is none, the
+        // third pass adds to the most recent batch.
         var minAge = new Vec(double.PositiveInfinity);
-        for (var attempt = 0; attempt < 2 * Batches && pending.Any; attempt++)
+        var recentAge = Duration / Batches;
+        for (var attempt = 0; attempt < 3 * Batches && pending.Any; attempt++)
         {
             var batch = attempt % Batches;
             ref var lot = ref AuctionLot[batch, i];
             ref var top = ref AuctionTop[batch, i];
             ref var age = ref AuctionAge[batch, i];
             ref var duration = ref AuctionDuration[batch, i];
-            var joins = pending & (attempt < Batches ? !(lot > 0) : age <= minAge);
+            var joins = pending & (attempt / Batches) switch
+            {
+                0 => (lot > 0) & (Vec.Max(age, duration) < recentAge),
+                1 => !(lot > 0),
+                _ => age <= minAge,
+            };
             minAge = Vec.Min(minAge, age);
             pending &= !joins;
             var combinedLot = lot + Vec.Where(joins, context.Seized);
@@ -362,7 +371,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             BaseReserve = x, QuoteReserve = y, FeeFactor = 1 - sales.Fee[i],
             CanAct = loans.Liquidators.Keepers.IsOpen(i) & sales.IsUp[i],
             PriceMoveTime = tick.Uniform(PriceMoveDraw, i), EarlierPriceRatio = PreviousMarketPrice[i] / marketPrice,
-            Resales = new SlicedSales { Consumed = sales.Consumed[i] },
+            Resales = new SlicedSales { Consumed = loans.Liquidators.GetRestored(i) },
         };
         PreviousMarketPrice[i] = marketPrice;
         if (p.Auction == AuctionKind.Flip)

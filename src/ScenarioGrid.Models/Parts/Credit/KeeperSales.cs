@@ -109,7 +109,7 @@ public abstract class KeeperSales(string slot) : Part
     /// Returns the tokens by which a refilled venue is deeper than it is now. After a sale, arbitrageurs restore a pool
     /// only to the lower edge of its fee band, so the result can be negative.
     /// </summary>
-    private Vec GetRestored(int i)
+    public Vec GetRestored(int i)
     {
         var feeFactor = 1 - Sales.Fee[i];
         var reserve = Sales.Reserve[i];
