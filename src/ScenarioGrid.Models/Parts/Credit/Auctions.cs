@@ -37,7 +37,7 @@ public enum AuctionKind
 /// <para>
 /// A long tick is divided into steps in which the price of a clip auction falls by at most 0.5 %. The tick's change in
 /// the market price takes place at a uniformly distributed instant. This is exact for a jump, and gives a diffusion the
-/// right mean and variance. Lots whose flip auctions started in different blocks are resold in different blocks.
+/// right mean and variance. Flip auctions that take several blocks to start are resold in as many blocks.
 /// </para>
 /// <para>
 /// There are 16 batches. New lots join a batch that is younger than a sixteenth of the usual duration of an auction,
@@ -238,7 +238,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Number of lots in each batch.</summary>
     public Lane<Count> AuctionCount { get; } = Lane.State<Count>(0, Batches);
 
-    /// <summary>Number of blocks that it took to start the auctions of each batch.</summary>
+    /// <summary>Number of full blocks that it takes to start the auctions of each batch.</summary>
     public Lane<Block> AuctionBlocks { get; } = Lane.State<Block>(0, Batches);
 
     /// <summary>Market price at the end of the latest tick with open auctions.</summary>
@@ -312,7 +312,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var unroundedLots = isClip ? context.Positions : context.Seized * (1 / p.LotSize);
         var lots = Vec.Where(pending, Vec.Max(Vec.Floor(unroundedLots + 0.5), 1));
         var tab = context.Absorbed * (1 + penalty);
-        var blocks = Vec.Max(context.Positions / keepers.LiquidationsPerBlock, 1);
+        var blocks = context.Positions / keepers.LiquidationsPerBlock;
         InAuction[i] += tab;
         AuctionsOpen[i] += lots;
         if (isClip)
@@ -348,7 +348,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AuctionTab[batch, i] += Vec.Where(joins, tab);
             AuctionOwed[batch, i] += Vec.Where(joins, context.Absorbed);
             AuctionCount[batch, i] += Vec.Where(joins, lots);
-            AuctionBlocks[batch, i] = Vec.Where(existingShare > 0, AuctionBlocks[batch, i]) + Vec.Where(joins, blocks);
+            ref var batchBlocks = ref AuctionBlocks[batch, i];
+            batchBlocks = Vec.Where(existingShare > 0, batchBlocks) + Vec.Where(joins, blocks);
         }
     }
 
@@ -546,7 +547,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         ref var owed = ref AuctionOwed[batch, i];
         ref Vec count = ref AuctionCount[batch, i];
         var dueLots = Vec.Where(due, count);
-        var blocks = AuctionBlocks[batch, i];
+        var blocks = Vec.Max(AuctionBlocks[batch, i], 1);
         var bidders = meanBidders * Vec.Where(due, Vec.Min(sale.Capital * blocks / tab, 1));
 
         // In a long tick, a lot without a bidder gets a further bidTime as often as it fits.

@@ -3,15 +3,18 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>The trades that a sender plans in the course of a tick, between which the venue refills.</summary>
 /// <remarks>
 /// <para>
-/// An amount q that is spread over m equal slices and starts at the displacement d moves the price in proportion to
-/// 2 * d + q / m on average. The equivalent number of slices gives the whole order the same price impact:
+/// An amount q that is spread over m equal slices and starts at the displacement d moves the venue to d + q / m. The
+/// first slice of the whole order is the mean of these displacements, so it sets the mean limit price:
 /// </para>
 /// <code>
-/// slices = (sum of q)^2 / sum of q * (2 * d + q / m)
+/// first slice = sum of q * (d + q / m) / sum of q
 /// </code>
 /// </remarks>
 public struct SlicedSales
 {
+    /// <summary>Smallest share of the total in the first slice. It applies if all trades wait for a refill.</summary>
+    private const double MinFirstShare = 1e-9;
+
     /// <summary>Tokens of earlier ticks that the venue had not replaced at the start of this tick.</summary>
     public Vec Consumed;
 
@@ -23,14 +26,15 @@ public struct SlicedSales
 
     private Vec _impact;
 
-    /// <summary>Number of equal slices, each at full depth, that have the same price impact. It is at least 1.</summary>
-    public readonly Vec Slices => Vec.Max(Vec.Where(_impact > 0, Total * Total / _impact), 1);
+    /// <summary>The total divided by the first slice. It is at least 1.</summary>
+    public readonly Vec Slices =>
+        Vec.Max(Vec.Where(Total > 0, Total / Vec.Max(_impact / Total, MinFirstShare * Total)), 1);
 
     /// <summary>Records a trade that is spread over a number of slices.</summary>
     public void Add(Vec tokens, Vec slices)
     {
         var slice = tokens / slices;
-        _impact += tokens * (2 * Vec.Max(Displacement, 0) + slice);
+        _impact += tokens * (Displacement + slice);
         Total += tokens;
         Displacement += slice;
     }
