@@ -5,7 +5,7 @@ description: >-
   Which liquidation threshold and bonus keep the bad debt of a lending market below 2 % of its debt on a day like Black
   Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
   Their sales lower the pool's price, which makes the next liquidations less profitable. The borrowers are
-  synthetic. The losses rest on the assumption that the pool takes 5 minutes to refill: they almost vanish if it
+  synthetic. The losses rest on the assumption that the pool takes a minute to refill: they almost vanish if it
   refills in every block.
 seed: 20200312
 paths: 384
@@ -17,7 +17,7 @@ scenario:
     eth: {kind: merton-jump-market, spot: 194 USD, volatility: 69 %/yr}
     ethereum: {kind: proof-of-stake-chain, market: eth, gasLimit: 10M gas, referenceBaseFee: 12 gwei}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD, fee: 30 bps,
-           refillTime: 5m}
+           refillTime: 1m}
     feed: {kind: push-feed, chain: ethereum, market: eth, heartbeat: 1h, deviation: 0.5 %}
     # A question about the long run: borrowers keep their health factors under every threshold.
     lending: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 60M USD, initialUtilisation: 60 %,
