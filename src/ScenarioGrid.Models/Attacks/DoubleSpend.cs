@@ -35,7 +35,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
 
-    
+
     /// <summary>Bound on the races in one tick. The rest are run in later ticks.</summary>
     private const int MaxRaces = 100_000;
 
@@ -173,7 +173,11 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
         var isWaiting = Vec.Equal(Phase[i], Waiting);
         RunRaces(tick, i);
+
+        // The attack continues one block after a branch was published, however long the tick is.
+        var overshoot = Vec.Where(published, Vec.Min(BlocksLeft[i] + 1, 0));
         Decide(i, isWaiting);
+        BlocksLeft[i] += overshoot;
         Profit[i] = Cash[i] - p.Budget;
     }
 
@@ -195,7 +199,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
             Phase[i] = Vec.Select(raceEnds, Vec.Where(wins, Publishing), Phase[i]);
             HasFinishedRace[i] |= raceEnds & !tick.IsLast;
 
-            var overshoot = Vec.Where(raceEnds, BlocksLeft[i]);
+            var overshoot = Vec.Where(raceEnds & !wins, BlocksLeft[i]);
             Decide(i, raceEnds & !wins);
             BlocksLeft[i] += overshoot;
         }

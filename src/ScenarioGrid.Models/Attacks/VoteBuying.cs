@@ -323,7 +323,8 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         var singleOrder = Vec.Where(singleOrderCost < Unaffordable, singleOrderCost);
         var spent = Vec.Select(IsSingleOrder[i], singleOrder, gradualCost) - Trader.Purchases.Open[i];
         var sellDepth = Trader.Sales.DepthWithinTick(tick, i, minSellPrice);
-        var sold = Vec.Min(Trader.Inventory[i], sellDepth.Total);
+        var shareOfBlock = tick.Seconds / Vec.Max(Trader.Sales.BlockInterval[i], tick.Seconds);
+        var sold = Vec.Min(Trader.Inventory[i], sellDepth.Total * shareOfBlock);
         var buyOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Acquiring), Vec.Clamp(spent, 0, Trader.Cash[i]));
         var sellOrder = Vec.Where(isUp & Vec.Equal(Phase[i], Selling), sold);
         Trader.Send(i, buyOrder, sellOrder, 0);

@@ -301,6 +301,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         var gasTarget = p.GasLimit / p.Gas.Elasticity;
         var protocolDemand = GasMarket.TakeProtocolGas(tick, i, ChainPorts.ProtocolGas[i], price, gasTarget);
         FeesBurned[i] = 0;
+        ChainPorts.GasPriceMax[i] = 0;
         if (GasMarket.Slots > 0)
         {
             var demand = GasMarket.DemandFluctuations.Multiple(i) * GasMarket.SurgeMultiplier(i);
@@ -311,7 +312,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         }
 
         ChainPorts.GasPrice[i] = GasMarket.BaseFee[i] + GasMarket.Tip[i];
-        ChainPorts.GasPriceMax[i] = ChainPorts.GasPrice[i];
+        ChainPorts.GasPriceMax[i] = Vec.Max(ChainPorts.GasPriceMax[i], ChainPorts.GasPrice[i]);
         LogSlowPrice[i] += _averageWeight * (LogPrice[i] - LogSlowPrice[i]);
         LogDay.Record(i, LogPrice[i]);
         ChainPorts.StaticInclusion[i] = Vec.Where(up, ChainPorts.StaticInclusion[i]);
@@ -331,6 +332,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
             _firstPrice.Clear(ref market, GasMarket.Slots, demand, proposing);
             fee[i] = market.Fee;
             GasMarket.Tip[i] = Vec.Select(up, market.Fee * LaneMath.Exp(_logAdaptiveMarkup), GasMarket.Tip[i]);
+            ChainPorts.GasPriceMax[i] = Vec.Where(up, market.PeakFee * LaneMath.Exp(_logAdaptiveMarkup));
         }
         else
         {

@@ -213,6 +213,10 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <inheritdoc/>
     public override double? BlockSeconds => p.Gas.Slot;
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(5 * p.Gas.Slot, "messages time out at the mean congestion of a tick") { AppliesOnlyUnderStress = true }];
+
     protected override void Start(in Tick tick, int i)
     {
         ShardBalancer.Start(tick, i);

@@ -60,6 +60,20 @@ public sealed class PauseGuard(PauseGuard.Parameters p) : Component
     /// <summary>Moving average of the price.</summary>
     public Lane<UsdPerToken> AveragePrice { get; } = Lane.State<UsdPerToken>(1);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (p.Responders.Hold > 0)
+        {
+            yield return new(Math.Max(p.Responders.Hold / 4, blockSeconds), "a pause lasts for whole ticks");
+        }
+
+        yield return new(Math.Max(p.Responders.Reaction / 5, blockSeconds), "a pause starts at the nearest tick")
+        {
+            AppliesOnlyUnderStress = true,
+        };
+    }
+
     protected override void Start(in Tick tick, int i) => AveragePrice[i] = Price[i];
 
     protected override void BeginTick(in Tick tick)

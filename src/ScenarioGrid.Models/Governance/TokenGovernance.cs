@@ -200,6 +200,15 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
     /// <summary>Number of malicious proposals vetoed by the guardians.</summary>
     [Bounds(0)] public Lane<Count> Vetoes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+    [
+        new(Math.Max(_executionDelay / 50, blockSeconds), "a proposal is open for a whole number of ticks")
+        {
+            AppliesOnlyUnderStress = true,
+        },
+    ];
+
     protected override void Start(in Tick tick, int i)
     {
         var turnout = p.HonestVotes

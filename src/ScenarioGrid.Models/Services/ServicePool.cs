@@ -173,6 +173,9 @@ public sealed class ServicePool : Component
     /// <summary>Number of servers that are in use and working.</summary>
     public Lane<Count> Capacity { get; } = Lane.State<Count>();
 
+    /// <summary>Working time of these servers in the tick.</summary>
+    public Lane<Second> ServerTime { get; } = Lane.State<Second>();
+
     /// <summary>Number of attempts in the tick that were neither rejected nor lost.</summary>
     public Lane<Count> Answered { get; } = Lane.State<Count>();
 
@@ -211,7 +214,7 @@ public sealed class ServicePool : Component
     [Bounds(0)] public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Aggregation.Mean);
 
     /// <summary>Utilisation of the servers in use, as a share of their capacity.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(Capacity))]
+    [Bounds(0, 1)] [MeanOver(nameof(ServerTime))]
     public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Median latency of a request, including the network round trip.</summary>
@@ -311,6 +314,18 @@ public sealed class ServicePool : Component
     [Bounds(0)] [MeanOver(nameof(CriticalAttempts))]
     public Lane<Fraction> StaleLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (_p.Traffic.BurstMultiple > 1)
+        {
+            yield return new(_p.Traffic.BurstLength / 5, "the load is constant within a tick, so a burst needs five");
+        }
+
+        var detectionTime = _p.Fleet.HealthInterval * _p.Fleet.HealthThreshold + _p.Fleet.HealthTimeout;
+        yield return new(detectionTime, "failed servers are detected once per tick") { AppliesOnlyUnderStress = true };
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Utilisation[i] = Math.Min(_p.Traffic.BaseLoad / (_p.Fleet.Servers * _p.Serving.ServiceRate), 1);
@@ -406,7 +421,7 @@ public sealed class ServicePool : Component
 
         if (!_isExact && (failures > 0).Any)
         {
-            var workingRacks = ServerFleet.CountWorkingRacks(i, tick.Seconds, out _, out _);
+            var workingRacks = ServerFleet.CountWorkingRacks(i, out _);
             var racksBefore = Vec.Max(workingRacks + failures, 1);
             lost = Waiting[i] * Vec.Min(failures / racksBefore, 1);
             Waiting[i] -= lost;
@@ -427,6 +442,7 @@ public sealed class ServicePool : Component
         Rejected[i] = flow.Rejected;
         LostInFlight[i] = flow.Lost;
         Capacity[i] = flow.Capacity;
+        ServerTime[i] = flow.Capacity * tick.Seconds;
         Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
         Retries[i] = flow.Retries;
         CompromisedRequests[i] = flow.Compromised;

@@ -16,6 +16,15 @@ internal static class ConvergenceSetups
         // The fall of the price must reduce the depth by more than one step.
         Setup("risk-steward", ("maxStep", 0.1)),
 
+        // A governor only acts if the outflow can exceed its limit, and signers only matter if they can lack a quorum.
+        // With both at once, ticks of 8 h understate the queue by a tenth and overstate thefts.
+        Setup("multisig-bridge"),
+        Setup("multisig-bridge", ("dailyLimit", 3e6), ("availability", 0.75), (LongestTick, 3600)),
+
+        // With a delay of a few slots, several apps move within one tick.
+        Setup("sharded-chain"),
+        Setup("sharded-chain", ("assignment", 1), ("migrationDelay", 24), ("threshold", 1.2), ("release", 1.1)),
+
         // These attacks are attempted only if they are profitable.
         Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),
 

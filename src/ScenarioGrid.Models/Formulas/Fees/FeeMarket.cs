@@ -66,6 +66,9 @@ internal sealed class FeeMarket(
         /// <summary>Gas in the backlog.</summary>
         public Vec Waiting;
 
+        /// <summary>Highest fee of any block in the tick. Only <see cref="FirstPriceMarket"/> sets it.</summary>
+        public Vec PeakFee;
+
         /// <summary>Total gas used.</summary>
         public Vec Used;
 

@@ -53,6 +53,7 @@ internal sealed class FirstPriceMarket(double demandElasticity, double reference
         state.Demanded = Vec.Select(hasBlocks, state.Used, state.Waiting + slots * newDemand);
         state.Dropped = Vec.Where(!hasBlocks, state.Demanded - backlogIfHalted);
         state.Fee = Vec.Select(hasBlocks, slots > 1 ? steadyPrice : firstPrice, state.Fee);
+        state.PeakFee = Vec.Select(hasBlocks, Vec.Max(firstPrice, state.Fee), state.Fee);
         state.Waiting = Vec.Where(!hasBlocks, backlogIfHalted);
     }
 

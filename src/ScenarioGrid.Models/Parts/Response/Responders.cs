@@ -107,7 +107,7 @@ public sealed class Responders(ResponderParameters p) : Part
         IsPaused[i] = isPaused;
         StillPaused[i] = isPaused;
         Pauses[i] = (isPaused & !wasPaused).ToIndicator();
-        GuardCost[i] = p.Regions * p.RegionCost * tick.Seconds + Vec.Where(isPaused, p.PauseCost * tick.NextSeconds);
+        GuardCost[i] = (p.Regions * p.RegionCost + Vec.Where(wasPaused, p.PauseCost)) * tick.Seconds;
         for (var target = 0; target < Halted.Count; target++)
         {
             Halted[target][i] = isPaused;

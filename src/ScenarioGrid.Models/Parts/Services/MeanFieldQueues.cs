@@ -75,7 +75,8 @@ public sealed class MeanFieldQueues(
     public void Simulate(in Tick tick, int i, Vec up, ref Vec waiting, ref ServiceFlow flow)
     {
         var seconds = tick.Seconds;
-        var working = fleet.CountWorkingRacks(i, seconds, out var undetected, out var compromisedShare);
+        var working = fleet.CountWorkingRacks(i, out var compromisedShare);
+        var undetected = fleet.UndetectedRacks[i];
         var servers = working * fleet.RackSize;
         flow.Capacity = servers;
         Span<Vec> due = stackalloc Vec[RetryQueue.MaxRetries];

@@ -159,6 +159,11 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// <summary>Time until the health checks detect that the server has failed or recovered.</summary>
     public Lane<Second> TimeToDetection { get; } = Lane.State<Second>(0, RowCount(p));
 
+    /// <summary>
+    /// Number of failed racks in rotation, each weighted by the share of the tick until its failure is detected.
+    /// </summary>
+    public Lane<Count> UndetectedRacks { get; } = Lane.State<Count>();
+
     /// <summary>Number of failovers in the tick that did not succeed.</summary>
     [Bounds(0)] public Lane<Count> FailoversFailed { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
@@ -195,6 +200,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         _averageWeight = Probability(60);
         _compromise = -LaneMath.Expm1(-p.CompromiseRate * seconds / Tick.SecondsPerYear);
         FailoversFailed.Span.Clear();
+        UndetectedRacks.Span.Clear();
     }
 
     /// <summary>Draws the failure, compromise and recovery of a server in one tick.</summary>
@@ -236,6 +242,8 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         var needed = p.HealthInterval * (1 - phase) + (p.HealthInterval * (p.HealthThreshold - 1) + p.HealthTimeout);
         var timeToDetection = Vec.Select(TimeToDetection[row, i] > 0, TimeToDetection[row, i], needed);
         var timeLeft = Vec.Where(differs, timeToDetection - tick.Seconds);
+        var undetectedShare = Vec.Min(timeToDetection * (1 / tick.Seconds), 1);
+        UndetectedRacks[i] += Vec.Where(isDown & IsInRotation(i, row), undetectedShare);
         var flips = differs & (timeLeft <= 0);
         TimeToDetection[row, i] = Vec.Max(timeLeft, 0);
         InRotation[row, i] ^= flips;
@@ -255,23 +263,17 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
 
     /// <summary>Returns the number of racks that are in rotation and up.</summary>
     /// <param name="i">Index of the vector of paths.</param>
-    /// <param name="seconds">Length of the tick.</param>
-    /// <param name="undetected">
-    /// Number of failed racks still in rotation, each weighted by the share of the tick until its failure is detected.
-    /// </param>
     /// <param name="badShare">Share of the running racks that are compromised.</param>
-    public Vec CountWorkingRacks(int i, double seconds, out Vec undetected, out Vec badShare)
+    public Vec CountWorkingRacks(int i, out Vec badShare)
     {
         Vec up = 0;
         Vec compromised = 0;
         Vec running = 0;
-        undetected = 0;
         for (var row = 0; row < Speeds.Length; row++)
         {
             var isInRotation = IsInRotation(i, row);
             var isUp = Status[row, i] <= 0;
             up += (isInRotation & isUp).ToIndicator();
-            undetected += Vec.Where(isInRotation & !isUp, Vec.Min(TimeToDetection[row, i] * (1 / seconds) + 1e-3, 1));
             compromised += (isUp & IsCompromised[row, i]).ToIndicator();
             running += isUp.ToIndicator();
         }
