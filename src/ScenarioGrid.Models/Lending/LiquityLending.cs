@@ -273,7 +273,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.StagedLoans];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;

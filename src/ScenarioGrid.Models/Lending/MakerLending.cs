@@ -128,7 +128,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.StagedLoans];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime + Auctions.Duration;

@@ -237,6 +237,10 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     public override IEnumerable<string> CheckStart() =>
         StartingPrices.Check(OraclePrice.Span[0], Valuation.NamedMarketPrice.Span[0], p.Positions);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(Math.Max(p.HoldingTime / 12, blockSeconds), "a position stays open for at least one tick")];
+
     protected override void Start(in Tick tick, int i)
     {
         Pool[i] = p.Pool;

@@ -55,9 +55,8 @@ public sealed class PortfolioMargin : Component
 
     private bool _isMarginUpdateDue;
     private bool _isHedgeDue;
-    private double _hedgesInTick;
     private double _auctionProgress;
-    private double _auctionSliceShare;
+    private double _auctionSeconds;
     /// <summary>Market equity below which an account is taken over in full. It applies only in the last tick.</summary>
     private double _writeOffEquity;
 
@@ -164,7 +163,12 @@ public sealed class PortfolioMargin : Component
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetMarginLimit(blockSeconds)];
+    [
+        LiquidationTicks.GetMarginLimit(blockSeconds),
+        new(
+            Math.Max(Math.Min(_p.RiskInterval, _p.MakerInterval), blockSeconds),
+            "margins are recalculated and market makers hedge at most once per tick"),
+    ];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => _p.RiskInterval + 5 * _p.AuctionTime;
@@ -194,11 +198,10 @@ public sealed class PortfolioMargin : Component
         Book.Begin(tick);
         _isMarginUpdateDue = tick.CompletesInterval(_p.RiskInterval);
         _isHedgeDue = tick.CompletesInterval(_p.MakerInterval);
-        _hedgesInTick = Math.Max(tick.Seconds / _p.MakerInterval, 1);
         _auctionProgress = -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime);
 
-        // The slices shrink exponentially. Equal slices over this share of the tick have the same price impact.
-        _auctionSliceShare = 2 * _p.AuctionTime / tick.Seconds * _auctionProgress / (2 - _auctionProgress);
+        // The slices shrink exponentially. Equal slices over this time have the same price impact.
+        _auctionSeconds = 2 * _p.AuctionTime * _auctionProgress / (2 - _auctionProgress);
         _writeOffEquity = tick.IsLast ? 0 : double.NegativeInfinity;
         Margin.Begin(Book);
     }
@@ -216,17 +219,12 @@ public sealed class PortfolioMargin : Component
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];
-        var refills = Sales.Refills(tick, i);
-        var hedgeSlices = Vec.Min(refills, _hedgesInTick);
-        var auctionSlices = Vec.Max(refills * _auctionSliceShare, 1);
-        var hedged = _isHedgeDue ? HedgeMakers(i, isOpen, hedgeSlices) : Vec.Zero;
-        var takenOver = Liquidate(i, isOpen, auctionSlices);
+        var hedged = _isHedgeDue ? HedgeMakers(tick, i, isOpen) : Vec.Zero;
+        var takenOver = Liquidate(tick, i, isOpen);
         var tokensBought = hedged + takenOver;
-        var slices = Vec.Select(Vec.Abs(takenOver) > Vec.Abs(hedged), auctionSlices, hedgeSlices);
-        Sales.Send(i, -tokensBought);
-        Sales.Slice(tick, i, slices);
-        Purchases.Send(i, tokensBought * Purchases.Spot[i]);
-        Purchases.Slice(tick, i, slices);
+        var seconds = Vec.Where(Vec.Abs(takenOver) > Vec.Abs(hedged), _auctionSeconds);
+        Sales.SendOver(tick, i, -tokensBought, seconds);
+        Purchases.SendOver(tick, i, tokensBought * Purchases.Spot[i], seconds);
         HedgeFlow[i] = Vec.Abs(tokensBought) * OptionAccounts.MarketPrice(i);
         OptionAccounts.PublishFund(i);
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
@@ -325,7 +323,7 @@ public sealed class PortfolioMargin : Component
 
     /// <summary>Hedges the market makers' delta with perpetuals.</summary>
     /// <returns>The number of tokens bought.</returns>
-    private Vec HedgeMakers(int i, Mask isOpen, Vec slices)
+    private Vec HedgeMakers(in Tick tick, int i, Mask isOpen)
     {
         var first = _traders.Hedger * _accountsPerKind;
         var remainingShare = Vec.Zero;
@@ -337,7 +335,7 @@ public sealed class PortfolioMargin : Component
         ref var hedge = ref OptionAccounts.Perpetuals[_traders.Hedger, i];
         var change = Vec.Where(isOpen, -OptionAccounts.OptionDelta[0, i] - hedge);
         var bought = change * OptionAccounts.TokensPerInitialDollar[i] * remainingShare;
-        var costRate = TradingCostRate(i, bought / slices);
+        var costRate = TradingCostRate(tick, i, bought, blocks: 1);
         hedge += change;
         for (var a = first; a < first + _accountsPerKind; a++)
         {
@@ -351,21 +349,28 @@ public sealed class PortfolioMargin : Component
     }
 
     /// <summary>
-    /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact.
+    /// Returns the cost of a trade on the venues as a share of the price: the fee plus the average price impact. The
+    /// trade is spread evenly over a number of blocks, which is less than 1 if the tick is only a part of a block.
     /// </summary>
-    private Vec TradingCostRate(int i, Vec tokens)
+    private Vec TradingCostRate(in Tick tick, int i, Vec tokens, Vec blocks)
     {
-        var size = Vec.Abs(tokens);
-        return Sales.Fee[i] + Vec.Where(size > 0, size / (Sales.EquivalentReserve(i, TwoPercentDepthIndex) + size));
+        var recovery = Sales.GetRecovery(tick, i);
+        var slice = Vec.Abs(tokens) / blocks;
+        var consumed = Vec.Select(tokens > 0, Purchases.Consumed[i] / Purchases.Spot[i], Sales.Consumed[i]);
+        var beforeRecovery = Vec.Where((recovery.Share < 1) & (consumed > 0), consumed / (1 - recovery.Share));
+        var run = recovery.Run(Vec.Max(blocks, 1), slice, beforeRecovery, capacity: double.MaxValue);
+        var size = slice + 2 * run.ConsumedBefore;
+        return Sales.Fee[i] + Vec.Where(slice > 0, size / (Sales.EquivalentReserve(i, TwoPercentDepthIndex) + size));
     }
 
     /// <summary>Transfers a share of every account below its maintenance margin to liquidators.</summary>
     /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
-    private Vec Liquidate(int i, Mask isOpen, Vec slices)
+    private Vec Liquidate(in Tick tick, int i, Mask isOpen)
     {
         Span<Vec> takenShares = stackalloc Vec[OptionAccounts.Balance.Rows];
         var tokensBought = Vec.Zero;
         var isLiquidating = false;
+        Mask isWritingOff = false;
         for (var a = 0; a < takenShares.Length; a++)
         {
             var equity = OptionAccounts.Equity(i, a);
@@ -377,6 +382,7 @@ public sealed class PortfolioMargin : Component
             var isWrittenOff = OptionAccounts.MarketEquity(i, a) < _writeOffEquity;
             var auctionedShare = Vec.Where(isOpen & (share > 1e-6), _auctionProgress * targetShare);
             takenShares[a] = Vec.Select(isWrittenOff, 1, auctionedShare);
+            isWritingOff |= isWrittenOff;
             isLiquidating |= (takenShares[a] > 0).Any;
             tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
         }
@@ -389,7 +395,12 @@ public sealed class PortfolioMargin : Component
 
         Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         ComputeMarketMaintenance(i, marketMaintenance);
-        var costPerToken = TradingCostRate(i, tokensBought / slices) * OptionAccounts.MarketPrice(i);
+        var interval = Sales.BlockInterval[i];
+        var blocks = Vec.Select(interval > 0, _auctionSeconds / interval, 1);
+
+        // Accounts that are written off in the last tick are hedged at once.
+        blocks = Vec.Select(isWritingOff, 1, blocks);
+        var costPerToken = TradingCostRate(tick, i, tokensBought, blocks) * OptionAccounts.MarketPrice(i);
         var loss = Vec.Zero;
         for (var a = 0; a < takenShares.Length; a++)
         {

@@ -33,10 +33,21 @@ public readonly record struct Attempts(Vec PerBlock, Vec Probability, Vec MeanRo
         return new Attempts(PerBlock, Vec.Min(probability, meanRounds), meanRounds);
     }
 
-    /// <summary>Returns a whole number of rounds with the right mean and the right probability of being 0.</summary>
+    /// <summary>Returns a whole number of rounds.</summary>
     /// <param name="uniform">A uniform variate.</param>
-    public Vec DrawRounds(Vec uniform) =>
-        Vec.Where(uniform < Probability, Vec.Max(Vec.Floor((MeanRounds + uniform) / Probability), 1));
+    /// <remarks>
+    /// The number has the mean of the binomial distribution and its probability of being 0. Positive numbers are spread
+    /// uniformly, with about the binomial variance.
+    /// </remarks>
+    public Vec DrawRounds(Vec uniform)
+    {
+        var mean = MeanRounds / Probability;
+        var variance = mean * (1 - PerBlock + MeanRounds - mean);
+        var maxWidth = 1 + 2 * Vec.Min(mean - 1, MeanRounds / PerBlock - mean);
+        var width = Vec.Max(Vec.Min(Vec.Sqrt(Vec.Max(12 * variance, 1)), maxWidth), 1);
+        var rounds = Vec.Floor(mean + 0.5 + width * (uniform / Probability - 0.5));
+        return Vec.Where(uniform < Probability, Vec.Max(rounds, 1));
+    }
 
     /// <summary>Returns the probability of a round in this tick that is no later than a rival's first round.</summary>
     public Vec GetProbabilityBefore(in Attempts rival)

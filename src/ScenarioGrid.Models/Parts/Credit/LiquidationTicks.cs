@@ -14,6 +14,9 @@ internal static class LiquidationTicks
     public static TickLimit Loans { get; } =
         new(300, "loans are liquidated at the price at the end of a tick") { AppliesOnlyUnderStress = true };
 
+    /// <summary>The limit for loans that are liquidated by auction or by redistribution.</summary>
+    public static TickLimit StagedLoans { get; } = Loans with { LongestTick = 60 };
+
     /// <summary>Returns the limit for leveraged positions.</summary>
     public static TickLimit GetMarginLimit(double blockSeconds) =>
         new(blockSeconds, "a fast fall uses up the maintenance margin within a few blocks")
