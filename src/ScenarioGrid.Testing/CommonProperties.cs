@@ -8,7 +8,8 @@ namespace ScenarioGrid.Testing;
 /// <remarks>
 /// <para>
 /// The checks run the kind alone on generated parameters and inputs. The scenarios depend only on the kind and the
-/// catalog, so a failure repeats in every run. A component must satisfy these properties:
+/// catalog, so a failure repeats in every run. In half of them, the ticks differ in length. A component must satisfy
+/// these properties:
 /// </para>
 /// <list type="bullet">
 /// <item>Runs are bit-for-bit reproducible, whatever the block size, and also after a checkpoint is restored.</item>

@@ -87,7 +87,7 @@ public sealed class CppiVault(CppiVault.Parameters p) : Component
 
     /// <inheritdoc/>
     protected override void BeginTick(in Tick tick) =>
-        _rebalances = tick.Index == 0 || tick.CompletesInterval(p.RebalanceInterval);
+        _rebalances = tick.IsFirst || tick.CompletesInterval(p.RebalanceInterval);
 
     /// <inheritdoc/>
     protected override void Step(in Tick tick, int i)

@@ -37,8 +37,8 @@ public sealed class PathRecording
     /// <summary>The violated invariant that ended the path, or null.</summary>
     public ScenarioFaultException? Fault { get; private set; }
 
-    /// <summary>The number of simulated ticks, which can be less than the horizon after a fault.</summary>
-    public int SimulatedTicks => Fault is { TickIndex: >= 0 and var last } ? last + 1 : _campaign.Ticks;
+    /// <summary>The simulated time in seconds, which can be less than the horizon after a fault.</summary>
+    public double SimulatedSeconds => _campaign.Grid.GetStart(Fault is null ? _campaign.Ticks : Fault.At.Tick + 1);
 
     /// <summary>Replays a path and records its values.</summary>
     /// <param name="plan">The plan of the campaign.</param>
@@ -97,7 +97,7 @@ public sealed class PathRecording
             var isWritten = port.Kind is LaneKind.Output or LaneKind.Push;
             if (port.Kind == LaneKind.StressInput || (isWritten && IsRelevant(instance, port)))
             {
-                var track = new PathTrack(_campaign.Ticks, port.Aggregation == Aggregation.Total);
+                var track = new PathTrack(_campaign.Grid, port.Aggregation == Aggregation.Total);
                 yield return new RecordedPort(instance, index, port, ((Lane)port.Read(component)).Initial, track);
             }
         }

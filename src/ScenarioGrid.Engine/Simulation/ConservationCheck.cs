@@ -107,7 +107,8 @@ public sealed class ConservationCheck
             var path = tick.FirstPath + i * Vec.Width + element;
             if (isBalanced[element] == 0 && path < paths)
             {
-                throw new ScenarioFaultException("conservation", Instance, Asset, path, tick.Index,
+                var at = new FaultLocation(path, tick.Index, tick.Start);
+                throw new ScenarioFaultException("conservation", Instance, Asset, at,
                     $"the balance changed from {movement.Before[element]:R} to {movement.After[element]:R}, "
                     + $"but the inflow was {movement.Inflow[element]:R} "
                     + $"and the outflow was {movement.Outflow[element]:R}");

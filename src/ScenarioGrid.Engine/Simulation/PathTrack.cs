@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Campaigns;
+
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
@@ -6,12 +8,12 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </summary>
 /// <remarks>
 /// A flow is an amount per tick, such as a traded volume. A long series is downsampled to several ticks per point. A
-/// flow stores the sum of those ticks, and any other value stores the last one. Times are tick indices and intervals
-/// are half-open, so the interval from 3 until 5 covers ticks 3 and 4.
+/// flow stores the sum of those ticks, and any other value stores the last one. Times are in seconds. An interval
+/// runs from the start of its first tick to the end of its last.
 /// </remarks>
-/// <param name="ticks">The number of ticks in the path.</param>
+/// <param name="grid">The ticks of the path.</param>
 /// <param name="isFlow">True for an amount per tick, false for a level at the end of each tick.</param>
-public sealed class PathTrack(int ticks, bool isFlow)
+public sealed class PathTrack(TimeGrid grid, bool isFlow)
 {
     /// <summary>Maximum number of stored points.</summary>
     public const int MaxPoints = 100_000;
@@ -19,8 +21,8 @@ public sealed class PathTrack(int ticks, bool isFlow)
     /// <summary>Share of a change that is trimmed from each end when determining its start and end.</summary>
     private const double TrimmedShare = 0.05;
 
-    private readonly int _ticksPerPoint = (ticks + MaxPoints - 1) / MaxPoints;
-    private readonly double[] _points = new double[Math.Min(ticks, MaxPoints)];
+    private readonly int _ticksPerPoint = (grid.Count + MaxPoints - 1) / MaxPoints;
+    private readonly double[] _points = new double[Math.Min(grid.Count, MaxPoints)];
     private int _ticks;
 
     /// <summary>True if every value is 0 or 1.</summary>
@@ -42,8 +44,8 @@ public sealed class PathTrack(int ticks, bool isFlow)
     }
 
     /// <summary>
-    /// Returns the value after each of the given tick counts, which must be ascending. For a flow, it returns the
-    /// cumulative sum.
+    /// Returns the value at the end of each of the given ticks, whose indices must be ascending. For a flow, it returns
+    /// the cumulative sum, which does not depend on the lengths of the ticks.
     /// </summary>
     public double[] GetValuesAfter(IReadOnlyList<int> ticks)
     {
@@ -53,7 +55,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var next = 0;
         for (var i = 0; i < values.Length; i++)
         {
-            var point = Math.Clamp((ticks[i] - 1) / _ticksPerPoint, 0, Points.Length - 1);
+            var point = Math.Clamp(ticks[i] / _ticksPerPoint, 0, Points.Length - 1);
             for (; next <= point; next++)
             {
                 sum += _points[next];
@@ -80,30 +82,27 @@ public sealed class PathTrack(int ticks, bool isFlow)
 
         var from = Array.FindIndex(sums, s => s / sum >= TrimmedShare);
         var until = Array.FindLastIndex(sums, s => s / sum < 1 - TrimmedShare) + 1;
-        var untilTick = Math.Min((until + 1) * _ticksPerPoint, _ticks);
-        return new GrowthInterval(sum, Math.Max(from, 0) * _ticksPerPoint, untilTick);
+        return new GrowthInterval(sum, GetStart(Math.Max(from, 0)), GetStart(until + 1));
     }
 
-    /// <summary>
-    /// Returns an indicator series that is 1 in the ticks in which the predicate holds and 0 elsewhere.
-    /// </summary>
-    public PathTrack Where(Func<double, bool> predicate)
+    /// <summary>Returns a flow of the seconds for which the predicate holds.</summary>
+    public PathTrack GetTimeWhere(Func<double, bool> predicate)
     {
         ArgumentNullException.ThrowIfNull(predicate);
-        var found = new PathTrack(ticks, isFlow: true);
+        var found = new PathTrack(grid, isFlow: true);
         for (var tick = 0; tick < _ticks; tick++)
         {
-            found.Add(predicate(_points[tick / _ticksPerPoint]) ? 1 : 0);
+            found.Add(predicate(_points[tick / _ticksPerPoint]) ? grid[tick].Seconds : 0);
         }
 
         return found;
     }
 
     /// <summary>Returns the intervals in which the predicate holds.</summary>
-    public IReadOnlyList<(int From, int Until)> FindIntervals(Func<double, bool> predicate)
+    public IReadOnlyList<(double From, double Until)> FindIntervals(Func<double, bool> predicate)
     {
         ArgumentNullException.ThrowIfNull(predicate);
-        var spans = new List<(int From, int Until)>();
+        var spans = new List<(double From, double Until)>();
         var from = -1;
         for (var i = 0; i <= Points.Length; i++)
         {
@@ -114,7 +113,7 @@ public sealed class PathTrack(int ticks, bool isFlow)
             }
             else if (!matches && from >= 0)
             {
-                spans.Add((from * _ticksPerPoint, Math.Min(i * _ticksPerPoint, _ticks)));
+                spans.Add((GetStart(from), GetStart(i)));
                 from = -1;
             }
         }
@@ -151,14 +150,14 @@ public sealed class PathTrack(int ticks, bool isFlow)
         var start = _points[from];
         var tolerance = Math.Abs(Math.Log(_points[until] / start)) * TrimmedShare;
         from = Array.FindLastIndex(_points, until, until - from + 1, p => Math.Abs(Math.Log(p / start)) <= tolerance);
-        return new PriceMove(_points[from], _points[until], GetEndTick(from), GetEndTick(until));
+        return new PriceMove(_points[from], _points[until], GetStart(from + 1), GetStart(until + 1));
     }
 
-    private int GetEndTick(int point) => Math.Min((point + 1) * _ticksPerPoint, _ticks);
+    private double GetStart(int point) => grid.GetStart(Math.Min(point * _ticksPerPoint, _ticks));
 
-    /// <summary>A total amount and the interval of ticks in which most of it accrued.</summary>
-    public readonly record struct GrowthInterval(double Amount, int From, int Until);
+    /// <summary>A total amount and the interval in which most of it accrued.</summary>
+    public readonly record struct GrowthInterval(double Amount, double From, double Until);
 
-    /// <summary>The prices before and after a move, and the tick counts at which they were observed.</summary>
-    public readonly record struct PriceMove(double Before, double After, int From, int Until);
+    /// <summary>The prices before and after a move, and the times at which they were observed.</summary>
+    public readonly record struct PriceMove(double Before, double After, double From, double Until);
 }

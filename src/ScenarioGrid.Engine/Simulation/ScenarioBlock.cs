@@ -109,7 +109,7 @@ public sealed class ScenarioBlock
         {
             if (instance.Component.CheckStart().FirstOrDefault() is { } message)
             {
-                throw new ScenarioFaultException("rule", instance.Name, "start", firstPath, 0, message);
+                throw new ScenarioFaultException("rule", instance.Name, "start", Locate(0, tick: 0), message);
             }
         }
 
@@ -176,7 +176,7 @@ public sealed class ScenarioBlock
             {
                 var spec = _plan.Campaign.Measures[measure];
                 throw new ScenarioFaultException("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
-                    FirstPath + path, TicksDone - 1, FormattableString.Invariant($"measured value {paths[path]}"));
+                    Locate(path, TicksDone - 1), FormattableString.Invariant($"measured value {paths[path]}"));
             }
         }
     }
@@ -226,6 +226,9 @@ public sealed class ScenarioBlock
     /// <summary>Returns the lane at an address.</summary>
     public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];
 
+    private FaultLocation Locate(int pathInBlock, int tick) =>
+        new(FirstPath + pathInBlock, tick, _plan.Campaign.Grid.GetStart(tick));
+
     private void CopyDelays()
     {
         foreach (var delay in _delays)
@@ -246,7 +249,7 @@ public sealed class ScenarioBlock
         {
             if (instance.FindNonFinite(CellPathCount - FirstPath) is var (port, path, value))
             {
-                throw new ScenarioFaultException("numeric-fault", instance.Name, port, FirstPath + path, TicksDone,
+                throw new ScenarioFaultException("numeric-fault", instance.Name, port, Locate(path, TicksDone),
                     FormattableString.Invariant($"value {value}"));
             }
         }

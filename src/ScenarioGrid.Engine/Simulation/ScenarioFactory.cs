@@ -43,7 +43,7 @@ public static class ScenarioFactory
             var spec = plan.Campaign.Instances[i];
             foreach (var (parameter, message) in spec.Kind.Check(plan.GetParameterValues(i, settings)))
             {
-                throw new ScenarioFaultException("rule", spec.Name, parameter, 0, 0, message);
+                throw new ScenarioFaultException("rule", spec.Name, parameter, new FaultLocation(0, 0, 0), message);
             }
         }
     }

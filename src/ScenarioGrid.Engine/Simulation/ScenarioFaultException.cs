@@ -10,12 +10,12 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </param>
 /// <param name="instance">The name of the instance.</param>
 /// <param name="subject">The port, asset or parameter.</param>
-/// <param name="path">The path index within the cell.</param>
-/// <param name="tick">The tick index, or -1 if only the time slice is known.</param>
+/// <param name="at">The path and the tick in which the fault was found.</param>
 /// <param name="details">A description of the offending values.</param>
 public sealed class ScenarioFaultException(
-    string code, string instance, string subject, int path, int tick, string details)
-    : Exception($"{code}: {instance}.{subject} at path {path}, tick {tick}: {details}")
+    string code, string instance, string subject, FaultLocation at, string details)
+    : Exception(FormattableString.Invariant(
+        $"{code}: {instance}.{subject} at path {at.Path}, time {at.Seconds:0.######}s: {details}"))
 {
     public string Code { get; } = code;
 
@@ -23,10 +23,14 @@ public sealed class ScenarioFaultException(
 
     public string Subject { get; } = subject;
 
-    public int Path { get; } = path;
-
-    public int TickIndex { get; } = tick;
+    public FaultLocation At { get; } = at;
 
     /// <summary>The description of the offending values, without their location.</summary>
     public string Details { get; } = details;
 }
+
+/// <summary>The place at which a fault was found.</summary>
+/// <param name="Path">The path index within the cell.</param>
+/// <param name="Tick">The tick index.</param>
+/// <param name="Seconds">The start of the tick.</param>
+public readonly record struct FaultLocation(int Path, int Tick, double Seconds);

@@ -23,7 +23,7 @@ public static class SeriesRecorder
     public static CellPaths Record(ScenarioPlan plan, long cell, IReadOnlyList<int> measures)
     {
         plan = plan.WithoutSplitting;
-        var ticks = SelectTicks(plan.Campaign.Ticks);
+        var ticks = TickSampling.Select(plan.Campaign.Grid, plan.Campaign.Ticks, MaxPoints);
         var pointByTick = new Dictionary<int, int>();
         for (var point = 0; point < ticks.Length; point++)
         {
@@ -58,8 +58,4 @@ public static class SeriesRecorder
 
         return new CellPaths(ticks, values, finalValues);
     }
-
-    private static int[] SelectTicks(int count) => count <= MaxPoints
-        ? [.. Enumerable.Range(0, count)]
-        : [.. Enumerable.Range(0, MaxPoints).Select(p => (int)((long)p * (count - 1) / (MaxPoints - 1)))];
 }

@@ -61,6 +61,7 @@ internal sealed class JsonReport : ReportFormat
         ["description"] = data.Campaign.Description,
         ["seed"] = data.Campaign.Seed,
         ["paths"] = data.Campaign.Paths,
+        ["horizonSeconds"] = data.Campaign.Grid.Horizon,
         ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,
         ["timeGrid"] = data.Campaign.Grid.Describe(),

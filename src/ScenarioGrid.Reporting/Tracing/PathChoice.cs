@@ -65,8 +65,8 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
         }
         catch (ScenarioFaultException fault)
         {
-            return new PathChoice(fault.Path, ": the cell fails on it", string.Create(CultureInfo.InvariantCulture,
-                $"cell {cell} fails on path {fault.Path}, which is traced"));
+            return new PathChoice(fault.At.Path, ": the cell fails on it", string.Create(CultureInfo.InvariantCulture,
+                $"cell {cell} fails on path {fault.At.Path}, which is traced"));
         }
     }
 

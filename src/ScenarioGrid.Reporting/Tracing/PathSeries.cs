@@ -11,10 +11,10 @@ namespace ScenarioGrid.Reporting.Tracing;
 /// One path of a cell, prepared for a web page: its event timeline and time series of its prices, losses and states,
 /// such as down or paused.
 /// </summary>
-/// <remarks>The series are sampled at a few hundred evenly spaced times and at the time of every event.</remarks>
+/// <remarks>The series are sampled at a few hundred times, which are closer under stress, and at every event.</remarks>
 public sealed class PathSeries
 {
-    /// <summary>Maximum number of evenly spaced sample times.</summary>
+    /// <summary>Maximum number of sample times, excluding those of events.</summary>
     private const int MaxSamples = 384;
 
     /// <summary>Maximum product of paths and ticks that is simulated for a page. That takes a few seconds.</summary>
@@ -31,17 +31,17 @@ public sealed class PathSeries
         Horizon = plan.Campaign.Grid.Horizon;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
             .DefaultIfEmpty(plan.Campaign.Ticks).Max();
-        var eventTicks = timeline.Entries.Select(entry => entry.Seconds / plan.Campaign.Grid.BaseTick);
-        int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(recordedTicks, eventTicks);
-        Seconds = [.. ticks.Select(t => t * plan.Campaign.Grid.BaseTick)];
+        var grid = plan.Campaign.Grid;
+        int[] ticks = recordedTicks == 0 ? [] : SelectSampleTicks(grid, recordedTicks, timeline.Entries);
+        Seconds = [.. ticks.Select(tick => grid[tick].End)];
         Clocks = [.. Seconds.Select(timeline.FormatTime)];
         SampledTrack Sample(PortTrack t) =>
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
         Prices = [.. timeline.Prices.Select(Sample)];
         Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
         var spacing = Horizon / MaxSamples;
-        States = [.. timeline.States.Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(
-            s.Spans.Select(p => (p.From * plan.Campaign.Grid.BaseTick, p.Until * plan.Campaign.Grid.BaseTick)), spacing)))];
+        States = [.. timeline.States
+            .Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(s.Spans, spacing)))];
     }
 
     /// <summary>Number of the cell.</summary>
@@ -126,12 +126,13 @@ public sealed class PathSeries
         return losses;
     }
 
-    private static int[] SelectSampleTicks(int ticks, IEnumerable<double?> events)
+    /// <summary>Returns the ticks to show, including those on both sides of each event.</summary>
+    private static int[] SelectSampleTicks(TimeGrid grid, int ticks, IEnumerable<TimelineEntry> entries)
     {
-        var spacing = (ticks + MaxSamples - 1) / MaxSamples;
-        var evenTicks = Enumerable.Range(1, (ticks - 1) / spacing).Select(i => i * spacing);
-        var eventTicks = events.OfType<double>().Select(e => Math.Clamp((int)Math.Ceiling(e), 1, ticks));
-        return [.. evenTicks.Concat(eventTicks).Append(1).Append(ticks).Distinct().Order()];
+        var eventTicks = entries.Select(entry => entry.Seconds).OfType<double>().Select(grid.IndexAt)
+            .SelectMany(tick => new[] { tick - 1, tick })
+            .Select(tick => Math.Clamp(tick, 0, ticks - 1));
+        return [.. TickSampling.Select(grid, ticks, MaxSamples).Union(eventTicks).Order()];
     }
 
     /// <summary>Merges intervals whose gap is too short to be visible.</summary>

@@ -87,6 +87,8 @@ public sealed class PathTimeline
     /// <summary>The violated invariant that ended the path, or null.</summary>
     public ScenarioFaultException? Fault => _recording.Fault;
 
+    private bool ShowsSeconds => _campaign.Grid.Horizon < 7200;
+
     /// <summary>Replays a path and builds its timeline.</summary>
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="cell">Number of the cell.</param>
@@ -100,7 +102,7 @@ public sealed class PathTimeline
 
     private List<TimelineEntry> BuildEntries()
     {
-        var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < SimulatedSeconds)
+        var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < _recording.SimulatedSeconds)
             .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, Weight: 1));
         var merged = MergeStates(stress.Concat(_recording.Ports.SelectMany(FindEvents)));
         var selected = merged.OrderBy(e => e.Rank).ThenByDescending(e => e.Weight).Take(MaxEvents);
@@ -122,15 +124,15 @@ public sealed class PathTimeline
         return entries;
     }
 
-    /// <summary>Merges the events of instances that enter the same state within one tick of each other.</summary>
+    /// <summary>Merges the events of instances that enter the same state at the same time and for equally long.</summary>
     private List<PathEvent> MergeStates(IEnumerable<PathEvent> all)
     {
         var merged = new List<PathEvent>();
         foreach (var next in all)
         {
             var sameIndex = merged.FindIndex(e => next.Rank == Rank.State && e.State == next.State
-                && Math.Abs(e.Seconds - next.Seconds) <= _campaign.Grid.BaseTick
-                && Math.Abs(e.Weight - next.Weight) <= _campaign.Grid.BaseTick);
+                && Math.Abs(e.Seconds - next.Seconds) <= GetResolution(Math.Min(e.Seconds, next.Seconds))
+                && Math.Abs(e.Weight - next.Weight) <= GetResolution(e.Seconds + Math.Min(e.Weight, next.Weight)));
             if (sameIndex < 0)
             {
                 merged.Add(next);
@@ -145,8 +147,9 @@ public sealed class PathTimeline
         return merged;
     }
 
-    /// <summary>The simulated time in seconds, which is less than the horizon after a fault.</summary>
-    private double SimulatedSeconds => Seconds(_recording.SimulatedTicks);
+    /// <summary>Returns the length of the tick at a time, or the unit of the clock if that is longer.</summary>
+    private double GetResolution(double seconds) =>
+        Math.Max(_campaign.Grid[_campaign.Grid.IndexAt(seconds)].Seconds, ShowsSeconds ? 1 : 60);
 
     private IEnumerable<PathEvent> FindEvents(RecordedPort source) => source.Port switch
     {
@@ -169,8 +172,8 @@ public sealed class PathTimeline
         {
             var percent = (change > 0 ? "+" : "") + QuantityFormatter.Format(change, Fraction.Info);
             var text = $"price of {Name(source)} {(change < 0 ? "falls" : "rises")} from {Text(before, source)} to "
-                + $"{Text(after, source)} by {FormatTime(Seconds(until))} ({percent})";
-            yield return new PathEvent(Seconds(from), [], text, Rank.Stress, 1 + Math.Abs(change));
+                + $"{Text(after, source)} by {FormatTime(until)} ({percent})";
+            yield return new PathEvent(from, [], text, Rank.Stress, 1 + Math.Abs(change));
         }
     }
 
@@ -187,17 +190,16 @@ public sealed class PathTimeline
         var profit = _recording.Ports.FirstOrDefault(p => p.Instance == source.Instance && p.Port.Name == Profit);
         if (profit?.Track.FindGrowth() is { Amount: not 0 } growth)
         {
-            result = $"; by {FormatTime(Seconds(growth.Until))} it has {(growth.Amount > 0 ? "won" : "lost")} "
+            result = $"; by {FormatTime(growth.Until)} it has {(growth.Amount > 0 ? "won" : "lost")} "
                 + Text(Math.Abs(growth.Amount), profit);
         }
 
-        yield return new PathEvent(
-            Seconds(from), [], $"attack '{Name(source)}' begins{result}", Rank.Loss, double.MaxValue);
+        yield return new PathEvent(from, [], $"attack '{Name(source)}' begins{result}", Rank.Loss, double.MaxValue);
     }
 
     private IEnumerable<PathEvent> FindOccurrence(RecordedPort source) =>
         source.Track.FindIntervals(v => v > 0).Take(1).Select(s =>
-        new PathEvent(Seconds(s.From), [Name(source)], source.Port.DisplayName, Rank.Loss, double.MaxValue));
+        new PathEvent(s.From, [Name(source)], source.Port.DisplayName, Rank.Loss, double.MaxValue));
 
     /// <summary>
     /// Finds a loss, or a flow (an amount per tick, such as a traded volume) that is concentrated in a quarter of the
@@ -208,12 +210,12 @@ public sealed class PathTimeline
         var (amount, from, until) = source.Track.FindGrowth();
         var isListed = source.Port.IsLossOrForcedTransfer
             ? amount >= MinLoss
-            : amount != 0 && from > 0 && until - from < _campaign.Ticks / 4;
+            : amount != 0 && from > 0 && until - from < _campaign.Grid.Horizon / 4;
         if (isListed)
         {
             var text = $"{source.Port.DisplayName} {Text(amount, source)}"
-                + (until - from > 1 ? $", most of it by {FormatTime(Seconds(until))}" : "");
-            yield return new PathEvent(Seconds(from), [Name(source)], text, Rank.Loss, Math.Abs(amount));
+                + (until - from > GetResolution(from) ? $", most of it by {FormatTime(until)}" : "");
+            yield return new PathEvent(from, [Name(source)], text, Rank.Loss, Math.Abs(amount));
         }
     }
 
@@ -231,17 +233,17 @@ public sealed class PathTimeline
     private IEnumerable<PathEvent> FindIntervals(RecordedPort source, Func<double, bool> predicate, string state)
     {
         var spans = source.Track.FindIntervals(predicate);
-        PathEvent CreateEvent(int from, int ticks, string detail) =>
-            new(Seconds(from), [Name(source)], $"{state} {detail}", Rank.State, Seconds(ticks), state);
-        string Duration(int ticks) => QuantityFormatter.Format(Seconds(ticks), Second.Info);
+        PathEvent CreateEvent(double from, double seconds, string detail) =>
+            new(from, [Name(source)], $"{state} {detail}", Rank.State, seconds, state);
+        string Duration(double seconds) => QuantityFormatter.Format(seconds, Second.Info);
         if (spans.Count <= MaxIntervalsListed)
         {
             return spans.Select(s => CreateEvent(s.From, s.Until - s.From, $"for {Duration(s.Until - s.From)}"));
         }
 
-        var (totalTicks, from, until) = source.Track.Where(predicate).FindGrowth();
-        return [CreateEvent(from, (int)totalTicks, string.Create(CultureInfo.InvariantCulture,
-            $"{spans.Count} times, {Duration((int)totalTicks)} in all, most of it by {FormatTime(Seconds(until))}"))];
+        var (total, from, until) = source.Track.GetTimeWhere(predicate).FindGrowth();
+        return [CreateEvent(from, total, string.Create(CultureInfo.InvariantCulture,
+            $"{spans.Count} times, {Duration(total)} in all, most of it by {FormatTime(until)}"))];
     }
 
     private bool AppliesTo(LimitSpec limit, RecordedPort source) =>
@@ -281,15 +283,12 @@ public sealed class PathTimeline
 
     private static string Text(double value, RecordedPort source) => QuantityFormatter.Format(value, source.Port.Unit);
 
-    private double Seconds(int ticks) => ticks * _campaign.Grid.BaseTick;
-
     /// <summary>Formats a time, as in "1d 02:10". Seconds are included if the horizon is under two hours.</summary>
     public string FormatTime(double seconds)
     {
-        var horizon = Seconds(_campaign.Ticks);
         var time = TimeSpan.FromSeconds(Math.Round(seconds));
         return time.ToString(
-            (horizon >= 86_400 ? @"d\d\ " : "") + (horizon < 7200 ? @"hh\:mm\:ss" : @"hh\:mm"),
+            (_campaign.Grid.Horizon >= 86_400 ? @"d\d\ " : "") + (ShowsSeconds ? @"hh\:mm\:ss" : @"hh\:mm"),
             CultureInfo.InvariantCulture);
     }
 
@@ -317,6 +316,6 @@ public sealed record PortTrack(int Instance, PortInfo Port, PathTrack Track);
 /// <param name="Instance">The index of the instance.</param>
 /// <param name="Label">The label of the state, such as "down", "paused" or "gas demand".</param>
 /// <param name="IsOutage">True for an outage, and false if the instance is only under stress.</param>
-/// <param name="Spans">The first tick of each interval and the first tick after it.</param>
+/// <param name="Spans">The start and the end of each interval, in seconds.</param>
 public sealed record StateIntervals(
-    int Instance, string Label, bool IsOutage, IReadOnlyList<(int From, int Until)> Spans);
+    int Instance, string Label, bool IsOutage, IReadOnlyList<(double From, double Until)> Spans);

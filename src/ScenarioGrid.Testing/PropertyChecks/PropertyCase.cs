@@ -15,7 +15,15 @@ internal sealed record PropertyCase(
 
     private const int MinTicks = 12;
 
+    /// <summary>Length below which no tick of an uneven grid is shortened, in seconds.</summary>
+    private const double ShortestTick = 0.25;
+
     private static readonly double[] TickLengths = [1, 12, 60, 600, 3600];
+
+    private static readonly double[] TickDivisors = [1, 1, 2, 5, 50, 300];
+
+    /// <summary>The start of each tick followed by the horizon, or null if all ticks have the same length.</summary>
+    private double[]? Boundaries { get; init; }
 
     /// <summary>Generates the scenario with the given number.</summary>
     /// <param name="subject">Kind under test.</param>
@@ -41,9 +49,15 @@ internal sealed record PropertyCase(
         return new PropertyCase(kind, seed, values, onset, seconds, ticks, paths, counts, inputs);
     }
 
-    /// <summary>Generates a scenario of the standard size, with 40 to 160 ticks depending on the seed.</summary>
-    public static PropertyCase DrawStandard(TestSubject subject, int seed, int paths = 32) =>
-        Draw(subject, seed, 40 + seed * 37 % 121, paths);
+    /// <summary>
+    /// Generates a scenario of the standard size, with 40 to 160 ticks depending on the seed. In every second scenario,
+    /// the ticks differ in length.
+    /// </summary>
+    public static PropertyCase DrawStandard(TestSubject subject, int seed, int paths = 32)
+    {
+        var testCase = Draw(subject, seed, 40 + seed * 37 % 121, paths);
+        return seed % 2 == 0 ? testCase.WithUnevenTicks() : testCase;
+    }
 
     /// <summary>
     /// Returns true if a scenario uses the extra tick length, which can make it a hundred times slower.
@@ -56,8 +70,7 @@ internal sealed record PropertyCase(
 
     /// <summary>Creates the tick with the given index for a block of paths.</summary>
     public Tick TickAt(int index, int firstPath, int paths) => new(
-        index, Ticks, TickSeconds, firstPath, paths, PhiloxKey.Create((ulong)Seed, Kind.Name),
-        PhiloxKey.Create((ulong)Seed, ""));
+        GetTime(index), firstPath, paths, PhiloxKey.Create((ulong)Seed, Kind.Name), PhiloxKey.Create((ulong)Seed, ""));
 
     /// <summary>Creates a new instance for a block of paths.</summary>
     public Instance Bind(int paths)
@@ -76,9 +89,56 @@ internal sealed record PropertyCase(
         var inputs = tick < 0 || tick >= Ticks || path < 0
             ? ""
             : $"\n  inputs at that tick and path: {Inputs.Describe(tick, path)}";
-        return FormattableString.Invariant($"  scenario {Seed}: {Ticks} ticks of {TickSeconds} s, {Paths} paths")
+        var bound = Boundaries is null ? "" : "at most ";
+        var time = tick < 0 || tick >= Ticks
+            ? ""
+            : FormattableString.Invariant($"\n  the tick runs from {GetTime(tick).Start} s to {GetTime(tick).End} s");
+        return FormattableString.Invariant($"  scenario {Seed}: {Ticks} ticks of {bound}{TickSeconds} s, {Paths} paths")
             + FormattableString.Invariant($", onset {Onset} s")
-            + $"\n  parameters: {values}{inputs}";
+            + $"\n  parameters: {values}{time}{inputs}";
+    }
+
+    /// <summary>Returns a copy whose tick length changes every few ticks, by factors of up to 300.</summary>
+    private PropertyCase WithUnevenTicks()
+    {
+        var random = Random(purpose: 4);
+        var boundaries = new double[Ticks + 1];
+        var seconds = TickSeconds;
+        for (var index = 0; index < Ticks; index++)
+        {
+            if (random.Next(5) == 0)
+            {
+                // Multiples of the shortest tick are added without rounding.
+                var divisor = TickDivisors[random.Next(TickDivisors.Length)];
+                seconds = Math.Ceiling(TickSeconds / divisor / ShortestTick) * ShortestTick;
+            }
+
+            boundaries[index + 1] = boundaries[index] + seconds;
+        }
+
+        return this with { Boundaries = boundaries, Onset = boundaries[(int)(Onset / TickSeconds)] };
+    }
+
+    private TickTime GetTime(int index)
+    {
+        var uniform = TickTime.Uniform(index, Ticks, TickSeconds);
+        if (Boundaries is not { } boundaries)
+        {
+            return uniform;
+        }
+
+        return uniform with
+        {
+            Start = boundaries[index],
+            End = boundaries[index + 1],
+            Seconds = GetLength(index),
+            PreviousStart = boundaries[index] - GetLength(Math.Max(index - 1, 0)),
+            PreviousSeconds = GetLength(Math.Max(index - 1, 0)),
+            NextSeconds = GetLength(Math.Min(index + 1, Ticks - 1)),
+            Horizon = boundaries[Ticks],
+        };
+
+        double GetLength(int tick) => boundaries[tick + 1] - boundaries[tick];
     }
 
     /// <summary>Computes the FNV-1a hash of a name and a number, which is stable across runs and machines.</summary>

@@ -40,7 +40,7 @@ internal sealed class ValueIsConserved : ComponentProperty
         }
         catch (ScenarioFaultException fault)
         {
-            return $"  {fault.Message}\n{testCase.Describe(fault.TickIndex, fault.Path)}";
+            return $"  {fault.Message}\n{testCase.Describe(fault.At.Tick, fault.At.Path)}";
         }
     }
 }

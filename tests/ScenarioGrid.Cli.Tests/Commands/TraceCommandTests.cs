@@ -38,7 +38,7 @@ public class TraceCommandTests(SmallRun run)
     {
         var ended = (await ConsoleRun.RunAsync(["trace", SmallRun.File, "--cell", "0", "--path", "0", .. options]))
             .Expect(ExitCode.Ok);
-        Assert.StartsWith("TICK  SECONDS  eth.", ended.Out, StringComparison.OrdinalIgnoreCase);
+        Assert.StartsWith("TICK  SECONDS  LENGTH  eth.", ended.Out, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public class TraceCommandTests(SmallRun run)
             "trace", "done", "--runs", run.Root, "--cell", "5", "--path", "61", "-o", "csv")).Expect(ExitCode.Ok);
 
         Assert.Equal(1 + plan.Campaign.Ticks, ended.OutLines.Length);
-        Assert.StartsWith("tick,seconds,eth.", ended.Out, StringComparison.Ordinal);
+        Assert.StartsWith("tick,seconds,length,eth.", ended.Out, StringComparison.Ordinal);
         for (var m = 0; m < values.Length; m++)
         {
             var fields = ended.ErrorLines[m + 1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -110,7 +110,7 @@ public class TraceCommandTests(SmallRun run)
             "10..12", "-o", "jsonl"];
         var rows = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Ok).OutLines;
         Assert.Equal(3, rows.Length);
-        Assert.StartsWith("{\"tick\":10,\"seconds\":660,\"twap.", rows[0], StringComparison.Ordinal);
+        Assert.StartsWith("{\"tick\":10,\"seconds\":660,\"length\":60,\"twap.", rows[0], StringComparison.Ordinal);
         Assert.DoesNotContain("eth.", rows[0], StringComparison.Ordinal);
 
         var inner = (await ConsoleRun.RunAsync([.. args, "--state"])).Expect(ExitCode.Ok).OutLines;
@@ -118,11 +118,31 @@ public class TraceCommandTests(SmallRun run)
     }
 
     [Theory]
+    [InlineData("10m..13m", "10", "11", "12")]
+    [InlineData("630s..0.21h", "10", "11", "12")]
+    [InlineData("600s", "10")]
+    [InlineData("4h", "239")]
+    public async Task A_range_of_times_selects_the_ticks_that_overlap_it(string range, params string[] ticks)
+    {
+        var ended = await ConsoleRun.RunAsync(
+            "trace", SmallRun.File, "--cell", "0", "--path", "0", "--ticks", range, "-o", "csv");
+        Assert.Equal(ticks, ended.Expect(ExitCode.Ok).OutLines.Skip(1).Select(row => row.Split(',')[0]));
+    }
+
+    [Theory]
+    [InlineData("2m..1m")]
+    [InlineData("1m..5")]
+    [InlineData("1h..5h")]
+    [InlineData("NaNs")]
+    public async Task A_range_that_is_reversed_mixed_or_beyond_the_horizon_is_refused(string range) =>
+        (await ConsoleRun.RunAsync("trace", SmallRun.File, "--cell", "0", "--ticks", range)).Expect(ExitCode.Usage);
+
+    [Theory]
     [InlineData("there is no cell 12; cells are 0 to 11", ExitCode.NotFound, "--cell", "12")]
     [InlineData("there is no path '64'; paths are 0 to 63, worst or median", ExitCode.NotFound, "--cell", "0", "--path",
         "64")]
-    [InlineData("--ticks is '5..999'; write first..last within 0..239", ExitCode.Usage, "--cell", "0", "--ticks",
-        "5..999")]
+    [InlineData("--ticks is '5..999'; write times within 4 h, as in 0s..90s, or ticks within 0..239", ExitCode.Usage,
+        "--cell", "0", "--ticks", "5..999")]
     [InlineData("there is no instance 'twp' (did you mean 'twap'?)", ExitCode.NotFound, "--cell", "0", "--instance",
         "twp")]
     public async Task An_unknown_cell_path_tick_or_instance_is_named_in_the_error(

@@ -36,7 +36,7 @@ public static class TraceCommand
         };
         var ticks = new Option<string?>("--ticks")
         {
-            Description = "Range of ticks to print, as first..last (default: all)",
+            Description = "Range to print, as times (2h..150m) or tick numbers (default: all)",
             HelpName = "a..b",
         };
         var instance = new Option<string?>("--instance")
@@ -51,7 +51,7 @@ public static class TraceCommand
             + "The replay is bit-for-bit identical to the run. "
             + "With --ticks, --instance, --state or --output it prints the path tick by tick instead.\n\n"
             + "Example: scenariogrid trace oracle-window-01 --cell 12\n"
-            + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 1435..1500"
+            + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 24h..25h"
             + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, cell, path, ticks, instance, state, output, noColor);
@@ -65,7 +65,7 @@ public static class TraceCommand
                 terminal.WriteMessage(PathChoice.RareEventCaveat);
             }
 
-            var window = ParseTickRange(parsed.GetValue(ticks), plan.Campaign.Ticks);
+            var window = TickRange.Parse(parsed.GetValue(ticks), plan.Campaign.Grid);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
             var traced = await RunCompletion.RunCancellableAsync(
                 () => ChoosePath(plan, number, parsed.GetValue(path)!, ranking), stop);
@@ -123,22 +123,24 @@ public static class TraceCommand
     }
 
     private static int Replay(
-        ScenarioPlan plan, long cell, int path, (int First, int Last) window, List<Column> columns, string output,
+        ScenarioPlan plan, long cell, int path, TickRange window, List<Column> columns, string output,
         Terminal terminal, CancellationToken stop)
     {
         double[]? measures = null;
         var exit = ExitCode.Ok;
         using (var rows = new RowWriter(
-            Console.Out, output, ["tick", "seconds", .. columns.Select(c => c.Name)], terminal))
+            Console.Out, output, ["tick", "seconds", "length", .. columns.Select(c => c.Name)], terminal))
         {
             try
             {
                 measures = PathTrace.Replay(plan, cell, path, (instances, lane, tick) =>
                 {
                     stop.ThrowIfCancellationRequested();
-                    if (tick >= window.First && tick <= window.Last)
+                    if (window.Contains(tick))
                     {
-                        rows.Add([tick, CellValues.Quantity(plan.Campaign.Grid[tick].End, Second.Info),
+                        var time = plan.Campaign.Grid[tick];
+                        rows.Add([tick, CellValues.Quantity(time.End, Second.Info),
+                            CellValues.Quantity(time.Seconds, Second.Info),
                             .. columns.Select(c => (object?)c.Read(instances, lane))]);
                     }
                 });
@@ -177,25 +179,6 @@ public static class TraceCommand
         ? cell
         : throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
-
-    private static (int First, int Last) ParseTickRange(string? text, int ticks)
-    {
-        if (text is null)
-        {
-            return (0, ticks - 1);
-        }
-
-        var parts = text.Split("..");
-        var first = 0;
-        var last = 0;
-        var isRange = parts.Length is 1 or 2
-            && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out first)
-            && int.TryParse(parts[^1], NumberStyles.None, CultureInfo.InvariantCulture, out last)
-            && first <= last && last < ticks;
-        CommonOptions.Require(isRange,
-            FormattableString.Invariant($"--ticks is '{text}'; write first..last within 0..{ticks - 1}"));
-        return (first, last);
-    }
 
     private static PathChoice ChoosePath(ScenarioPlan plan, long cell, string text, double[]? ranking)
     {

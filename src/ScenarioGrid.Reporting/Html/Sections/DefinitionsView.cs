@@ -36,9 +36,9 @@ public sealed class DefinitionsView(ReportData data)
         {
             Aggregation.Final => "final value",
             Aggregation.Mean => $"mean over {port.MeanOver ?? "time"}",
-            Aggregation.Max => "maximum over all ticks",
-            Aggregation.Min => "minimum over all ticks",
-            Aggregation.Total => "sum over all ticks",
+            Aggregation.Max => "maximum over time",
+            Aggregation.Min => "minimum over time",
+            Aggregation.Total => "total over time",
             _ => "",
         };
         return port.CanBeUndefined ? $"{aggregation}, on paths where it is defined" : aggregation;

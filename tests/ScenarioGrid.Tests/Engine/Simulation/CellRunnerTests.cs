@@ -21,7 +21,7 @@ public class CellRunnerTests
     {
         var result = Run("{path: 70, from: 5, to: 99}", paths: 100, blockPaths);
         var reference = Run("{path: 70, from: 5, to: 99}", paths: 100, blockPaths: 128);
-        Assert.StartsWith("numeric-fault: glitch.highest at path 70, tick 5", result.Error, StringComparison.Ordinal);
+        Assert.StartsWith("numeric-fault: glitch.highest at path 70, time 5", result.Error, StringComparison.Ordinal);
         Assert.Equal(CellResult.Hash([reference]), CellResult.Hash([result]));
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -17,8 +18,8 @@ public class PathTrackTests
     [Fact]
     public void Sampling_accumulates_a_flow_and_returns_a_level_unchanged()
     {
-        Assert.Equal([1, 3, 10], CreateTrack([1, 2, 3, 4], isFlow: true).GetValuesAfter([1, 2, 4]));
-        Assert.Equal([1, 2, 4], CreateTrack([1, 2, 3, 4]).GetValuesAfter([1, 2, 4]));
+        Assert.Equal([1, 3, 10], CreateTrack([1, 2, 3, 4], isFlow: true).GetValuesAfter([0, 1, 3]));
+        Assert.Equal([1, 2, 4], CreateTrack([1, 2, 3, 4]).GetValuesAfter([0, 1, 3]));
     }
 
     [Fact]
@@ -44,10 +45,23 @@ public class PathTrackTests
     }
 
     [Fact]
+    public void Intervals_and_durations_are_in_seconds_on_an_uneven_grid()
+    {
+        // The ticks start at 0, 60, 80, 100 and 120 seconds.
+        var grid = TimeGrid.Create(60, 3, 20, (start, end) => start < 120 && end > 60 ? 20 : 60);
+        var track = CreateTrack([1, 0, 1, 0, 1], grid: grid);
+
+        Assert.Equal([(0, 60), (80, 100), (120, 180)], track.FindIntervals(v => v > 0));
+        Assert.Equal(new(140, 0, 180), track.GetTimeWhere(v => v > 0).FindGrowth());
+        Assert.Equal(new(7, 80, 120), CreateTrack([0, 0, 3, 4, 0], isFlow: true, grid).FindGrowth());
+        Assert.Equal(new(100, 50, 80, 120), CreateTrack([100, 100, 70, 50, 60], grid: grid).FindLargestMove());
+    }
+
+    [Fact]
     public void A_long_path_is_downsampled()
     {
         const int ticks = 2 * PathTrack.MaxPoints + 1;
-        var track = new PathTrack(ticks, isFlow: true);
+        var track = new PathTrack(TimeGrid.Uniform(1, ticks), isFlow: true);
         for (var tick = 0; tick < ticks; tick++)
         {
             track.Add(tick is >= 3000 and < 6000 ? 1 : 0);
@@ -59,9 +73,9 @@ public class PathTrackTests
         Assert.InRange(until, 5850, 5853);
     }
 
-    private static PathTrack CreateTrack(double[] values, bool isFlow = false)
+    private static PathTrack CreateTrack(double[] values, bool isFlow = false, TimeGrid? grid = null)
     {
-        var track = new PathTrack(values.Length, isFlow);
+        var track = new PathTrack(grid ?? TimeGrid.Uniform(1, values.Length), isFlow);
         Array.ForEach(values, track.Add);
         return track;
     }

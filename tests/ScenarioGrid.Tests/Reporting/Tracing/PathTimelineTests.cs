@@ -27,6 +27,17 @@ public class PathTimelineTests
     }
 
     [Fact]
+    public void The_events_have_the_same_times_on_an_uneven_grid()
+    {
+        var plan = Plan("hourlyLoss: 1M USD", "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h}", "1m");
+
+        Assert.False(plan.Campaign.Grid.IsUniform);
+        Assert.Contains("0d 06:00  lender and other: paused for 2 hours", Replay(plan).Lines);
+        Assert.Contains(Replay(plan).Entries, entry => entry.Seconds is >= 5 * 3600 and <= 5.2 * 3600
+            && entry.Text.StartsWith("lender: bad debt 3M USD", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void An_uneventful_path_is_reported_as_such() => Assert.Equal(
         [
             "     No shock, attack, loss, outage or large price move occurred.",
@@ -95,7 +106,7 @@ public class PathTimelineTests
 
     private static PathTimeline Replay(ScenarioPlan plan) => PathTimeline.Replay(plan, cell: 0, path: 0);
 
-    private static ScenarioPlan Plan(string lender, string stress)
+    private static ScenarioPlan Plan(string lender, string stress, string stressTick = "1h")
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -104,6 +115,7 @@ public class PathTimelineTests
             scenario:
               horizon: 2d
               tick: 1h
+              stressTick: {{stressTick}}
               instances:
                 eth: {kind: gbm-market, spot: 100 USD, volatility: 1 %/yr}
                 lender: {kind: test-lender, {{lender}}}
@@ -125,7 +137,7 @@ public sealed class TestLender(TestLender.Parameters p) : Component
         /// <summary>Loss per hour.</summary>
         [Bounds(0, 1e9)] public Quantity<Usd> HourlyLoss { get; init; } = new(1e6);
 
-        /// <summary>Tick at which the bad debt becomes NaN.</summary>
+        /// <summary>Hour from which the bad debt becomes NaN.</summary>
         [Bounds(0, 1000)] public Quantity<Count> BreaksAt { get; init; } = new(1000);
     }
 
@@ -136,12 +148,13 @@ public sealed class TestLender(TestLender.Parameters p) : Component
 
     public override void Step(in Tick tick)
     {
+        var hour = tick.Start / 3600;
         foreach (ref var debt in BadDebt.Span)
         {
-            var loss = tick.Index is >= 5 and < 8 ? p.HourlyLoss.Value : 0;
-            debt += tick.Index >= p.BreaksAt ? double.NaN : loss;
+            var loss = hour is >= 5 and < 8 ? p.HourlyLoss.Value * tick.Seconds / 3600 : 0;
+            debt += hour >= p.BreaksAt ? double.NaN : loss;
         }
 
-        IsPaused.Span.Fill(tick.Index is 6 or 7 && p.HourlyLoss > 0 ? 1 : 0);
+        IsPaused.Span.Fill(hour is >= 6 and < 8 && p.HourlyLoss > 0 ? 1 : 0);
     }
 }
