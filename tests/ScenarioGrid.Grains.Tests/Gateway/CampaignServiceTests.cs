@@ -243,7 +243,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         Assert.Equal((5, 5, 1), (status.Cells, status.Done, status.Failed));
         var failed = Assert.Single(results, r => r.Error is not null);
         Assert.Equal(2, failed.Cell);
-        Assert.Equal("numeric-fault: bomb.value at path 5, tick 7: value NaN", failed.Error);
+        Assert.Equal("numeric-fault: bomb.value at path 5, time 4200s: value NaN", failed.Error);
     }
 
     [Fact]

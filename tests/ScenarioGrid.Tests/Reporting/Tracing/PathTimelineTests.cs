@@ -51,7 +51,7 @@ public class PathTimelineTests
         var timeline = Replay(Plan("hourlyLoss: 0 USD",
             "{at: 6h, crisis: dai-spike-2020, dai: eth, severity: 0.5}, "
             + "{at: 6h, shock: volatility, market: eth, multiple: 2}, "
-            + "{at: 6h, shock: correlation, market: eth, severity: 0}"));
+            + "{at: 6h, shock: correlation, market: eth, severity: 0}", stressTick: "2m"));
         Assert.Equal(
             "0d 06:00  stress begins: crisis dai-spike-2020 (severity 0.5); volatility on eth (multiple 2)",
             Assert.Single(timeline.Lines, l => l.Contains("stress", StringComparison.Ordinal)));
