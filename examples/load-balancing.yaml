@@ -18,7 +18,7 @@ scenario:
     deep: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 60M USD, fee: 5 bps}
     wide: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 30M USD, fee: 30 bps}
     side: {kind: constant-product-venue, chain: sidechain, market: eth, liquidity: 20M USD, fee: 30 bps}
-    router: {kind: optimal-router, chain: ethereum, venues: [deep, wide, side], capacity: 4M USD}
+    router: {kind: optimal-router, chain: ethereum, venues: [deep, wide, side], capacityPerBlock: 800k USD}
     traders: {kind: order-flow, market: eth, router: router, chain: ethereum, volume: 100M USD/d}
     mover: {kind: liquidity-rebalancer, venues: [deep, wide, side], target: demand, delay: 20m, cost: 5 bps}
     twap: {kind: twap-oracle, chain: ethereum, venue: router, window: 10m}

@@ -18,15 +18,19 @@ namespace ScenarioGrid.Models.Balancers;
 /// prices.
 /// </para>
 /// <code>
-/// order        = new orders + retry * backlog
+/// order        = new orders + retryPerBlock * backlog
 /// next backlog = backlog + new orders - sum of the legs
 /// regret       = 1 - output of the legs / output of the optimal split of the same amount
 /// </code>
 /// <para>
-/// The backlog is retried with probability retryProbability. Amounts that venues leave unfilled return to it in the
-/// next tick. Regret is evaluated on the latest quotes. A leg stops where its marginal price is slippageLimit below the
-/// best pre-trade quote, or at the venue's capacity. The congestion-aware policy splits optimally after deducting each
-/// chain's gas cost and the cost of its delay.
+/// The backlog is retried with probability retryProbabilityPerBlock. Amounts that venues leave unfilled return to it
+/// in the next tick. Regret is evaluated on the latest quotes. A leg stops where its marginal price is slippageLimit
+/// below the best pre-trade quote, or at the venue's capacity. The congestion-aware policy splits optimally after
+/// deducting each chain's gas cost and the cost of its delay.
+/// </para>
+/// <para>
+/// The equations and limits hold per block. In a longer tick, the router multiplies the depth of each venue by the
+/// number of times that the order can take it, and the legs keep the order's timing (see <see cref="OrderPacing"/>).
 /// </para>
 /// <para>
 /// There are two order classes. Liquidations (<c>sell</c>, <c>buy</c>) have priority and their own slippage limit. User
@@ -56,7 +60,14 @@ public sealed class OptimalRouter : QuotingComponent
 {
     private const int RetryDraw = VenueQuotes.MaxVenues;
 
+    /// <summary>Ticks per quote interval at which the mean age of the quotes is 10 % too low.</summary>
+    private const double TicksPerQuoteInterval = 10;
+
     private readonly Parameters _p;
+
+    // The delay of this tick's liquidations within the tick, for the current vector of paths.
+    private Vec _blocksWaited;
+    private Vec _delayedValue;
 
     public OptimalRouter(Parameters p)
     {
@@ -77,11 +88,11 @@ public sealed class OptimalRouter : QuotingComponent
         /// <summary>Slippage limit for user orders. The default is 50 bps.</summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> UserSlippageLimit { get; init; } = new(0.005);
 
-        /// <summary>Share of the backlog that is retried in a tick.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Retry { get; init; } = new(1);
+        /// <summary>Share of the backlog that is retried in a block.</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> RetryPerBlock { get; init; } = new(1);
 
-        /// <summary>Probability that the backlog is retried in a given tick.</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> RetryProbability { get; init; } = new(1);
+        /// <summary>Probability that the backlog is retried in a given block.</summary>
+        [Bounds(0, 1)] public Quantity<Fraction> RetryProbabilityPerBlock { get; init; } = new(1);
 
         /// <summary>
         /// Mean time until a user cancels a waiting order (assumed to be 30 min). Use 0 for immediate cancellation, or
@@ -202,7 +213,7 @@ public sealed class OptimalRouter : QuotingComponent
     /// <summary>Value of the orders that users cancelled.</summary>
     [Bounds(0)] public Lane<Usd> UserCancelled { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value of liquidations that were sent to venues after the tick in which they were requested.</summary>
+    /// <summary>Value of liquidations that were sent to venues after the block in which they were requested.</summary>
     [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Time during which more than 1 USD of liquidations was waiting.</summary>
@@ -211,6 +222,23 @@ public sealed class OptimalRouter : QuotingComponent
     /// <summary>Mean waiting time of the base in the liquidation backlog, maximum over time.</summary>
     [Bounds(0)] [DefinedWhen("RoutedOrders.InFlightBase")] [DefinedWhen("RoutedOrders.BacklogBase")]
     public Lane<Second> Lateness { get; } = Lane.Output<Second>(0, Aggregation.Max);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (_p.Policy is SplitRule.RoundRobin or SplitRule.PowerOfD or SplitRule.BestPrice or SplitRule.BestQuote)
+        {
+            const string Reason = "its policy sends all orders of a tick to one venue";
+            yield return new TickLimit(blockSeconds, Reason) { AppliesOnlyUnderStress = true };
+        }
+
+        if (_p.QuoteInterval > blockSeconds)
+        {
+            var longest = Math.Max(_p.QuoteInterval / TicksPerQuoteInterval, blockSeconds);
+            const string Reason = "its quotes become stale only between ticks";
+            yield return new TickLimit(longest, Reason) { AppliesOnlyUnderStress = true };
+        }
+    }
 
     protected override void Start(in Tick tick, int i)
     {
@@ -231,7 +259,7 @@ public sealed class OptimalRouter : QuotingComponent
     protected override void Step(in Tick tick, int i)
     {
         // Ladders, capacities and delay costs need the general solver, which takes more scratch memory.
-        var isGeneral = Venues.HasLadders || !_p.Capacity.IsNone || _p.Policy == SplitRule.CongestionAware;
+        var isGeneral = Venues.HasLadders || !_p.CapacityPerBlock.IsNone || _p.Policy == SplitRule.CongestionAware;
         Span<Vec> scratch = stackalloc Vec[OptimalSplit.ScratchPerVenue * Venues.Count];
         Span<Vec> general = stackalloc Vec[isGeneral ? OptimalSplit.GeneralPerVenue * Venues.Count : 0];
         Settle(i);
@@ -294,19 +322,42 @@ public sealed class OptimalRouter : QuotingComponent
     private void Route(in OptimalSplit split, in Tick tick, int i)
     {
         var isUp = ChainIsUp[i];
-        Vec retry = _p.RetryProbability < 1
-            ? Vec.Where(tick.Uniform(RetryDraw, i) < _p.RetryProbability, _p.Retry)
-            : _p.Retry;
+        var retry = DrawRetriedShare(tick, i);
         CancelUserOrders(tick, i);
+        _blocksWaited = 0;
+        _delayedValue = 0;
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
         var (userSell, userBuy) = User.AmountsToSend(i, isUp, retry);
         var sales = Send(split, tick, i, isSell: true, sell, userSell);
         var purchases = Send(split, tick, i, isSell: false, buy, userBuy);
         RecordSent(tick, i, sales, purchases);
+        LateLiquidations[i] += _delayedValue;
         Regret[i] = Vec.Max(sales.Regret, purchases.Regret);
         RegretLoss[i] = sales.Loss + purchases.Loss * MergedVenues.Spot[i];
         VenueShare[i] = Vec.Max(sales.Share, purchases.Share);
         KktResidual[i] = Vec.Max(sales.Residual, purchases.Residual);
+    }
+
+    /// <summary>Draws the share of the backlog that is retried in the blocks of this tick.</summary>
+    private Vec DrawRetriedShare(in Tick tick, int i)
+    {
+        double probability = _p.RetryProbabilityPerBlock;
+        var meanShare = probability * _p.RetryPerBlock;
+        if (meanShare == 0)
+        {
+            return 0;
+        }
+
+        var interval = MergedVenues.RefillPorts.BlockInterval[i];
+        var blocks = Vec.Where(Recovery.EndsBlock(tick, interval), Vec.Max(tick.Seconds / interval, 1));
+        var share = Recovery.Compound(meanShare, blocks);
+        if (probability == 1)
+        {
+            return share;
+        }
+
+        var anyRetry = Recovery.Compound(probability, blocks);
+        return Vec.Where(tick.Uniform(RetryDraw, i) < anyRetry, Vec.Min(share / anyRetry, 1));
     }
 
     /// <summary>Cancels a share of the waiting user orders.</summary>
@@ -376,6 +427,9 @@ public sealed class OptimalRouter : QuotingComponent
             residual = RoutingPolicy.Split(split, tick, i, isSell, MergedVenues.Spot[i], order);
             Limit(split, i, isSell, _p.SlippageLimit);
             sent = split.TotalIn();
+            var newInput = Vec.Max(sent - (isSell ? RoutedOrders.BacklogBase[i] : RoutedOrders.BacklogQuote[i]), 0);
+            _blocksWaited = Vec.Max(_blocksWaited, Vec.Where(sent > 0, pacing.BlocksWaited));
+            _delayedValue += pacing.DelayedShare * newInput * (isSell ? MergedVenues.Spot[i] : 1);
         }
 
         Span<Vec> liquidationLegs = stackalloc Vec[split.Venues];
@@ -426,9 +480,9 @@ public sealed class OptimalRouter : QuotingComponent
 
         var limit = orders == User ? _p.UserSlippageLimit : _p.SlippageLimit;
         var maxPerBlock = MergedVenues.InputWithin(i, isSell, limit);
-        if (!_p.Capacity.IsNone)
+        if (!_p.CapacityPerBlock.IsNone)
         {
-            var capacity = _p.Capacity * (RoutingPolicy.IgnoresPrices ? 1 : Venues.Count);
+            var capacity = _p.CapacityPerBlock * (RoutingPolicy.IgnoresPrices ? 1 : Venues.Count);
             maxPerBlock = Vec.Min(maxPerBlock, isSell ? capacity / MergedVenues.Spot[i] : capacity);
         }
 
@@ -504,7 +558,8 @@ public sealed class OptimalRouter : QuotingComponent
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
         User.PublishBacklog(i, price);
-        WaitingTime[i] = Vec.Where(RoutedOrders.Backlog[i] > 1, tick.Seconds);
+        var waitedWithinTick = _blocksWaited * MergedVenues.RefillPorts.BlockInterval[i];
+        WaitingTime[i] = Vec.Select(RoutedOrders.Backlog[i] > 1, tick.Seconds, waitedWithinTick);
         Reserves[i] = Venues.TotalValue(i, price);
         Executed[i] = RoutedOrders.Proceeds[i] + RoutedOrders.SpentQuote[i] + User.Proceeds[i] + User.SpentQuote[i];
         var turnover = Executed[i] * (1 - Slippage[i]) / (Reserves[i] * tick.Years);

@@ -32,7 +32,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
 [Component("principal-token-venue", Family.Venues)]
-public sealed class PrincipalTokenVenue : Venue
+public sealed class PrincipalTokenVenue : PoolVenue
 {
     private const double YearsPerDay = 86_400 / Tick.SecondsPerYear;
 
@@ -74,7 +74,7 @@ public sealed class PrincipalTokenVenue : Venue
     }
 
     /// <summary>Trading and liquidity provision on the curve.</summary>
-    public LiquidityPool LiquidityPool { get; }
+    public override LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of liquidity providers' returns and of unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();

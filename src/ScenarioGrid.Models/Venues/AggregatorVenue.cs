@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <remarks>
 /// <para>
 /// Without a table, the value of the orders within the distance d of the market price is D(d) on each side. E is the
-/// depth that orders have consumed on one side, m is the liquidity multiplier of shocks and regimes, and a tick lasts h
+/// depth that orders have consumed on one side, m is the liquidity multiplier of shocks and regimes, and a block lasts h
 /// seconds. rate(x) is the marginal price after x dollars, relative to the market price.
 /// </para>
 /// <code>
@@ -26,7 +26,8 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>
 /// There is no liquidity beyond the last row of a table, or beyond 50 % without one. The rest of an order is returned
 /// and reported in <c>unfilled</c>. When the price falls, the depth keeps its size in tokens and loses dollar value.
-/// Buy and sell orders are not matched with each other.
+/// Buy and sell orders are not matched with each other. A tick of many blocks applies these equations to each of them
+/// (see <see cref="OrderSchedule"/>).
 /// </para>
 /// <para>
 /// The spot price is the market price, moved by the consumed depth after the tick's refill. It never leaves the range

@@ -48,7 +48,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// </remarks>
 [Component("concentrated-liquidity-venue", Family.Venues)]
-public sealed class ConcentratedLiquidityVenue : Venue
+public sealed class ConcentratedLiquidityVenue : PoolVenue
 {
     /// <summary>
     /// Log price at which the full-range liquidity ends, about a million times above and below the anchor.
@@ -151,7 +151,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public LiquidityPool LiquidityPool { get; }
+    public override LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
@@ -225,6 +225,22 @@ public sealed class ConcentratedLiquidityVenue : Venue
                 + "check base, the decimals, quotePrice and the market's spot, or set liquidity to use only the "
                 + "shape of this pool";
         }
+    }
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (_p.RecentreAt.IsNone)
+        {
+            return base.GetTickLimits(blockSeconds);
+        }
+
+        // The price overshoots the threshold by 0.58 standard deviations of a tick, which makes recentring rarer by
+        // twice the relative overshoot. At a tenth of the threshold, that is about 10 %.
+        var stdDevs = 0.1 * _p.RecentreAt / _p.Users.CalmVolatility;
+        var longest = Math.Max(stdDevs * stdDevs * Tick.SecondsPerYear, blockSeconds);
+        var limit = new TickLimit(longest, "providers check once per tick whether the price has passed recentreAt");
+        return [.. base.GetTickLimits(blockSeconds), limit];
     }
 
     protected override void Start(in Tick tick, int i)

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
 [Component("constant-product-venue", Family.Venues)]
-public sealed class ConstantProductVenue : Venue
+public sealed class ConstantProductVenue : PoolVenue
 {
     private readonly double _initialQuote;
 
@@ -33,7 +33,7 @@ public sealed class ConstantProductVenue : Venue
     public sealed record Parameters : PoolParameters;
 
     /// <summary>Trading logic of the pool.</summary>
-    public LiquidityPool LiquidityPool { get; }
+    public override LiquidityPool LiquidityPool { get; }
 
     /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
     [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);

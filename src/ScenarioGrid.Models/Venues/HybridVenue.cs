@@ -199,6 +199,9 @@ public sealed class HybridVenue : Venue
     /// </summary>
     public Lane<Usd> AskReserve { get; } = Lane.State<Usd>();
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => OrderBook.GetTickLimits(blockSeconds);
+
     protected override void Start(in Tick tick, int i)
     {
         PoolQuote[i] = 0.5 * _p.AmmCapital * _p.Liquidity;

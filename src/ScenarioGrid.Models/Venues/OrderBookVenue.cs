@@ -34,6 +34,9 @@ public sealed class OrderBookVenue : Venue
     /// <summary>The order book.</summary>
     public OrderBook OrderBook { get; }
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => OrderBook.GetTickLimits(blockSeconds);
+
     protected override void Start(in Tick tick, int i)
     {
         OrderBook.Start(i);

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Venues;
 /// The pool has n coins and the amplification A. Its balances are x (the base coin, valued at par) and y (the other n -
 /// 1 coins together). The first equation defines the invariant D and is solved by Newton's method. P is its product
 /// term. The loss rate is the annual loss to arbitrageurs as a share of the pool's value. The moving average ema is in
-/// quote coins, and a tick lasts h seconds.
+/// quote coins, and a block lasts h seconds.
 /// </para>
 /// <code>
 /// n * A * (x + y) + D = n * A * D + P
@@ -46,11 +46,11 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// </remarks>
 [Component("stableswap-venue", Family.Venues)]
-public sealed class StableswapVenue : Venue
+public sealed class StableswapVenue : PoolVenue
 {
     private readonly double _scaledAmplification;
     private readonly double _peg;
-    private readonly double _halfLife;
+    private readonly double _emaLogDecayPerSecond;
     private readonly double _initialValue;
     private readonly double _initialQuote;
     private readonly int _coins;
@@ -64,7 +64,7 @@ public sealed class StableswapVenue : Venue
         _initialValue = p.Liquidity;
         _scaledAmplification = _coins * p.Amplification;
         _peg = p.Peg;
-        _halfLife = p.EmaHalfLife;
+        _emaLogDecayPerSecond = -LaneMath.Log(2) / p.EmaHalfLife;
         var depthShare = BalancesAt(1 + ConstantProduct.DepthMove).Others[0] - (_coins - 1.0) / _coins;
         _initialQuote = p.Liquidity * depthShare / ConstantProduct.BuyDepth(1);
     }
@@ -103,7 +103,7 @@ public sealed class StableswapVenue : Venue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public LiquidityPool LiquidityPool { get; }
+    public override LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
@@ -114,7 +114,7 @@ public sealed class StableswapVenue : Venue
     public Lane<UsdPerToken> QuotePrice { get; } = Lane.Input<UsdPerToken>("quoteMarket.price", fallback: 1);
 
     /// <summary>
-    /// Moving average of the spot price in quote coins up to the previous tick, converted to dollars at the quote
+    /// Moving average of the spot price in quote coins up to the previous block, converted to dollars at the quote
     /// coin's current price.
     /// </summary>
     [Bounds(0)] public Lane<UsdPerToken> Ema { get; } = Lane.Output<UsdPerToken>(1);
@@ -182,7 +182,7 @@ public sealed class StableswapVenue : Venue
     protected override void BeginTick(in Tick tick)
     {
         LiquidityPool.Begin(tick, _initialQuote);
-        _emaDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / _halfLife);
+        _emaDecay = LaneMath.Exp(tick.Seconds * _emaLogDecayPerSecond);
     }
 
     protected override void Quote(in Tick tick, int i)
@@ -209,8 +209,12 @@ public sealed class StableswapVenue : Venue
             LiquidityPool.Step(tick, i, new StableswapCurve<StableBasket>(this, i));
         }
 
-        LogEma[i] = _emaDecay * LogEma[i] + (1 - _emaDecay) * LogSpot[i];
-        LogSpot[i] = LaneMath.Log(VenuePorts.Spot[i] / QuotePrice[i]);
+        // The average lags by one block, so only the first block of a tick adds the previous tick's price.
+        var logSpot = LaneMath.Log(VenuePorts.Spot[i] / QuotePrice[i]);
+        var laterSeconds = Vec.Max(tick.Seconds - VenuePorts.RefillPorts.BlockInterval[i], 0);
+        var laterDecay = LaneMath.Exp(laterSeconds * _emaLogDecayPerSecond);
+        LogEma[i] = _emaDecay * LogEma[i] + (laterDecay - _emaDecay) * LogSpot[i] + (1 - laterDecay) * logSpot;
+        LogSpot[i] = logSpot;
         Ema[i] = LaneMath.Exp(LogEma[i]) * QuotePrice[i];
     }
 

@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>Source: Martinelli and Mushegian, "Balancer" (2019); Evans (2020).</para>
 /// </remarks>
 [Component("weighted-venue", Family.Venues)]
-public sealed class WeightedVenue : Venue
+public sealed class WeightedVenue : PoolVenue
 {
     private readonly double _weight;
     private readonly double _weightRatio;
@@ -62,7 +62,7 @@ public sealed class WeightedVenue : Venue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public LiquidityPool LiquidityPool { get; }
+    public override LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();

@@ -124,7 +124,7 @@ public class OptimalRouterTests
     {
         foreach (var policy in Rules)
         {
-            var p = NoSlippageLimit with { Policy = policy, Capacity = new(40_000) };
+            var p = NoSlippageLimit with { Policy = policy, CapacityPerBlock = new(40_000) };
             var (alone, first) = Make(p);
             var (both, second) = Make(p);
             for (var v = 0; v < 3; v++)
@@ -167,7 +167,7 @@ public class OptimalRouterTests
     [Fact]
     public void Lateness_is_the_time_that_the_backlog_has_waited()
     {
-        var (router, harness) = Make(NoSlippageLimit with { Capacity = new(20_000), Policy = SplitRule.Single });
+        var (router, harness) = Make(NoSlippageLimit with { CapacityPerBlock = new(20_000), Policy = SplitRule.Single });
         harness.Set(router.Venues.Spot[0], 2000).Set(router.Venues.Inclusion[0], 1).Set(router.RoutedOrders.Sell, 30)
             .Step();
         Assert.Equal((10, 20), (Value(router.RoutedOrders.InFlightBase), Value(router.RoutedOrders.BacklogBase)));
@@ -190,7 +190,7 @@ public class OptimalRouterTests
     public void The_backlog_is_retried_with_the_configured_probability()
     {
         const int Paths = 4096;
-        var (router, harness) = Make(NoSlippageLimit with { RetryProbability = new(0.3) }, Paths, ThreePools);
+        var (router, harness) = Make(NoSlippageLimit with { RetryProbabilityPerBlock = new(0.3) }, Paths, ThreePools);
         harness.Set(router.ChainIsUp, 0).Set(router.RoutedOrders.Sell, 10).Step();
         harness.Set(router.ChainIsUp, 1).Set(router.RoutedOrders.Sell, 0).Step();
         var tried = router.RoutedOrders.InFlightBase.Span.ToArray().Count(f => f > 0) / (double)Paths;

@@ -25,17 +25,28 @@ public readonly record struct Recovery(Vec LaterBlocks, Vec Share)
         Vec.Where(blockInterval > 0, Vec.Max(seconds / blockInterval - 1, 0)),
         Vec.Select((blockInterval > 0) & (refillTime > blockInterval), blockInterval / refillTime, 1));
 
+    /// <summary>Returns the paths on which a block ends in a tick. This holds in any tick of a block or more.</summary>
+    public static Mask EndsBlock(in Tick tick, Vec blockInterval)
+    {
+        // The tolerance keeps rounding errors from moving the end of a block into the next tick.
+        const double Tolerance = 1e-6;
+        return Vec.Floor(tick.End / blockInterval + Tolerance) > Vec.Floor(tick.Start / blockInterval + Tolerance);
+    }
+
     /// <summary>Returns the refill time that is equivalent to an exponential recovery with a half-life.</summary>
     public static Vec RefillTimeFor(Vec halfLife, Vec blockInterval) =>
         blockInterval / -LaneMath.Expm1(-LaneMath.Log(2) * blockInterval / halfLife);
 
-    /// <summary>Returns the share of the consumed depth that is restored in a number of blocks.</summary>
-    public Vec RestoredAfter(Vec blocks)
+    /// <summary>Returns 1 - (1 - share)^blocks: the total of a share of the remainder taken in every block.</summary>
+    public static Vec Compound(Vec share, Vec blocks)
     {
-        var isComplete = Share >= 1;
-        var partial = isComplete.All ? 1 : -LaneMath.Expm1(blocks * LaneMath.Log1p(-Vec.Where(!isComplete, Share)));
+        var isComplete = share >= 1;
+        var partial = isComplete.All ? 1 : -LaneMath.Expm1(blocks * LaneMath.Log1p(-Vec.Where(!isComplete, share)));
         return Vec.Where(blocks > 0, Vec.Select(isComplete, 1, partial));
     }
+
+    /// <summary>Returns the share of the consumed depth that is restored in a number of blocks.</summary>
+    public Vec RestoredAfter(Vec blocks) => Compound(Share, blocks);
 
     /// <summary>Returns a run of blocks with equal trades, reduced so that they stay within the capacity.</summary>
     /// <param name="blocks">Number of blocks.</param>

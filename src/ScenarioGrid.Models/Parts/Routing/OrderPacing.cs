@@ -12,6 +12,12 @@ namespace ScenarioGrid.Models.Parts.Routing;
 /// <param name="SteadyShare">Share of the order that is spread evenly over the later blocks.</param>
 public readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec SteadyShare)
 {
+    /// <summary>Number of blocks for which the router's limits delay a part of the order.</summary>
+    public Vec BlocksWaited { get; private init; }
+
+    /// <summary>Share of the order that the router's limits delay beyond the first block.</summary>
+    public Vec DelayedShare { get; private init; }
+
     /// <summary>The use of the venues' depth, for which the order is split.</summary>
     public DepthUse Use => new(SteadyShare + (1 - SteadyShare) * PacedDuration, RestoresEveryBlock: false);
 
@@ -28,8 +34,13 @@ public readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec
         var blocksNeeded = Vec.Select(prompt > maxPerBlock, Vec.Min(prompt / maxPerBlock, 1 + laterBlocks), 1);
         var paced = Vec.Clamp(schedule.Paced, prompt - prompt / blocksNeeded, prompt);
         var duration = Vec.Max(schedule.PacedDuration, (blocksNeeded - 1) / laterBlocks);
+        var isDelayed = isSpread & (paced > schedule.Paced);
         return new OrderPacing(
-            Vec.Where(isSpread, paced / order), Vec.Where(isSpread, duration), Vec.Where(isSpread, steady / order));
+            Vec.Where(isSpread, paced / order), Vec.Where(isSpread, duration), Vec.Where(isSpread, steady / order))
+        {
+            BlocksWaited = Vec.Where(isDelayed, blocksNeeded - 1),
+            DelayedShare = Vec.Where(isDelayed, paced / order),
+        };
     }
 
     /// <summary>Returns a schedule with a leg of this order added to it.</summary>

@@ -14,11 +14,11 @@ public abstract record RoutingParameters
     [Bounds(0, 86_400)] public Quantity<Second> QuoteInterval { get; init; } = new(0);
 
     /// <summary>
-    /// Maximum value of sales, and of purchases, that a venue accepts from this router in a tick. It is multiplied by
-    /// the share of transactions that the venue's chain includes. Use none for no limit.
+    /// Maximum value of sales, and of purchases, that a venue accepts from this router in a block. It is multiplied
+    /// by the share of transactions that the venue's chain includes. Use none for no limit.
     /// </summary>
     [Bounds(0, 1e12, AllowsNone = true)]
-    public Quantity<Usd> Capacity { get; init; } = new(Quantity.None);
+    public Quantity<Usd> CapacityPerBlock { get; init; } = new(Quantity.None);
 
     /// <summary>
     /// Gas used by one leg, which is the part of an order that goes to one venue. The default is 120k, for a swap.

@@ -139,10 +139,10 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
                 split.SetLadder(v, ladder, 1 - Fee[v][i], isLadder & usable);
             }
 
-            if (!p.Capacity.IsNone)
+            if (!p.CapacityPerBlock.IsNone)
             {
                 var blocks = Vec.Select(BlockInterval[v][i] > 0, _seconds / BlockInterval[v][i], 1);
-                var maxValue = p.Capacity * blocks * Vec.Clamp(Inclusion[v][i], 0, 1);
+                var maxValue = p.CapacityPerBlock * blocks * Vec.Clamp(Inclusion[v][i], 0, 1);
                 split.SetLimit(v, isSell ? maxValue / Vec.Max(Spot[v][i], 1e-12) : maxValue);
             }
         }

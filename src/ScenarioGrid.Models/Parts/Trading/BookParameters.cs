@@ -112,7 +112,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     [Bounds(0, 86_400)] public Quantity<Second> SettlementLatency { get; init; } = new(12);
 
     /// <summary>
-    /// Probability that a tick's matches fail to settle for reasons other than a price move (assumed, not calibrated).
+    /// Probability that a match fails to settle for reasons other than a price move (assumed, not calibrated).
     /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> SettlementFailure { get; init; } = new(0.0005);
 
@@ -132,8 +132,8 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     public NoiseTraderParameters Users { get; init; } = new() { Excitation = new(0.6) };
 
     /// <summary>
-    /// Largest order that counts as small in the effective spread measures. All orders of a tick are netted and count
-    /// as one.
+    /// Largest order that counts as small in the effective spread measures. All orders of a block are netted and
+    /// count as one.
     /// </summary>
     [Bounds(1, 1e9)] public Quantity<Usd> SizeSmall { get; init; } = new(10_000);
 

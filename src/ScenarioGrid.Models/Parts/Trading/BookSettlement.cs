@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// <summary>On-chain settlement of an order book's matches, which takes time and can fail.</summary>
 /// <remarks>
 /// <para>
-/// A tick's matches fail at random, or because the price moves by more than the margin before they settle. The taker
+/// A block's matches fail at random, or because the price moves by more than the margin before they settle. The taker
 /// then keeps its input. Phi is the standard normal distribution function.
 /// </para>
 /// <code>
@@ -46,6 +46,20 @@ public sealed class BookSettlement(BookParameters p) : Part
     /// <summary>
     /// Settles earlier matches while the chain is up, and adds this tick's matches to the unsettled value.
     /// </summary>
-    public void Settle(int i, Mask chainIsUp, Vec matched) =>
-        Unsettled[i] = Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + (p.SettlementLatency > 0 ? matched : 0);
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="chainIsUp">Paths on which the chain is up.</param>
+    /// <param name="matched">Value matched in the tick.</param>
+    /// <param name="blocks">Number of blocks over which the matches are spread, at least 1.</param>
+    /// <param name="blockInterval">Time between blocks.</param>
+    public void Settle(int i, Mask chainIsUp, Vec matched, Vec blocks, Vec blockInterval)
+    {
+        var stillOpen = p.SettlementLatency > 0 ? matched : 0;
+        if (p.SettlementLatency > 0 && (blocks > 1).Any)
+        {
+            var settledPerBlock = -LaneMath.Expm1(-blockInterval / p.SettlementLatency);
+            stillOpen *= Vec.Select(blocks > 1, (1 - _decay) / (settledPerBlock * blocks), 1);
+        }
+
+        Unsettled[i] = Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + stillOpen;
+    }
 }

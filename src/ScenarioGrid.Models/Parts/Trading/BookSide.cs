@@ -116,6 +116,43 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return sum;
     }
 
+    /// <summary>Returns the base that trades have consumed and market makers have not yet replenished.</summary>
+    public Vec GetConsumed(int i)
+    {
+        var missing = TargetSize;
+        for (var j = 0; j < Sizes.Rows; j++)
+        {
+            missing -= Sizes[j, i];
+        }
+
+        return Vec.Max(missing, 0);
+    }
+
+    /// <summary>
+    /// Replenishes a share of the consumed depth within a tick. Returns the added base of the asks, or the added value
+    /// of the bids.
+    /// </summary>
+    public Vec Replenish(int i, Vec share)
+    {
+        if (_shape is not null)
+        {
+            var before = IsAsk ? Sizes[i] : GetShape(i).Value;
+            ConsumedDepth[i] *= 1 - share;
+            Sizes[i] = Vec.Select(share > 0, TargetSize - ConsumedDepth[i], Sizes[i]);
+            return (IsAsk ? Sizes[i] : GetShape(i).Value) - before;
+        }
+
+        Vec added = 0;
+        for (var j = 0; j < _grid.Levels; j++)
+        {
+            var moved = share * (_grid.Weight[j] * TargetSize - Sizes[j, i]);
+            Sizes[j, i] += moved;
+            added += IsAsk ? moved : moved * _grid.Factor[j];
+        }
+
+        return IsAsk ? added : added * TopPrice;
+    }
+
     /// <summary>
     /// Removes the stale quotes that arbitrageurs can take at a profit, on paths where the book is up. The stale quotes
     /// start at <paramref name="top"/>, and takers keep the share <paramref name="shareAfterFee"/> after the fee.

@@ -25,7 +25,10 @@ public sealed record CircuitBreakerParameters : PartParameters
 /// <code>
 /// |ln(spot(t) / spot(t - breakerWindow))| &gt; breakerThreshold
 /// </code>
-/// <para>The window is rounded up to whole ticks. Reference prices are sampled every eighth of the window.</para>
+/// <para>
+/// Reference prices are sampled every eighth of the window, and interpolated between ticks. In a tick that is longer
+/// than the window, the reference is the price at its start.
+/// </para>
 /// </remarks>
 public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
 {
@@ -33,6 +36,7 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
     private const int SampleCount = 9;
 
     private double _maxPriceRatio;
+    private double _lastSample;
 
     /// <summary>Time remaining in the current halt.</summary>
     public Lane<Second> HaltTimeRemaining { get; } = Lane.State<Second>();
@@ -40,11 +44,28 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
     /// <summary>Spot prices at the most recent sampling times.</summary>
     public RingBuffer<UsdPerToken> ReferencePrices { get; } = new(p.BreakerThreshold.IsNone ? 1 : SampleCount, 1);
 
+    /// <summary>Price from which the current tick started.</summary>
+    public Lane<UsdPerToken> LastObservedPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Time for which the circuit breaker can keep reacting to a price move, in seconds.</summary>
+    public double ResponseTime => p.BreakerThreshold.IsNone ? 0 : p.BreakerWindow + p.HaltTime;
+
+    private double SampleInterval => p.BreakerWindow / (SampleCount - 1);
+
+    /// <summary>Returns the limit on the length of a tick, or null if the circuit breaker is disabled.</summary>
+    public TickLimit? GetTickLimit(double blockSeconds) => p.BreakerThreshold.IsNone ? null : new TickLimit(
+        Math.Max(Math.Min(p.BreakerWindow, p.HaltTime) / (SampleCount - 1), blockSeconds),
+        "its circuit breaker checks the price and ends a halt only between ticks");
+
     /// <summary>Returns the paths on which trading is not halted.</summary>
     public Mask AllowsTrading(int i) => HaltTimeRemaining[i] <= 0;
 
     /// <summary>Sets all reference prices to the given price.</summary>
-    public void Start(int i, Vec price) => ReferencePrices.Fill(i, price);
+    public void Start(int i, Vec price)
+    {
+        ReferencePrices.Fill(i, price);
+        LastObservedPrice[i] = price;
+    }
 
     /// <summary>Determines which sampling times fall in this tick.</summary>
     public void Begin(in Tick tick)
@@ -54,12 +75,10 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
             return;
         }
 
-        // Count in whole ticks, because rounding errors in seconds would occasionally skip a sampling time.
-        const double Intervals = SampleCount - 1;
-        var windowTicks = Math.Ceiling(p.BreakerWindow / tick.Seconds - 1e-9);
-        var previousSample = Math.Floor(tick.Index * Intervals / windowTicks);
-        var currentSample = Math.Floor((tick.Index + 1) * Intervals / windowTicks);
-        ReferencePrices.Begin(previousSample, currentSample);
+        // The tolerance keeps rounding errors from moving a sampling time into the next tick.
+        const double Tolerance = 1e-9;
+        _lastSample = Math.Floor(tick.End / SampleInterval + Tolerance);
+        ReferencePrices.Begin(Math.Floor(tick.Start / SampleInterval + Tolerance), _lastSample);
         _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 
@@ -74,13 +93,20 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
             return;
         }
 
-        var oldest = ReferencePrices[SampleCount - 1, i];
+        var previous = LastObservedPrice[i];
+        for (var age = 0; age < ReferencePrices.OpenedCount; age++)
+        {
+            var elapsedShare = ((_lastSample - age) * SampleInterval - tick.Start) / tick.Seconds;
+            ReferencePrices[age, i] = previous + (price - previous) * Math.Clamp(elapsedShare, 0, 1);
+        }
+
+        var oldest = tick.Seconds >= p.BreakerWindow ? previous : ReferencePrices[SampleCount - 1, i];
         var halted = HaltTimeRemaining[i] > 0;
         var triggers = !halted & ((price > _maxPriceRatio * oldest) | (price * _maxPriceRatio < oldest)) & isUp;
         HaltTimeRemaining[i] = Vec.Max(Vec.Select(triggers, p.HaltTime, HaltTimeRemaining[i] - tick.Seconds), 0);
-        ReferencePrices.Open(i, price);
 
         // Reset the references so that resuming at the market price does not trigger a second halt.
         ReferencePrices.Fill(i, market, halted | triggers);
+        LastObservedPrice[i] = Vec.Select(halted | triggers, market, price);
     }
 }

@@ -9,7 +9,7 @@ public sealed class EffectiveSpreads(BookParameters p) : Part
     private const int LargeRow = 4;
     /// <summary>
     /// Effective half-spread on small orders: the cumulative cost relative to the mid price, including the fee, divided
-    /// by the value executed against the book. An order is the net order of a tick, from noise traders or other
+    /// by the value executed against the book. An order is the net order of a block, from noise traders or other
     /// components. It is small up to sizeSmall.
     /// </summary>
     [DefinedWhen(nameof(Paid))]
@@ -27,7 +27,11 @@ public sealed class EffectiveSpreads(BookParameters p) : Part
     public Lane<Usd> Paid { get; } = Lane.State<Usd>(0, 6);
 
     /// <summary>Adds an order to its size bucket and updates that bucket's effective half-spread.</summary>
-    public void Add(int i, Vec value, Vec cost)
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="value">Value of the order.</param>
+    /// <param name="cost">Cost of the order relative to the mid price.</param>
+    /// <param name="count">Number of such orders.</param>
+    public void Add(int i, Vec value, Vec cost, Vec count)
     {
         if ((value > 0).None)
         {
@@ -36,9 +40,10 @@ public sealed class EffectiveSpreads(BookParameters p) : Part
 
         var isSmall = (value > 0) & (value <= p.SizeSmall);
         var isLarge = !isSmall & (value >= p.SizeLarge);
-        Add(i, SmallRow, EffectiveHalfSpreadSmall, isSmall, value, cost);
-        Add(i, MediumRow, EffectiveHalfSpreadMedium, (value > p.SizeSmall) & !isLarge, value, cost);
-        Add(i, LargeRow, EffectiveHalfSpreadLarge, isLarge, value, cost);
+        var isMedium = (value > p.SizeSmall) & !isLarge;
+        Add(i, SmallRow, EffectiveHalfSpreadSmall, isSmall, count * value, count * cost);
+        Add(i, MediumRow, EffectiveHalfSpreadMedium, isMedium, count * value, count * cost);
+        Add(i, LargeRow, EffectiveHalfSpreadLarge, isLarge, count * value, count * cost);
     }
 
     private void Add(int i, int row, Lane<Fraction> spread, Mask inBucket, Vec value, Vec cost)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 
 namespace ScenarioGrid.Models.Parts.Trading;
@@ -48,9 +49,9 @@ public abstract record PoolParameters : PartParameters
     [Bounds(0, 36_500)] public Quantity<PerYear> Turnover { get; init; } = new(0.15 * 365);
 
     /// <summary>
-    /// Largest share of a reserve that the buy or sell orders of one tick may withdraw. Use 1 for no limit.
+    /// Largest share of a reserve that the buy or sell orders of one block may withdraw. Use 1 for no limit.
     /// </summary>
-    [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimit { get; init; } = new(1);
+    [Bounds(0.001, 1)] public Quantity<Fraction> OutflowLimitPerBlock { get; init; } = new(1);
 
     /// <summary>Noise traders who trade at the pool.</summary>
     public NoiseTraderParameters Users { get; init; } = new();
@@ -95,14 +96,19 @@ public enum ArbitrageTiming
 /// they trade once per queueing delay.
 /// </para>
 /// <para>
-/// Then sell orders and buy orders execute, and each side withdraws at most outflowLimit of the reserve. The noise
-/// traders' buys and sells are netted at the spot price, and only the remainder moves the price. Their trades shrink in
-/// proportion when the depth falls below its initial value. Finally, the circuit breaker checks the new spot price.
+/// Then sell orders and buy orders execute block by block (see <see cref="OrderSchedule"/>). In each block, a side
+/// withdraws at most outflowLimitPerBlock of the reserve. The noise traders' buys and sells are netted at the spot
+/// price, and only the remainder moves the price. Their trades shrink in proportion when the depth falls below its
+/// initial value. Finally, the circuit breaker checks the new spot price.
 /// </para>
 /// <para>
-/// By default, arbitrageurs also respond to orders within the same tick, which suits ticks longer than a block. If a
-/// tick is one block, <c>next-tick</c> leaves that to the next tick's arbitrage, so that the closing price that an
-/// oracle records includes the impact of the orders.
+/// Arbitrageurs remove the orders' price impact over refillTime (see <see cref="PoolImpact"/>). By default, they start
+/// in the block of the orders. With <c>next-tick</c>, they start in the next tick, so that the closing price that an
+/// oracle records includes the whole impact. This needs ticks of one block while such orders are placed.
+/// </para>
+/// <para>
+/// A tick of many blocks stands for many small arbitrage trades, which pay more in fees than a single large one. The
+/// difference is added to the fees and the volume (see <see cref="ArbitrageFees"/>).
 /// </para>
 /// <para>
 /// Source: Milionis, Moallemi, Roughgarden and Zhang, "Automated market making and loss-versus-rebalancing" (2022). The
@@ -162,6 +168,24 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     [DisplayName("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Returns the limits on the length of a tick.</summary>
+    public IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (p.ArbitrageLag == 1)
+        {
+            const string Reason = "arbitrageTiming is next-tick, so the price impact of an order lasts a whole tick";
+            yield return new TickLimit(blockSeconds, Reason) { AppliesOnlyUnderStress = true };
+        }
+
+        if (CircuitBreaker.GetTickLimit(blockSeconds) is { } limit)
+        {
+            yield return limit;
+        }
+    }
+
+    /// <summary>Returns the time in which arbitrageurs remove 95 % of a price impact, plus one trading halt.</summary>
+    public double GetResponseTime() => (p.Arbitrage ? 3 * p.RefillTime : 0) + CircuitBreaker.ResponseTime;
+
     /// <summary>Opens the pool at the market price.</summary>
     public void Start<TCurve>(int i, TCurve curve)
         where TCurve : struct, IPoolCurve
@@ -207,7 +231,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         TimeInQueue[i] = Vec.Where(!hasLeftQueue, TimeInQueue[i] + tick.Seconds);
         if (p.Arbitrage)
         {
-            Arbitrage(i, ref curve, canTrade & hasLeftQueue);
+            AddFeesOfBlocks(tick, i, ref curve, Arbitrage(i, ref curve, canTrade & hasLeftQueue));
         }
 
         Store(i, ref curve);
@@ -309,8 +333,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     private Fill ExecuteFirstBlock<TCurve>(int i, ref TCurve curve, bool isSell, Vec order, Vec blockShare)
         where TCurve : struct, IPoolCurve
     {
-        var limit = isSell ? curve.SellLimit(p.OutflowLimit) : curve.BuyLimit(p.OutflowLimit);
-        var amountIn = Vec.Where(order > 0, Vec.Min(p.OutflowLimit < 1 ? limit * blockShare : limit, order));
+        double share = p.OutflowLimitPerBlock;
+        var limit = isSell ? curve.SellLimit(share) : curve.BuyLimit(share);
+        var amountIn = Vec.Where(order > 0, Vec.Min(share < 1 ? limit * blockShare : limit, order));
         var fill = new Fill(amountIn, isSell ? SellBase(ref curve, amountIn) : BuyBase(ref curve, amountIn));
         PoolImpact.Add(i, isSell, fill);
         return fill;
@@ -327,7 +352,8 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         }
 
         var spot = curve.Spot;
-        var maxCrossed = p.OutflowLimit < 1 ? p.OutflowLimit * curve.Quote * recovery.LaterBlocks : purchases.Steady;
+        double share = p.OutflowLimitPerBlock;
+        var maxCrossed = share < 1 ? share * curve.Quote * recovery.LaterBlocks : purchases.Steady;
         var crossed = Vec.Min(Vec.Min(sales.Steady * spot, purchases.Steady), maxCrossed);
         var crossedBase = crossed / spot;
         Cross(ref curve, crossed);
@@ -433,21 +459,43 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         }
     }
 
-    private void Arbitrage<TCurve>(int i, ref TCurve curve, Mask canTrade)
+    /// <summary>
+    /// Adds the fees that arbitrageurs would have paid in the blocks of a long tick, given the profit of one trade.
+    /// </summary>
+    private void AddFeesOfBlocks<TCurve>(in Tick tick, int i, ref TCurve curve, Vec profit)
+        where TCurve : struct, IPoolCurve
+    {
+        var fee = 1 - curve.Gamma;
+        var block = ports.RefillPorts.BlockInterval[i];
+        var sigma = ports.MarketVolatility[i];
+        var applies = (profit > 0) & (fee > 0) & (sigma > 0) & (tick.Seconds > block);
+        if (applies.None)
+        {
+            return;
+        }
+
+        var convexity = curve.LossRate(1) * (curve.Base * curve.Spot + curve.Quote);
+        var trading = new ArbitrageFees(fee, sigma, convexity, GasCost.Compute(i, p.ArbitrageGas));
+        var missing = trading.ComputeMissing(profit, tick.Seconds, block);
+        Cross(ref curve, Vec.Where(applies & (convexity > 0), missing / (2 * fee)));
+    }
+
+    /// <summary>Executes the arbitrage trade and returns its profit before gas.</summary>
+    private Vec Arbitrage<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
         var fair = PoolImpact.GetArbitrageTarget(i, curve);
         var isMispriced = canTrade & curve.IsOutsideFeeBand(fair);
         if (isMispriced.None)
         {
-            return;
+            return 0;
         }
 
         var best = curve.ArbitrageTo(fair);
         var acts = isMispriced & (best.Profit > GasCost.Compute(i, p.ArbitrageGas));
         if (acts.None)
         {
-            return;
+            return 0;
         }
 
         var trade = best.Where(acts);
@@ -460,6 +508,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _flows.Volume += trade.QuoteIn + trade.QuoteOut;
         _flows.Fees += fees;
         _loss += trade.Profit + fees + (trade.BaseOut - trade.BaseIn) * (ports.MarketPrice[i] - fair);
+        return trade.Profit;
     }
 
     private void Store<TCurve>(int i, ref TCurve curve)

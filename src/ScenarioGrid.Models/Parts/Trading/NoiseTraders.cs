@@ -88,7 +88,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     {
         if (value != _cachedValue)
         {
-            // Cache the size distribution. It is expensive to compute, and all ticks have the same length.
+            // The size distribution is expensive to compute, and changes only with the length of the tick.
             _cachedValue = value;
             _flow = new NoiseTraderFlow(quote, p.TradeSize, value);
         }
@@ -119,6 +119,22 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
         var trades = _flow.Draw(tick.Words(Draw, i), meanBuys, meanSells, out buy, out sell);
         ExcessRate[i] = NextExcessRate(ExcessRate[i], trades);
         return trades;
+    }
+
+    /// <summary>
+    /// Draws the quote value to buy and sell in one of the blocks of this tick, independently of the tick's totals.
+    /// Call it before <see cref="DrawOrders"/>, which advances the self-excitation.
+    /// </summary>
+    public (Vec Buy, Vec Sell) DrawBlock(in RandomWords words, int i, Mask open, Vec volatility, Vec blocks)
+    {
+        if (_flow.IsOff || open.None)
+        {
+            return default;
+        }
+
+        var mean = Vec.Where(open, MeanTradeCount(_flow.Trades, volatility, ExcessRate[i]) / blocks);
+        _flow.Draw(words, mean, mean, out var buy, out var sell);
+        return (buy, sell);
     }
 
     /// <summary>

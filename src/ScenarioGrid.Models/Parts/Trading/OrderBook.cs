@@ -25,6 +25,11 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// Stale quotes are not sniped in a batch auction, because the snipers outbid each other.
 /// </para>
 /// <para>
+/// In a tick of many blocks, the first block's orders execute as above and the later blocks' orders against the depth
+/// that recovers between them (see <see cref="LaterBookTrades"/>). The sniping and the noise trades of one sample block
+/// count once for each block. The noise traders' volume, fees and net purchases are those of the whole tick.
+/// </para>
+/// <para>
 /// A match that fails to settle still consumes the quote. The pool is on the chain, so its fills settle immediately.
 /// </para>
 /// <para>Sources: Vertex (off-chain book beside an on-chain pool); Budish, Cramton and Shim (2015) for sniping and
@@ -33,7 +38,9 @@ namespace ScenarioGrid.Models.Parts.Trading;
 public sealed class OrderBook : Part
 {
     private const int SettlementDraw = 1;
+    private const int SampleBlockDraw = 2;
     private const double MaxCapitalPerDepth = 1e6;
+    private const double MinRefillSpeed = 1e-12;
     private const double RoundingTolerance = 1e-13;
 
     /// <summary>Depth at 100 bps of a constant-product pool, divided by its quote reserve: sqrt(1.01) - 1.</summary>
@@ -46,10 +53,12 @@ public sealed class OrderBook : Part
     private readonly double _poolDepth;
     private readonly double _calmDepth;
     private readonly double _shareAfterFee;
-    private double _refillLogDecay;
+    private double _seconds;
     private Vec _fair;
     private Vec _bestAskSize;
     private Vec _bestBidSize;
+    private Vec _repeats = 1;
+    private Vec _noiseBlocks = 1;
     private Mask _chainUp;
     private Mask _bookUp;
 
@@ -142,6 +151,9 @@ public sealed class OrderBook : Part
     /// </summary>
     public Lane<Usd> MakerRevenue { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <summary>Time over which the next quote replenishes the book, or 0 before the first tick.</summary>
+    public Lane<Second> TimeSinceRefill { get; } = Lane.State<Second>();
+
     /// <summary>Quote committed to the bids.</summary>
     public Lane<Usd> BidValue { get; } = Lane.State<Usd>();
 
@@ -160,6 +172,18 @@ public sealed class OrderBook : Part
     /// <summary>Value that takers matched in the book in the current tick.</summary>
     internal Vec Matched;
 
+    /// <summary>Returns the limits on the length of a tick.</summary>
+    public IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (_p.Matching == Matching.Batch)
+        {
+            yield return new TickLimit(blockSeconds, "it holds one batch auction per tick");
+        }
+
+        const string Reason = "its market makers withdraw and their quotes are sniped block by block when prices fall";
+        yield return new TickLimit(blockSeconds, Reason) { AppliesOnlyUnderStress = true };
+    }
+
     /// <summary>Fills the book with quotes around the market price.</summary>
     public void Start(int i)
     {
@@ -171,11 +195,12 @@ public sealed class OrderBook : Part
         Asks.Start(i, _capitalPerSide, _fair);
         Bids.Start(i, _capitalPerSide, _fair);
         SetTopPrices(_fair, _p.HalfSpread);
+        _ports.PublishHalfLife(i, _p.RefillHalfLife.Value);
     }
 
     public void Begin(in Tick tick)
     {
-        _refillLogDecay = -LaneMath.Log(2) * tick.Seconds / _p.RefillHalfLife;
+        _seconds = tick.Seconds;
         NoiseTraders.Begin(tick, _calmDepth / CalmDepthPerReserve, 0.5 * _p.Turnover * _p.Liquidity * tick.Years);
         MarketMakers.Begin(tick);
         BookSettlement.Begin(tick);
@@ -194,7 +219,11 @@ public sealed class OrderBook : Part
         Bids.TargetSize = Asks.TargetSize;
 
         // When market makers withdraw, they both show less depth and replenish it more slowly.
-        var replenishment = Asks.ReplenishmentFactor(_refillLogDecay * Vec.Min(multiple, 1));
+        var halfLife = _p.RefillHalfLife / Vec.Clamp(multiple, MinRefillSpeed, 1);
+        var elapsed = Vec.Select(TimeSinceRefill[i] > 0, TimeSinceRefill[i], _seconds);
+        var replenishment = Asks.ReplenishmentFactor(-LaneMath.Log(2) * elapsed / halfLife);
+        _ports.PublishHalfLife(i, halfLife);
+        TimeSinceRefill[i] = _seconds;
         var askBaseChange = Asks.Refill(i, sequencerIsUp, replenishment);
         var bids = Bids.Refill(i, sequencerIsUp, replenishment);
         var halfSpread = MarketMakers.QuotedHalfSpread[i];
@@ -204,7 +233,7 @@ public sealed class OrderBook : Part
             var asks = Asks.Snipe(i, _bookUp, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
             (sniped, var loss) = Bids.Snipe(i, _bookUp, stalePrice * (1 - halfSpread), _fair, _shareAfterFee);
             Flows.BaseOut = asks.Taken;
-            MakerLoss[i] = asks.Loss + loss;
+            MakerLoss[i] = (asks.Loss + loss) * (_seconds / _ports.RefillPorts.BlockInterval[i]);
         }
 
         ArePricesUnchanged[i] = MarketMakers.UpdateQuotes(i, _fair, sigma);
@@ -221,6 +250,8 @@ public sealed class OrderBook : Part
     public void Quote(int i)
     {
         PublishDepth(i);
+        _ports.RefillPorts.SellConsumed[i] = Vec.Where(_bookUp, Bids.GetConsumed(i));
+        _ports.RefillPorts.BuyConsumed[i] = Vec.Where(_bookUp, Asks.GetConsumed(i) * Asks.TopPrice);
         _ports.SaveOpeningFlows(i, Flows);
     }
 
@@ -255,19 +286,17 @@ public sealed class OrderBook : Part
         var draws = tick.Words(SettlementDraw, i);
         var failureProbability = BookSettlement.FailureProbability(_ports.MarketVolatility[i]);
         var isBatch = _p.Matching == Matching.Batch;
-        Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, draws.Uniform0 < failureProbability);
+        var recovery = isBatch ? new Recovery(0, 1) : _ports.RefillPorts.GetRecovery(tick, i);
+        _noiseBlocks = 1 + recovery.LaterBlocks;
+        var settlement = new SettlementOutcome(failureProbability, draws.Uniform0);
+        Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, recovery, settlement);
         Pool.RefreshAfterTrade(IsUp);
         if (isBatch)
         {
             return;
         }
 
-        var noiseOrders = DrawNoiseOrders(tick, i);
-        if ((noiseOrders.Sell + noiseOrders.Buy > 0).Any)
-        {
-            NetAndMatch(i, noiseOrders.Sell, noiseOrders.Buy, noiseOrders.Mid, draws.Uniform1 < failureProbability);
-            Pool.RefreshAfterTrade(IsUp);
-        }
+        ExecuteNoiseTrades(tick, i, draws.Uniform1 < failureProbability);
     }
 
     /// <summary>Publishes the prices, reserves and depth at the end of the tick.</summary>
@@ -293,8 +322,8 @@ public sealed class OrderBook : Part
     {
         var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
         var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
-        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids);
-        BookSettlement.Settle(i, _chainUp, Matched);
+        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, _noiseBlocks);
+        BookSettlement.Settle(i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
         Publish(tick, i);
     }
 
@@ -362,6 +391,11 @@ public sealed class OrderBook : Part
             return default;
         }
 
+        return CreateNoiseOrders(i, buy, sell);
+    }
+
+    private NoiseOrders CreateNoiseOrders(int i, Vec buy, Vec sell)
+    {
         // Noise traders scale their orders down when the book is thinner than in calm markets.
         var shown = Vec.Where(_bookUp, _bookDepth * MarketMakers.DepthMultiple[i]) + _poolDepth;
         var depth = Vec.Min(shown * (1 / _calmDepth), 1);
@@ -370,20 +404,64 @@ public sealed class OrderBook : Part
         return new NoiseOrders(depth * sell / mid, depth * buy, mid);
     }
 
-    /// <summary>Executes the orders of other components, together with any noise orders in the same batch.</summary>
-    private void Execute(int i, NoiseOrders noise, Mask fails)
+    /// <summary>Executes the noise trades of one block, which stands for all blocks of the tick.</summary>
+    private void ExecuteNoiseTrades(in Tick tick, int i, Mask fails)
     {
-        var sell = Vec.Where(IsUp, _ports.Sell[i]);
-        var buy = Vec.Where(IsUp, _ports.Buy[i]);
+        var isSampled = _noiseBlocks > 1;
+        var (buy, sell) = isSampled.None ? default : NoiseTraders.DrawBlock(
+            tick.Words(SampleBlockDraw, i), i, IsUp & isSampled, _ports.MarketVolatility[i], _noiseBlocks);
+        var total = DrawNoiseOrders(tick, i);
+        var block = total;
+        if (isSampled.Any)
+        {
+            var sample = CreateNoiseOrders(i, buy, sell);
+            block = new NoiseOrders(
+                Vec.Select(isSampled, sample.Sell, total.Sell), Vec.Select(isSampled, sample.Buy, total.Buy),
+                sample.Mid);
+        }
+
+        var before = Flows;
+        var netFlowBefore = _ports.NetFlow[i];
+        if ((block.Sell + block.Buy > 0).Any)
+        {
+            _repeats = _noiseBlocks;
+            NetAndMatch(i, block.Sell, block.Buy, block.Mid, fails);
+            Pool.RefreshAfterTrade(IsUp);
+            _repeats = 1;
+        }
+
+        var sold = total.Sell * total.Mid;
+        Flows.Volume = Vec.Select(isSampled, before.Volume + (total.Buy + sold), Flows.Volume);
+        Flows.Fees = Vec.Select(isSampled, before.Fees + _p.TakerFee * (total.Buy + sold), Flows.Fees);
+        _ports.NetFlow[i] = Vec.Select(isSampled, netFlowBefore + (total.Buy - sold), _ports.NetFlow[i]);
+    }
+
+    /// <summary>Executes the orders of other components, together with any noise orders in the same batch.</summary>
+    private void Execute(int i, NoiseOrders noise, in Recovery recovery, SettlementOutcome settlement)
+    {
+        var sales = _ports.GetSchedule(i, isSell: true, IsUp, recovery);
+        var purchases = _ports.GetSchedule(i, isSell: false, IsUp, recovery);
+        var sell = sales.First;
+        var buy = purchases.First;
         var (bid, ask) = BestPrices(i);
         var mid = MidPrice(bid, ask);
         Fill sold = default;
         Fill bought = default;
         if ((sell + buy + noise.Sell + noise.Buy > 0).Any)
         {
-            (sold, bought) = NetAndMatch(i, sell + noise.Sell, buy + noise.Buy, mid, fails);
+            (sold, bought) = NetAndMatch(i, sell + noise.Sell, buy + noise.Buy, mid, settlement.FailsIn(1));
             sold = sold.ProRataShare(sell, noise.Sell);
             bought = bought.ProRataShare(buy, noise.Buy);
+        }
+
+        sales = sales.AfterFirstBlock(sold.In, recovery);
+        purchases = purchases.AfterFirstBlock(bought.In, recovery);
+        if ((sales.Later + purchases.Later > 0).Any)
+        {
+            var later = new LaterBookTrades(this, _ports, i, recovery, _shareAfterFee, settlement);
+            var fills = later.Execute(sales, purchases);
+            sold = (sold + fills.Sold).RoundTo(_ports.Sell[i]);
+            bought = (bought + fills.Bought).RoundTo(_ports.Buy[i]);
         }
 
         bid = Vec.Select(bid > 0, bid, mid) * _shareAfterFee;
@@ -421,8 +499,8 @@ public sealed class OrderBook : Part
         var spent = FilledAmount(buy, buyNet, buyLeft);
         Vec matchedSellValue = Vec.Where(quoteOut > 0, sold * mid - crossed / _shareAfterFee);
         Vec matchedBuyValue = Vec.Where(baseOut > 0, spent - crossed / _shareAfterFee);
-        EffectiveSpreads.Add(i, matchedSellValue, matchedSellValue - quoteOut);
-        EffectiveSpreads.Add(i, matchedBuyValue, matchedBuyValue - baseOut * mid);
+        EffectiveSpreads.Add(i, matchedSellValue, matchedSellValue - quoteOut, _repeats);
+        EffectiveSpreads.Add(i, matchedBuyValue, matchedBuyValue - baseOut * mid, _repeats);
         Flows.Fees += (1 - _shareAfterFee) * (sold * mid + spent);
         Flows.Volume += sold * mid + spent;
         _ports.NetFlow[i] += spent - sold * mid;
@@ -498,11 +576,12 @@ public sealed class OrderBook : Part
             Flows.BaseOut += curvePaid + execution.BookOut;
         }
 
-        Pool.Fees += isSell ? fee * _fair : fee;
-        Pool.Volume += isSell ? curvePaid : execution.CurveIn;
-        Matched += isSell ? bookPaid : settled;
-        MakerRevenue[i] += isSell ? settled * _fair - bookPaid : settled - bookPaid * _fair;
-        BookSettlement.FailedSettlements[i] += Vec.Where(fails, isSell ? execution.BookOut : execution.BookIn);
+        Pool.Fees += _repeats * (isSell ? fee * _fair : fee);
+        Pool.Volume += _repeats * (isSell ? curvePaid : execution.CurveIn);
+        Matched += _repeats * (isSell ? bookPaid : settled);
+        MakerRevenue[i] += _repeats * (isSell ? settled * _fair - bookPaid : settled - bookPaid * _fair);
+        var failed = Vec.Where(fails, isSell ? execution.BookOut : execution.BookIn);
+        BookSettlement.FailedSettlements[i] += _repeats * failed;
         return new Fill(execution.Remaining + (execution.BookIn - settled), curvePaid + bookPaid);
     }
 

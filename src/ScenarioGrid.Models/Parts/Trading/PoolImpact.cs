@@ -23,9 +23,6 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
     /// <summary>Dollar value below which the remaining impact is dropped.</summary>
     private const double NegligibleValue = 1e-6;
 
-    /// <summary>Share of a block by which rounding may shorten the time to the end of a tick.</summary>
-    private const double BlockTolerance = 1e-6;
-
     private readonly double _blockWithoutChain = p.RefillTime > 0
         ? Math.Min(p.RefillTime, RefillPorts.DefaultBlockInterval)
         : RefillPorts.DefaultBlockInterval;
@@ -73,7 +70,7 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
 
         var consumed = GetConsumed(i, isSell);
         var capacity = GetLimit(edge, isSell, 1);
-        var (paced, rest) = schedule.Divide(recovery, consumed, capacity, GetLimit(edge, isSell, p.OutflowLimit));
+        var (paced, rest) = schedule.Divide(recovery, consumed, capacity, GetLimit(edge, isSell, p.OutflowLimitPerBlock));
         var input = Vec.Min(paced.Input + rest.Input, schedule.Later);
         var output = GetOutput(edge, isSell, paced) + GetOutput(edge, isSell, rest);
         var averageRate = Vec.Where(input > 0, output / input);
@@ -105,9 +102,7 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
         }
 
         var recovery = GetRecovery(tick, i);
-        var interval = ports.RefillPorts.BlockInterval[i];
-        var blocksBefore = Vec.Floor(tick.Start / interval + BlockTolerance);
-        var endsBlock = Vec.Floor(tick.End / interval + BlockTolerance) > blocksBefore;
+        var endsBlock = Recovery.EndsBlock(tick, ports.RefillPorts.BlockInterval[i]);
         var earlier = Vec.Select(canTrade, 1 - recovery.RestoredAfter(recovery.LaterBlocks), 1);
         var last = Vec.Select((canTrade & endsBlock) | !p.Arbitrage, 1 - recovery.Share, 1);
         var netBase = (UnabsorbedBase[i] * earlier + _laterBase) * last;

@@ -23,14 +23,14 @@ public sealed class TrackedOrders(BookParameters p) : Part
 
     /// <summary>
     /// Updates the tracked orders for one tick, given the market price, the paths on which the quoted prices are
-    /// unchanged, and the change in size at the best price of each side.
+    /// unchanged, and the change in size at the best price of each side in each of the tick's blocks.
     /// </summary>
-    public void Update(int i, Vec price, Mask unchanged, TouchChange asks, TouchChange bids)
+    public void Update(int i, Vec price, Mask unchanged, TouchChange asks, TouchChange bids, Vec blocks)
     {
         var (askAhead, askFill) = Update(i, TrackedAsk, price, unchanged, asks.Before, asks.After);
         var (bidAhead, bidFill) = Update(i, TrackedBid, price, unchanged, bids.Before, bids.After);
         QueueAhead[i] = Vec.Clamp(0.5 * (askAhead + bidAhead), 0, 1);
-        TrackedFills[i] = askFill * asks.Price + bidFill * bids.Price;
+        TrackedFills[i] = (askFill * asks.Price + bidFill * bids.Price) * blocks;
     }
 
     private (Vec Ahead, Vec Fill) Update(int i, Lane<Token> tracked, Vec price, Mask unchanged, Vec before, Vec after)

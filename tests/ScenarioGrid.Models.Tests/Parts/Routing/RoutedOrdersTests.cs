@@ -10,7 +10,7 @@ public class RoutedOrdersTests
         Gen.Select(Gen.Double[0, 500].Array[20], Gen.Double[0, 1e6].Array[20], Gen.Double[0, 1].Array[20],
             Gen.Enum<SplitRule>()).Sample((sells, buys, fills, policy) =>
         {
-            var (router, harness) = Make(new() { Policy = policy, Retry = new(0.7) });
+            var (router, harness) = Make(new() { Policy = policy, RetryPerBlock = new(0.7) });
             double enteredBase = 0;
             double soldBase = 0;
             double enteredQuote = 0;

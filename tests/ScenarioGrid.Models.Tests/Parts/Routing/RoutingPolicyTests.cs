@@ -20,7 +20,7 @@ public class RoutingPolicyTests
     [Fact]
     public void Round_robin_rotates_through_the_venues_that_are_up()
     {
-        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.RoundRobin, Retry = new(0) });
+        var (router, harness) = Make(NoSlippageLimit with { Policy = SplitRule.RoundRobin, RetryPerBlock = new(0) });
         int Next()
         {
             harness.Set(router.RoutedOrders.Sell, 10).Step();
@@ -68,7 +68,7 @@ public class RoutingPolicyTests
         const int Paths = 4096;
         const int Clients = 10;
         var (router, harness) = Make(
-            NoSlippageLimit with { Policy = SplitRule.Sticky, Slices = new(Clients), Retry = new(0) }, Paths,
+            NoSlippageLimit with { Policy = SplitRule.Sticky, Slices = new(Clients), RetryPerBlock = new(0) }, Paths,
             (1000, 2e6, 0), (1000, 2e6, 0));
         harness.Set(router.RoutedOrders.Sell, Clients).Step();
         var first = router.Sales.Order[0].Span.ToArray();

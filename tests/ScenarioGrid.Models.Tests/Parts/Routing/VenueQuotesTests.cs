@@ -44,7 +44,7 @@ public class VenueQuotesTests
     [Fact]
     public void Amounts_above_a_venues_capacity_are_rerouted_or_go_to_the_backlog()
     {
-        var (router, harness) = Make(NoSlippageLimit with { Capacity = new(40_000) });
+        var (router, harness) = Make(NoSlippageLimit with { CapacityPerBlock = new(40_000) });
         for (var v = 0; v < 3; v++)
         {
             harness.Set(router.Venues.Spot[v], ThreePools[v].Quote / ThreePools[v].Base);

@@ -105,7 +105,7 @@ public class LiquidityPoolTests
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
     public void The_outflow_limit_caps_the_output_of_a_tick(string curve) => Gen.Double[0.001, 0.999].Sample(limit =>
     {
-        var (venue, harness) = Make(curve, new() { Arbitrage = false, OutflowLimit = new(limit) });
+        var (venue, harness) = Make(curve, new() { Arbitrage = false, OutflowLimitPerBlock = new(limit) });
         var quote = Value(venue.VenuePorts.ReserveQuote);
 
         // Stableswap pools deduct their fee from the output.
