@@ -45,6 +45,6 @@ public class EffectiveSpreadsTests
 
         public double Cost { get; set; }
 
-        protected override void Step(in Tick tick, int i) => EffectiveSpreads.Add(i, Value, Cost);
+        protected override void Step(in Tick tick, int i) => EffectiveSpreads.Add(i, Value, Cost, 1);
     }
 }

@@ -76,7 +76,7 @@ public class TrackedOrdersTests
         protected override void Step(in Tick tick, int i)
         {
             var change = new TouchChange(Before, After, Price);
-            TrackedOrders.Update(i, Price, Vec.Zero < (IsPriceUnchanged ? 1 : 0), change, change);
+            TrackedOrders.Update(i, Price, Vec.Zero < (IsPriceUnchanged ? 1 : 0), change, change, 1);
         }
     }
 }
