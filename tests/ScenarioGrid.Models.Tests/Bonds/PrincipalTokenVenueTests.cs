@@ -84,7 +84,7 @@ public class PrincipalTokenVenueTests
             var parameters = Quiet with { MaxYield = new(0.3), Liquidity = new(10e6) };
             var (venue, harness) = Create(parameters, Day, timeLeft: 180 * Day);
             harness.Set(venue.VenuePorts.MarketPrice, Math.Exp(-yield * 180 / 365)).Step();
-            harness.Set(venue.VenuePorts.Sell, 1e9).Step();
+            harness.SetTickLength(12).Set(venue.VenuePorts.Sell, 1e9).Step();
             return Value(venue.VenuePorts.Proceeds);
         }
 

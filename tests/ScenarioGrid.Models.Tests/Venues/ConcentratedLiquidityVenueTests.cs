@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using static ScenarioGrid.Models.Tests.Parts.Trading.VenueParts;
 using Parameters = ScenarioGrid.Models.Venues.ConcentratedLiquidityVenue.Parameters;
@@ -37,16 +38,16 @@ public class ConcentratedLiquidityVenueTests
     [Fact]
     public void An_order_that_exhausts_the_range_is_only_partly_filled()
     {
-        var (venue, harness) = Make(Narrow);
+        var (venue, harness) = Make(Narrow with { ArbitrageTiming = ArbitrageTiming.NextTick });
         var quote = Value(venue.VenuePorts.ReserveQuote);
-        harness.Set(venue.VenuePorts.MarketPrice, 1500).Set(venue.VenuePorts.Sell, 1e6).Step();
+        harness.Set(venue.VenuePorts.Sell, 1e6).Step();
         Assert.Equal(quote, Value(venue.VenuePorts.Proceeds), 1e-3);
         Assert.InRange(Value(venue.VenuePorts.SoldBase), 1, 1e6 - 1);
-        Assert.Equal((1e6 - Value(venue.VenuePorts.SoldBase)) * 1500, Value(venue.PoolReport.Unfilled), 1);
+        Assert.Equal((1e6 - Value(venue.VenuePorts.SoldBase)) * Price, Value(venue.PoolReport.Unfilled), 1);
         Assert.Equal((1.0, 0.0), (Value(venue.Exhausted), Value(venue.InRange)));
         Assert.Equal(Price * Math.Exp(-0.1), Value(venue.VenuePorts.Spot), 1e-9 * Price);
         Assert.Equal(0, Value(venue.VenuePorts.SellDepths) + Value(venue.PoolReport.Depth100));
-        harness.Step();
+        harness.Set(venue.VenuePorts.MarketPrice, 1500).Step();
         Assert.Equal(0, Value(venue.VenuePorts.SoldBase));
         harness.Set(venue.VenuePorts.Sell, 0).Set(venue.VenuePorts.MarketPrice, Price).Step();
         Assert.Equal((0.0, 1.0), (Value(venue.Exhausted), Value(venue.InRange)));

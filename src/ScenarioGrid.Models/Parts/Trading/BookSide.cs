@@ -128,6 +128,43 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         return Vec.Max(missing, 0);
     }
 
+    /// <summary>Returns the input that consumes the whole side if no trades have consumed any of it.</summary>
+    public Vec GetFullCapacity()
+    {
+        if (!IsAsk)
+        {
+            return TargetSize;
+        }
+
+        if (_shape is not null)
+        {
+            return new ShapedSide(_shape, TopPrice, TargetSize, TargetSize).Value;
+        }
+
+        var meanFactor = 0.0;
+        for (var j = 0; j < _grid.Levels; j++)
+        {
+            meanFactor += _grid.Weight[j] * _grid.Factor[j];
+        }
+
+        return TargetSize * TopPrice * meanFactor;
+    }
+
+    /// <summary>Returns the output in each block of a run, given the share that is replenished per block.</summary>
+    public Vec GetOutput(in BlockRun run, Vec share)
+    {
+        if (_shape is not null)
+        {
+            return GetFullOutput(run.ConsumedBefore + run.Slice) - GetFullOutput(run.ConsumedBefore);
+        }
+
+        // Every consumed level regains the same share, so the slice first takes these new quotes and then goes deeper.
+        var reached = Vec.Where(share < 1, run.ConsumedBefore / (1 - share));
+        var depth = Vec.Min(reached, run.Slice / share);
+        var newQuotes = GetFullOutput(depth);
+        return share * newQuotes + (GetFullOutput(depth + Vec.Max(run.Slice - share * depth, 0)) - newQuotes);
+    }
+
     /// <summary>
     /// Replenishes a share of the consumed depth within a tick. Returns the added base of the asks, or the added value
     /// of the bids.
@@ -342,6 +379,28 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
         }
 
         return poolPostsOrders ? 1 / price : inverseTop * _grid.Inverse[level];
+    }
+
+    /// <summary>Returns the output for an input if no trades have consumed any depth.</summary>
+    private Vec GetFullOutput(Vec input)
+    {
+        if (_shape is not null)
+        {
+            var execution = BookPool.None.BeginExecution(input, !IsAsk);
+            execution.FillShapedSide(new ShapedSide(_shape, TopPrice, TargetSize, TargetSize));
+            return execution.BookOut;
+        }
+
+        Vec output = 0;
+        for (var j = 0; j < _grid.Levels && (input > 0).Any; j++)
+        {
+            var price = TopPrice * _grid.Factor[j];
+            var fill = Vec.Min(input, _grid.Weight[j] * TargetSize * (IsAsk ? price : 1));
+            output += IsAsk ? fill / price : fill * price;
+            input -= fill;
+        }
+
+        return output;
     }
 
     private ShapedSide GetShape(int i) => new(_shape!, TopPrice, TargetSize, Sizes[i]);

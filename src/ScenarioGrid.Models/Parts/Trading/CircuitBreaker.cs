@@ -44,6 +44,12 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
     /// <summary>Spot prices at the most recent sampling times.</summary>
     public RingBuffer<UsdPerToken> ReferencePrices { get; } = new(p.BreakerThreshold.IsNone ? 1 : SampleCount, 1);
 
+    /// <summary>Spot prices at the ends of the ticks that contain the sampling times.</summary>
+    public RingBuffer<UsdPerToken> ClosingPrices { get; } = new(p.BreakerThreshold.IsNone ? 1 : SampleCount, 1);
+
+    /// <summary>Time from each sampling time to the end of its tick.</summary>
+    public RingBuffer<Second> ClosingDelays { get; } = new(p.BreakerThreshold.IsNone ? 1 : SampleCount);
+
     /// <summary>Price from which the current tick started.</summary>
     public Lane<UsdPerToken> LastObservedPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -64,6 +70,7 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
     public void Start(int i, Vec price)
     {
         ReferencePrices.Fill(i, price);
+        ClosingPrices.Fill(i, price);
         LastObservedPrice[i] = price;
     }
 
@@ -78,7 +85,10 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
         // The tolerance keeps rounding errors from moving a sampling time into the next tick.
         const double Tolerance = 1e-9;
         _lastSample = Math.Floor(tick.End / SampleInterval + Tolerance);
-        ReferencePrices.Begin(Math.Floor(tick.Start / SampleInterval + Tolerance), _lastSample);
+        var previousSample = Math.Floor(tick.Start / SampleInterval + Tolerance);
+        ReferencePrices.Begin(previousSample, _lastSample);
+        ClosingPrices.Begin(previousSample, _lastSample);
+        ClosingDelays.Begin(previousSample, _lastSample);
         _maxPriceRatio = LaneMath.Exp(p.BreakerThreshold);
     }
 
@@ -93,20 +103,36 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
             return;
         }
 
-        var previous = LastObservedPrice[i];
-        for (var age = 0; age < ReferencePrices.OpenedCount; age++)
-        {
-            var elapsedShare = ((_lastSample - age) * SampleInterval - tick.Start) / tick.Seconds;
-            ReferencePrices[age, i] = previous + (price - previous) * Math.Clamp(elapsedShare, 0, 1);
-        }
-
-        var oldest = tick.Seconds >= p.BreakerWindow ? previous : ReferencePrices[SampleCount - 1, i];
+        RecordSamples(tick, i, price);
+        var oldest = tick.Seconds >= p.BreakerWindow ? LastObservedPrice[i] : GetPriceAtWindowStart(tick, i);
         var halted = HaltTimeRemaining[i] > 0;
         var triggers = !halted & ((price > _maxPriceRatio * oldest) | (price * _maxPriceRatio < oldest)) & isUp;
         HaltTimeRemaining[i] = Vec.Max(Vec.Select(triggers, p.HaltTime, HaltTimeRemaining[i] - tick.Seconds), 0);
 
         // Reset the references so that resuming at the market price does not trigger a second halt.
         ReferencePrices.Fill(i, market, halted | triggers);
+        ClosingPrices.Fill(i, market, halted | triggers);
         LastObservedPrice[i] = Vec.Select(halted | triggers, market, price);
+    }
+
+    private void RecordSamples(in Tick tick, int i, Vec price)
+    {
+        for (var age = 0; age < ReferencePrices.OpenedCount; age++)
+        {
+            var delay = Math.Clamp(tick.End - (_lastSample - age) * SampleInterval, 0, tick.Seconds);
+            ReferencePrices[age, i] = price + (LastObservedPrice[i] - price) * (delay / tick.Seconds);
+            ClosingPrices[age, i] = price;
+            ClosingDelays[age, i] = delay;
+        }
+    }
+
+    /// <summary>Interpolates between the oldest sample and the end of its tick.</summary>
+    private Vec GetPriceAtWindowStart(in Tick tick, int i)
+    {
+        const int Oldest = SampleCount - 1;
+        var sinceSample = Math.Max(tick.End - _lastSample * SampleInterval, 0);
+        var delay = ClosingDelays[Oldest, i];
+        var weight = Vec.Select(delay > sinceSample, sinceSample / delay, 1);
+        return ReferencePrices[Oldest, i] + (ClosingPrices[Oldest, i] - ReferencePrices[Oldest, i]) * weight;
     }
 }

@@ -1,20 +1,28 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
-using ScenarioGrid.Models.Formulas.Routing;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>The execution of orders at an order book in the blocks of a tick after the first.</summary>
 /// <remarks>
 /// <para>
-/// Steady sales and purchases offset each other at the spot price. The other orders trade against the depth ladder that
-/// the book quoted in this tick, which recovers between blocks (see <see cref="Recovery"/>). The book is then left as
-/// it stands after the last block. A match that fails to settle is repeated in the next block.
+/// Steady sales and purchases offset each other at the spot price. The other orders trade against the book's depth,
+/// which recovers between blocks (see <see cref="Recovery"/>). The book is then left as it stands after the last block.
+/// A match that fails to settle is repeated in the next block.
 /// </para>
-/// <para>An accompanying pool is assumed to recover as fast as the book. Its fills count as the book's.</para>
+/// <para>
+/// Arbitrageurs restore an accompanying pool after every block. It takes the share of the orders that it has in the
+/// depth restored per block, and any input that the book cannot take.
+/// </para>
 /// </remarks>
 internal readonly struct LaterBookTrades(
     OrderBook book, VenuePorts ports, int i, Recovery recovery, double shareAfterFee, SettlementOutcome settlement)
 {
+    /// <summary>The pool before the tick's orders.</summary>
+    public required BookPool OpeningPool { get; init; }
+
+    /// <summary>The pool's share of the depth that is restored in each block.</summary>
+    public required Vec PoolShare { get; init; }
+
     /// <summary>Executes both sides and returns their fills, including the fee.</summary>
     public (Fill Sold, Fill Bought) Execute(OrderSchedule sales, OrderSchedule purchases)
     {
@@ -44,21 +52,18 @@ internal readonly struct LaterBookTrades(
         where TSide : struct, IBookSide
     {
         var isSell = !TSide.IsAsk;
-        Lane depths = isSell ? ports.SellDepths : ports.BuyDepths;
-        Span<Vec> memory = stackalloc Vec[LiquidityLadder.ExtendedMemorySize];
-        var ladder = new LiquidityLadder(memory, isSell, ports.Spot[i], depths, i);
-        var opening = isSell ? ports.RefillPorts.SellConsumed[i] : ports.RefillPorts.BuyConsumed[i];
-        var consumed = opening + schedule.First;
-        var capacity = Vec.Where(ladder.Filled[^1] > 0, opening + ladder.Filled[^1]);
-        var (paced, rest) = schedule.Divide(recovery, consumed, capacity, double.PositiveInfinity);
-        var input = Vec.Min(paced.Input + rest.Input, schedule.Later);
-        var output = Record(ladder, isSell, opening, paced) + Record(ladder, isSell, opening, rest);
+        var hasQuotes = trades & book.SequencerIsUp[i];
+        var consumed = side.GetConsumed(i) * (isSell ? 1 : side.TopPrice);
+        var capacity = Vec.Where(hasQuotes, side.GetFullCapacity());
+        var inBook = schedule.Scale(1 - PoolShare);
+        var (paced, rest) = inBook.Divide(recovery, consumed, capacity, double.PositiveInfinity);
+        var input = Vec.Min(paced.Input + rest.Input, inBook.Later);
+        var fill = new Fill(input, Record(side, paced) + Record(side, rest));
 
         var restored = recovery.RestoredAfter(recovery.LaterBlocks);
-        var quotes = trades & book.SequencerIsUp[i];
-        var added = side.Replenish(i, Vec.Where(quotes, restored));
-        var remaining = Vec.Where(quotes & (input > 0), Vec.Max(rest.ConsumedAfter - consumed * (1 - restored), 0));
-        var execution = BookPool.None.BeginExecution(remaining, isSell);
+        var added = side.Replenish(i, Vec.Where(hasQuotes, restored));
+        var stillConsumed = Vec.Where(input > 0, Vec.Max(rest.ConsumedAfter - consumed * (1 - restored), 0));
+        var execution = BookPool.None.BeginExecution(stillConsumed, isSell);
         side.Execute(ref execution, BookPool.None, i);
         if (isSell)
         {
@@ -69,18 +74,23 @@ internal readonly struct LaterBookTrades(
             book.Flows.AddBase(added - execution.BookOut);
         }
 
-        return new Fill(input / shareAfterFee, output);
+        if (OpeningPool.Exists)
+        {
+            var inPool = (schedule with { First = 0 }).ScaleTo(schedule.Later - input);
+            var runs = inPool.Divide(recovery with { Share = 1 }, 0, double.PositiveInfinity, double.PositiveInfinity);
+            fill += ExecuteInPool(isSell, runs.Paced) + ExecuteInPool(isSell, runs.Unpaced);
+        }
+
+        return fill with { In = fill.In / shareAfterFee };
     }
 
     /// <summary>Adds a run of blocks to the book's measures and returns its output.</summary>
-    private Vec Record(in LiquidityLadder ladder, bool isSell, Vec opening, in BlockRun run)
+    private Vec Record<TSide>(BookSide<TSide> side, in BlockRun run)
+        where TSide : struct, IBookSide
     {
-        var before = Vec.Max(run.ConsumedBefore - opening, 0);
+        var isSell = !TSide.IsAsk;
         var slice = run.Slice;
-
-        // The ladder starts at the mid price, but no trade is better than the best quote.
-        var bestRate = isSell ? book.Bids.TopPrice : 1 / book.Asks.TopPrice;
-        var output = Vec.Min(GetOutput(ladder, before, slice), slice * bestRate);
+        var output = Vec.Where(slice > 0, side.GetOutput(run, recovery.Share));
         var spot = ports.Spot[i];
         var fair = ports.MarketPrice[i];
         var value = (isSell ? slice * spot : slice) / shareAfterFee;
@@ -92,15 +102,16 @@ internal readonly struct LaterBookTrades(
         return run.Blocks * output;
     }
 
-    /// <summary>
-    /// Returns the output of a slice. If the book has recovered beyond its opening depth, the excess trades at the
-    /// ladder's mean rate.
-    /// </summary>
-    private static Vec GetOutput(in LiquidityLadder ladder, Vec before, Vec slice)
+    /// <summary>Trades a run of blocks with the pool, whose reserves arbitrageurs restore after each.</summary>
+    private Fill ExecuteInPool(bool isSell, in BlockRun run)
     {
-        var covered = Vec.Clamp(ladder.Filled[^1] - before, 0, slice);
-        var output = ladder.AmountOut(before + covered) - ladder.AmountOut(before);
-        return Vec.Where(covered > 0, output * (slice / covered));
+        var execution = OpeningPool.BeginExecution(run.Slice, isSell);
+        execution.FillRemainderOnCurve();
+        var fill = new Fill(run.Blocks * execution.CurveIn, run.Blocks * execution.CurveOut);
+        var fair = ports.MarketPrice[i];
+        book.Pool.Fees += (1 - OpeningPool.Gamma) * fill.In * (isSell ? fair : 1);
+        book.Pool.Volume += isSell ? fill.Out : fill.In;
+        return fill;
     }
 }
 

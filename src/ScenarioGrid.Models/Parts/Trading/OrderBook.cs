@@ -219,7 +219,7 @@ public sealed class OrderBook : Part
         Bids.TargetSize = Asks.TargetSize;
 
         // When market makers withdraw, they both show less depth and replenish it more slowly.
-        var halfLife = _p.RefillHalfLife / Vec.Clamp(multiple, MinRefillSpeed, 1);
+        var halfLife = GetHalfLife(i);
         var elapsed = Vec.Select(TimeSinceRefill[i] > 0, TimeSinceRefill[i], _seconds);
         var replenishment = Asks.ReplenishmentFactor(-LaneMath.Log(2) * elapsed / halfLife);
         _ports.PublishHalfLife(i, halfLife);
@@ -250,8 +250,7 @@ public sealed class OrderBook : Part
     public void Quote(int i)
     {
         PublishDepth(i);
-        _ports.RefillPorts.SellConsumed[i] = Vec.Where(_bookUp, Bids.GetConsumed(i));
-        _ports.RefillPorts.BuyConsumed[i] = Vec.Where(_bookUp, Asks.GetConsumed(i) * Asks.TopPrice);
+        PublishRefill(i);
         _ports.SaveOpeningFlows(i, Flows);
     }
 
@@ -347,6 +346,36 @@ public sealed class OrderBook : Part
         return (bid, ask);
     }
 
+    private Vec GetHalfLife(int i) => _p.RefillHalfLife / Vec.Clamp(MarketMakers.DepthMultiple[i], MinRefillSpeed, 1);
+
+    /// <summary>Returns the depth of the book at 100 bps before any trades.</summary>
+    private Vec GetShownDepth(int i) => Vec.Where(_bookUp, _bookDepth * MarketMakers.DepthMultiple[i]);
+
+    /// <summary>Returns the share of the book's consumed depth that is replenished after each block.</summary>
+    private Vec GetReplenishedShare(int i)
+    {
+        var interval = _ports.RefillPorts.BlockInterval[i];
+        return Vec.Min(interval / Recovery.RefillTimeFor(GetHalfLife(i), interval), 1);
+    }
+
+    /// <summary>Publishes the refill time of the book together with the pool, which recovers in one block.</summary>
+    private void PublishRefill(int i)
+    {
+        var refill = _ports.RefillPorts;
+        var bookShare = refill.BlockInterval[i] / refill.RefillTime[i];
+        var share = bookShare;
+        if (Pool.Exists)
+        {
+            var shown = GetShownDepth(i);
+            share = (bookShare * shown + _poolDepth) / (shown + _poolDepth);
+            refill.RefillTime[i] = refill.BlockInterval[i] / share;
+        }
+
+        var weight = Vec.Where(_bookUp, bookShare / share);
+        refill.SellConsumed[i] = weight * Bids.GetConsumed(i);
+        refill.BuyConsumed[i] = weight * Asks.GetConsumed(i) * Asks.TopPrice;
+    }
+
     private void Clear(int i)
     {
         Flows = default;
@@ -397,7 +426,7 @@ public sealed class OrderBook : Part
     private NoiseOrders CreateNoiseOrders(int i, Vec buy, Vec sell)
     {
         // Noise traders scale their orders down when the book is thinner than in calm markets.
-        var shown = Vec.Where(_bookUp, _bookDepth * MarketMakers.DepthMultiple[i]) + _poolDepth;
+        var shown = GetShownDepth(i) + _poolDepth;
         var depth = Vec.Min(shown * (1 / _calmDepth), 1);
         var (bid, ask) = BestPrices(i);
         var mid = MidPrice(bid, ask);
@@ -441,6 +470,7 @@ public sealed class OrderBook : Part
     {
         var sales = _ports.GetSchedule(i, isSell: true, IsUp, recovery);
         var purchases = _ports.GetSchedule(i, isSell: false, IsUp, recovery);
+        var openingPool = Pool;
         var sell = sales.First;
         var buy = purchases.First;
         var (bid, ask) = BestPrices(i);
@@ -458,7 +488,13 @@ public sealed class OrderBook : Part
         purchases = purchases.AfterFirstBlock(bought.In, recovery);
         if ((sales.Later + purchases.Later > 0).Any)
         {
-            var later = new LaterBookTrades(this, _ports, i, recovery, _shareAfterFee, settlement);
+            var bookRecovery = recovery with { Share = GetReplenishedShare(i) };
+            var poolShare = Pool.Exists ? _poolDepth / (bookRecovery.Share * GetShownDepth(i) + _poolDepth) : 0;
+            var later = new LaterBookTrades(this, _ports, i, bookRecovery, _shareAfterFee, settlement)
+            {
+                OpeningPool = openingPool,
+                PoolShare = poolShare,
+            };
             var fills = later.Execute(sales, purchases);
             sold = (sold + fills.Sold).RoundTo(_ports.Sell[i]);
             bought = (bought + fills.Bought).RoundTo(_ports.Buy[i]);

@@ -43,7 +43,7 @@ public class PoolImpactTests
     [MemberData(nameof(Cases))]
     public void A_steady_flow_costs_the_same_at_any_tick(string kind, double refillTime) =>
         AssertConverges(kind, refillTime, (sender, tick) =>
-            sender.Sales.SendSteadily(tick, 0, 500 * tick.Seconds / refillTime));
+            sender.Sales.SendSteadily(tick, 0, 500 * Math.Max(tick.Seconds, Block) / refillTime));
 
     [Theory]
     [MemberData(nameof(Cases))]
@@ -75,7 +75,7 @@ public class PoolImpactTests
     public void A_market_order_and_a_steady_flow_together_cost_as_much_as_block_by_block() =>
         AssertConverges("constant", Block, (sender, tick) =>
         {
-            var flow = 2 * tick.Seconds;
+            var flow = 2 * Math.Max(tick.Seconds, Block);
             sender.Sales.Send(0, flow + (tick.IsFirst ? 2000 : 0));
             sender.Sales.SetSteady(tick, 0, flow);
         });
@@ -103,8 +103,8 @@ public class PoolImpactTests
     public void Arbitrageurs_pay_the_same_fees_in_long_ticks_as_in_ticks_of_one_block()
     {
         var fees = SumFees(Block);
-        Assert.Equal(fees, SumFees(300), 0.07 * fees);
-        Assert.Equal(fees, SumFees(3600), 0.07 * fees);
+        Assert.Equal(fees, SumFees(300), 0.05 * fees);
+        Assert.Equal(fees, SumFees(3600), 0.05 * fees);
 
         static double SumFees(double seconds)
         {
@@ -125,7 +125,9 @@ public class PoolImpactTests
                 }
 
                 harness.Step();
-                for (var path = 0; path < Paths; path++)
+
+                // The pool starts in the middle of its fee band, so the first ticks are not typical.
+                for (var path = 0; path < Paths && tick.Index >= 100; path++)
                 {
                     total += ports.Fees.Span[path] / ports.ReserveQuote.Span[path];
                 }
@@ -197,12 +199,21 @@ public class PoolImpactTests
         };
     }
 
+    /// <summary>A sender that acts once per block, or once per tick if ticks are longer.</summary>
     private sealed class Sender(Action<Sender, Tick> send) : Component
     {
         public Orders<Token> Sales { get; } = new("venue");
 
         public Orders<Usd> Purchases { get; } = new("venue");
 
-        public override void Step(in Tick tick) => send(this, tick);
+        public override void Step(in Tick tick)
+        {
+            Sales.Send(0, 0);
+            Purchases.Send(0, 0);
+            if (tick.Start % Block == 0)
+            {
+                send(this, tick);
+            }
+        }
     }
 }
