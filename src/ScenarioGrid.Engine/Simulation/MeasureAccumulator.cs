@@ -18,6 +18,7 @@ internal sealed class MeasureAccumulator
     private readonly Aggregation _aggregation;
     private readonly double[] _values;
     private readonly Lane? _weights;
+    private readonly bool _isWeightALevel;
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
     private readonly Lane? _ongoing;
@@ -33,6 +34,7 @@ internal sealed class MeasureAccumulator
         _aggregation = port.Aggregation;
         _values = new double[_port.Paths];
         _weights = port.MeanOver is { } weights ? findLane(weights) : null;
+        _isWeightALevel = port.IsMeanOverLevel;
         _events = _weights is not null ? [(_weights, 0)] : [.. port.DefinedWhen.Select(o => (findLane(o.Port), o.Row))];
         _counts = _events.Length == 0 ? [] : new double[_port.Paths];
         _ongoing = port.CensoredWhen is { } ongoing ? findLane(ongoing) : null;
@@ -60,7 +62,11 @@ internal sealed class MeasureAccumulator
             return;
         }
 
-        CountEvents();
+        if (_weights is null)
+        {
+            CountEvents();
+        }
+
         Span<Vec> accumulated = MemoryMarshal.Cast<double, Vec>(_values.AsSpan());
         ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span)[..accumulated.Length];
         if (_aggregation is Aggregation.Max or Aggregation.Min)
@@ -77,9 +83,12 @@ internal sealed class MeasureAccumulator
         }
         else if (_weights is { } weights)
         {
+            Span<Vec> counts = MemoryMarshal.Cast<double, Vec>(_counts.AsSpan());
+            var scale = _isWeightALevel ? duration : 1;
             for (var i = 0; i < accumulated.Length; i++)
             {
-                accumulated[i] += now[i] * weights[i];
+                accumulated[i] += now[i] * (weights[i] * scale);
+                counts[i] += weights[i] * scale;
             }
         }
         else if (_aggregation == Aggregation.Mean)

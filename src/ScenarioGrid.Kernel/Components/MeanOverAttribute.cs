@@ -9,4 +9,10 @@ public sealed class MeanOverAttribute(string port) : Attribute
 {
     /// <summary>Property name of the lane that counts the items in each tick.</summary>
     public string Port { get; } = port;
+
+    /// <summary>
+    /// True if that lane holds a level, such as a flag or a reserve, instead of a count per tick. Each tick is then
+    /// also weighted by its length.
+    /// </summary>
+    public bool IsLevel { get; init; }
 }

@@ -106,6 +106,10 @@ public sealed record PortInfo(
         ? GetSiblingName(PropertyChain, mean.Port)
         : null;
 
+    /// <summary>True if the port that weights the mean is a level. See <see cref="MeanOverAttribute"/>.</summary>
+    public bool IsMeanOverLevel { get; } =
+        PropertyChain[^1].GetCustomAttribute<MeanOverAttribute>() is { IsLevel: true };
+
     /// <summary>
     /// Ports and rows that count the events without which this port is undefined. See
     /// <see cref="DefinedWhenAttribute"/>.

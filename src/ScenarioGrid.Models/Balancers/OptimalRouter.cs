@@ -194,7 +194,7 @@ public sealed class OptimalRouter : QuotingComponent
     public Lane<Fraction> Hhi { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Annualised value executed, net of slippage, divided by the value of the reserves.</summary>
-    [MeanOver(nameof(Reserves))]
+    [MeanOver(nameof(Reserves), IsLevel = true)]
     [DisplayName("turnover of capital")]
     public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 

@@ -113,7 +113,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     public FlagLane IsActive { get; } = FlagLane.State(true);
 
     /// <summary>Value of the tokens divided by the value of the portfolio, until the portfolio is liquidated.</summary>
-    [DisplayName("token weight in the portfolio")] [MeanOver(nameof(IsActive))]
+    [DisplayName("token weight in the portfolio")] [MeanOver(nameof(IsActive), IsLevel = true)]
     [Bounds(0, 100)] public Lane<Number> TokenWeight { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Annualised standard deviation of the portfolio's returns relative to the target's returns.</summary>

@@ -55,7 +55,7 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     public FlagLane HasPositions { get; } = FlagLane.State();
 
     /// <summary>Unhedged delta as a share of the book's size, while the book has positions.</summary>
-    [MeanOver(nameof(HasPositions))]
+    [MeanOver(nameof(HasPositions), IsLevel = true)]
     [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);

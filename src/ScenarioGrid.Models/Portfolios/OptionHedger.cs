@@ -135,7 +135,7 @@ public sealed class OptionHedger : Component
     public FlagLane HasGamma { get; } = FlagLane.State();
 
     /// <summary>Unhedged share of the book's gamma, while the book has gamma.</summary>
-    [DisplayName("unhedged gamma")] [MeanOver(nameof(HasGamma))]
+    [DisplayName("unhedged gamma")] [MeanOver(nameof(HasGamma), IsLevel = true)]
     [Bounds(0)] public Lane<Fraction> OpenGamma { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Spreads, fees and gas paid on option trades.</summary>

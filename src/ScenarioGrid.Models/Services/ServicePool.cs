@@ -173,9 +173,6 @@ public sealed class ServicePool : Component
     /// <summary>Number of servers that are in use and working.</summary>
     public Lane<Count> Capacity { get; } = Lane.State<Count>();
 
-    /// <summary>Working time of these servers in the tick.</summary>
-    public Lane<Second> ServerTime { get; } = Lane.State<Second>();
-
     /// <summary>Number of attempts in the tick that were neither rejected nor lost.</summary>
     public Lane<Count> Answered { get; } = Lane.State<Count>();
 
@@ -214,7 +211,7 @@ public sealed class ServicePool : Component
     [Bounds(0)] public Lane<PerSecond> Arrivals { get; } = Lane.Output<PerSecond>(0, Aggregation.Mean);
 
     /// <summary>Utilisation of the servers in use, as a share of their capacity.</summary>
-    [Bounds(0, 1)] [MeanOver(nameof(ServerTime))]
+    [Bounds(0, 1)] [MeanOver(nameof(Capacity), IsLevel = true)]
     public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Median latency of a request, including the network round trip.</summary>
@@ -442,7 +439,6 @@ public sealed class ServicePool : Component
         Rejected[i] = flow.Rejected;
         LostInFlight[i] = flow.Lost;
         Capacity[i] = flow.Capacity;
-        ServerTime[i] = flow.Capacity * tick.Seconds;
         Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
         Retries[i] = flow.Retries;
         CompromisedRequests[i] = flow.Compromised;

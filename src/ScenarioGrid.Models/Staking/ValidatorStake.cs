@@ -236,7 +236,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     public FlagLane IsUncovered { get; } = FlagLane.Output(false, Aggregation.Mean);
 
     /// <summary>Random attacks per year by a third of the stake, while the chain is intact.</summary>
-    [DisplayName("expected attacks by validators a year")] [MeanOver(nameof(IsIntact))]
+    [DisplayName("expected attacks by validators a year")] [MeanOver(nameof(IsIntact), IsLevel = true)]
     [Bounds(0)] public Lane<PerYear> CorruptionRate { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Expected honest stake lost to faults.</summary>

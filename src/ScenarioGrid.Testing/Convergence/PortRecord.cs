@@ -72,7 +72,8 @@ internal sealed class PortRecord
         {
             ref var sums = ref _sums[i];
             var value = _lane[_row, i];
-            Vec weight = _weights is null ? time.Seconds : _weights[i];
+            var scale = Port.IsMeanOverLevel ? time.Seconds : 1;
+            Vec weight = _weights is null ? time.Seconds : _weights[i] * scale;
             sums.Weighted += value * weight;
             sums.Weight += weight;
             sums.Total += value;

@@ -129,7 +129,7 @@ public sealed class OrderBook : Part
     /// Capital in the book and the pool, divided by the combined depth of both sides at 100 bps. It is capped at one
     /// million.
     /// </summary>
-    [Bounds(0, 1.000001e6)] [MeanOver(nameof(TwoSidedDepth))]
+    [Bounds(0, 1.000001e6)] [MeanOver(nameof(TwoSidedDepth), IsLevel = true)]
     public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Time during which the venue has no bid or no ask.</summary>

@@ -40,6 +40,20 @@ public class MeasureAccumulatorTests
     }
 
     [Fact]
+    public void A_mean_over_a_level_weights_each_tick_by_the_level_and_its_length()
+    {
+        var utilisation = Attach(Lane.State<Fraction>());
+        var servers = Attach(Lane.State<Count>());
+        var measure = Measure("utilisation", utilisation, servers);
+        servers.Span.Fill(4);
+        measure.Add(duration: 0.25);
+        utilisation.Span.Fill(1);
+        servers.Span.Fill(3);
+        measure.Add(duration: 1);
+        Assert.Equal(0.75, Read(measure), 1e-15);
+    }
+
+    [Fact]
     public void A_mean_over_requests_has_no_value_without_requests()
     {
         var share = Attach(Lane.State<Fraction>());
