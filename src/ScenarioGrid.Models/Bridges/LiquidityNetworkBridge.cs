@@ -174,7 +174,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
     }
 
-    /// <summary>Returns the integral of the demand level over the tick, and draws the levels that start in it.</summary>
+    /// <summary>Returns the integral of the demand level over the tick, and draws any new levels.</summary>
     private Vec DrawDemandSeconds(in Tick tick, int i)
     {
         var first = Math.Ceiling(tick.Start / p.BurstInterval - 1e-9);

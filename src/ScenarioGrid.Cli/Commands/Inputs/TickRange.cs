@@ -12,7 +12,7 @@ internal readonly record struct TickRange(int First, int Last)
     /// <remarks>A range of times selects every tick that overlaps it. One time selects the tick it falls in.</remarks>
     /// <param name="text">The range, or null for all ticks.</param>
     /// <param name="grid">The time grid of the campaign.</param>
-    /// <exception cref="CommandException">The text is not a range within the horizon.</exception>
+    /// <exception cref="Output.CommandException">The text is not a range within the horizon.</exception>
     public static TickRange Parse(string? text, TimeGrid grid)
     {
         if (text is null)

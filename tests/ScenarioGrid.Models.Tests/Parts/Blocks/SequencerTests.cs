@@ -80,7 +80,8 @@ public class SequencerTests
             var dropped = 0.0;
             while (harness.Tick.Start < 14_400)
             {
-                harness.Set(rollup.Sequencer.ChainPorts.Halted, harness.Tick.Start is >= 3600 and < 7200 ? 1 : 0).Step();
+                var isHalted = harness.Tick.Start is >= 3600 and < 7200;
+                harness.Set(rollup.Sequencer.ChainPorts.Halted, isHalted ? 1 : 0).Step();
                 cost += rollup.Sequencer.BatchCost.Span[0];
                 dropped += rollup.Sequencer.DroppedTransactions.Span[0];
             }
@@ -108,8 +109,8 @@ public class SequencerTests
         Run(rollup, seconds: 60).Set(rollup.Sequencer.DemandMultiple, 5).Step(400);
         Assert.Equal(1, rollup.Sequencer.Utilisation.Span[0]);
 
-        // Demand exceeds capacity by 3M gas per second, which waits for 600 s on average. In the steady state, the whole
-        // excess is abandoned.
+        // Demand exceeds capacity by 3M gas per second, which waits for 600 s on average. In the steady state, the
+        // whole excess is abandoned.
         Assert.Equal(3e6 * 600, rollup.Sequencer.Queue.Span[0], 1);
         Assert.Equal(180e6 / 150_000, rollup.Sequencer.DroppedTransactions.Span[0], 1e-6);
         Assert.Equal(0.25 + rollup.Sequencer.Queue.Span[0] / 7e6, rollup.Sequencer.ChainPorts.Delay.Span[0], 1e-9);
