@@ -17,8 +17,8 @@ public class KeepersTests
         rig.Step(_ => 190);
         rig.Step(_ => 190);
 
-        // Keepers must react within the tick of 12 s and be included in at least one of its two blocks.
-        var probability = (1 - Math.Exp(-12 / 600.0)) * (1 - 0.7 * 0.7);
+        // Keepers must react within 6 s and be included, in at least one of the tick's two blocks.
+        var probability = 1 - Math.Pow(1 - 0.3 * (1 - Math.Exp(-6 / 600.0)), 2);
         var share = rig.TotalLiquidated.Count(x => x > 0) / (double)Paths;
         var tolerance = 4 * Math.Sqrt(probability / Paths);
         Assert.InRange(share, probability - tolerance, probability + tolerance);
@@ -51,6 +51,32 @@ public class KeepersTests
         var (keepers, harness) = Create();
         harness.Set(keepers.Inclusion, inclusion);
         Assert.Equal(probability, keepers.InclusionProbability(blocks, 0)[0], 1e-15);
+    }
+
+    [Theory]
+    [InlineData(1, 12)]
+    [InlineData(0, 3)]
+    public void Keepers_have_the_time_since_the_previous_block_unless_the_chain_was_down(double isUp, double seconds)
+    {
+        var keepers = new Keepers(new(), "gateway.delay");
+        var harness = keepers.CreateHarness().SetTickLength(3).Set(keepers.ChainIsUp, isUp).Set(keepers.Blocks, 0);
+        for (var tick = 0; tick < 3; tick++)
+        {
+            Assert.Equal(0, keepers.GetAttempts(harness.Tick, 0).Probability[0]);
+            keepers.EndTick(harness.Tick, 0);
+        }
+
+        harness.Set(keepers.Blocks, 1);
+
+        Assert.Equal(1 - Math.Exp(-seconds / 12), keepers.GetAttempts(harness.Tick, 0).Probability[0], 1e-15);
+    }
+
+    [Fact]
+    public void Without_a_chain_there_is_a_block_every_12_seconds()
+    {
+        var (keepers, harness) = Create(latency: 0);
+
+        Assert.Equal(50, keepers.GetAttempts(harness.SetTickLength(600).Tick, 0).MeanRounds[0], 1e-9);
     }
 
     /// <summary>350,000 gas at 20 gwei costs 0.007 tokens, each worth 2000 dollars.</summary>
