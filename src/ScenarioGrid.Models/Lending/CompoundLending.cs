@@ -247,7 +247,8 @@ public sealed class CompoundLending : Component
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
 
     /// <inheritdoc/>
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetLoanLimit(_p.Loans)];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;

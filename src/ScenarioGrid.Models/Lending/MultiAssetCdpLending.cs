@@ -36,7 +36,8 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
 
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetLoanLimit(p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 

@@ -68,7 +68,8 @@ internal sealed class MultiAssetCompoundLending : Component
 
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
-    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [LiquidationTicks.Loans];
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [LiquidationTicks.GetLoanLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 

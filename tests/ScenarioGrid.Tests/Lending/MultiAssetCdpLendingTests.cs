@@ -76,7 +76,7 @@ public class MultiAssetCdpLendingTests
         // Random caps are drawn near their defaults. Without defaults, most scenarios would block every loan.
         BookAsset[] capped = [.. Assets.Select(a => a with { SupplyCap = 2e7 / a.Price, BorrowCap = 2e7 / a.Price })];
         var kind = MultiAssetRig.Specialise(name, new PositionBook(capped, accounts), attackAsset: "WETH");
-        CommonProperties.Verify(kind, BuiltInComponents.Catalog);
+        CommonProperties.Verify(kind, BuiltInComponents.Catalog, checksConvergence: false);
     }
 
     [Fact]

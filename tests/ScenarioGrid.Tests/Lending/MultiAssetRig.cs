@@ -51,6 +51,7 @@ internal sealed class MultiAssetRig
         Loans = (Lender as MultiAssetCdpLending)?.MultiAssetLoans
             ?? ((MultiAssetCompoundLending)Lender).MultiAssetLoans;
         _harness = new Harness(Lender, seconds: 3600, count: ticks);
+        _harness.Set(Loans.KeeperBidding.Keepers.Blocks, 1);
         _depths = [.. Loans.Book.Factors.Select(_ => 1e18)];
         foreach (var factor in Loans.Book.Factors)
         {

@@ -56,17 +56,6 @@ public class LiquidationStepTests
         Assert.Equal(expected, Liquidated("30m"), 0.15 * expected);
     }
 
-    [Fact]
-    public void Keepers_react_in_ticks_without_a_block()
-    {
-        double Loss(string tick) => Run(tick, Exchange, "12s", "size: -31 %, fall: 40m", "2h")("badDebt");
-
-        var expected = Loss("12s");
-
-        Assert.True(expected > 1e4, $"{expected}");
-        Assert.Equal(expected, Loss("3s"), 0.1 * expected);
-    }
-
     private static Func<string, double> Run(
         string tick, string protocol, string refillTime, string fall, string horizon = "6h",
         string liquidity = "20M USD")

@@ -10,12 +10,14 @@ internal static class LiquidationTicks
     /// <summary>Time in which keepers work off the liquidations that a shock causes, in seconds (assumed).</summary>
     public const double CascadeTime = 1800;
 
-    /// <summary>The limit for over-collateralised loans.</summary>
-    public static TickLimit Loans { get; } =
-        new(300, "loans are liquidated at the price at the end of a tick") { AppliesOnlyUnderStress = true };
-
     /// <summary>The limit for loans that are liquidated by auction or by redistribution.</summary>
-    public static TickLimit StagedLoans { get; } = Loans with { LongestTick = 60 };
+    public static TickLimit StagedLoans { get; } =
+        new(60, "loans are liquidated at the price at the end of a tick") { AppliesOnlyUnderStress = true };
+
+    /// <summary>Returns the limit for other loans.</summary>
+    public static TickLimit GetLoanLimit(Loans.Parameters loans) => loans.Borrowers.Policy == BorrowerPolicy.Band
+        ? StagedLoans with { Reason = "borrowers' bots rebalance at most once per tick" }
+        : StagedLoans with { LongestTick = 300 };
 
     /// <summary>Returns the limit for leveraged positions.</summary>
     public static TickLimit GetMarginLimit(double blockSeconds) =>

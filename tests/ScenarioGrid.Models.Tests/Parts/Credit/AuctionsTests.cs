@@ -205,7 +205,7 @@ public class AuctionsTests
         {
             var seizure = new LiquidationContext { Seized = 100, Absorbed = 15e3, Price = 200 };
             auctions.StartAuctions(loans, seizure, penalty: 0.13, i: 0);
-            auctions.AuctionAge.Row(batch).Fill(batch == 9 ? 30 : 60);
+            auctions.AuctionAge.Row(batch).Fill(batch == 9 ? 40 : 60);
         }
 
         var extraSeizure = new LiquidationContext { Seized = 300, Absorbed = 45e3, Price = 100 };
@@ -217,7 +217,7 @@ public class AuctionsTests
             Assert.Equal(2 * sizeFactor, auctions.AuctionCount.Row(batch)[0]);
             Assert.Equal(15e3 * sizeFactor, auctions.AuctionOwed.Row(batch)[0]);
             Assert.Equal(16_950 * sizeFactor, auctions.AuctionTab.Row(batch)[0], 1e-9);
-            Assert.Equal(batch == 9 ? 7.5 : 60, auctions.AuctionAge.Row(batch)[0]);
+            Assert.Equal(batch == 9 ? 10 : 60, auctions.AuctionAge.Row(batch)[0]);
             Assert.Equal(batch == 9 ? 150 : 240, auctions.AuctionTop.Row(batch)[0], 1e-9);
         }
 
