@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -77,7 +76,6 @@ public static class CampaignFile
         keys.CheckKnown(scenario, ScenarioKeys);
         var clock = new GridBinder(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
-        CheckBars(system, clock.Tick, values);
         BaseValueDefaults.Apply(map, system, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
@@ -252,26 +250,6 @@ public static class CampaignFile
             {
                 problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
                     $"{limit.Text} cannot be confirmed with only {paths} paths; set paths to {needed} or more"));
-            }
-        }
-    }
-
-    /// <summary>Checks that one of the bar length and the tick length is an integer multiple of the other.</summary>
-    private static void CheckBars(BoundScenario system, double? declaredTick, ValueReader values)
-    {
-        if (declaredTick is not { } tick)
-        {
-            return;
-        }
-
-        foreach (var instance in system.Instances.Where(i => i.Kind.ReadsSeries))
-        {
-            var bar = (instance.Series ?? RecordedSeries.Default).BarSeconds;
-            var ratio = Math.Max(bar / tick, tick / bar);
-            if (Math.Abs(ratio - Math.Round(ratio)) > 1e-9 * ratio)
-            {
-                values.Problems.Add(system.Locations[instance.Name], "SERIES", FormattableString.Invariant(
-                    $"bars of {bar} s and ticks of {tick} s do not align; make one a multiple of the other"));
             }
         }
     }

@@ -94,13 +94,14 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
     protected override void BeginTick(in Tick tick)
     {
-        MarketPrice.Begin(tick, RecordedBars.Risk);
+        MarketPrice.Begin(tick, RecordedBars.Risk, RecordedBars.Resolution);
         RecordedBars.Begin(tick, delaySeconds: 0);
         if (p.Centre)
         {
             _growth ??= Series.LogGrowth(p.Scale);
-            _mean = RecordedBars.PerTick(p.Scale * Series.Mean);
-            _convexity = RecordedBars.PerTick(_growth.Value - p.Scale * Series.Mean);
+            var bars = tick.Seconds / Series.BarSeconds;
+            _mean = bars * p.Scale * Series.Mean;
+            _convexity = bars * (_growth.Value - p.Scale * Series.Mean);
         }
     }
 
@@ -113,7 +114,8 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
 
         var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
         var centring = multiple * (_mean + multiple * _convexity);
-        MarketPrice.Publish(tick, i, logPrice - centring + RecordedBars.Move(i, multiple, normal), normal);
+        var (logReturn, motion) = RecordedBars.Move(tick, i, multiple, normal);
+        MarketPrice.Publish(tick, i, logPrice - centring + logReturn, normal, motion);
         MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 

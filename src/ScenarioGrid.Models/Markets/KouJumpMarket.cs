@@ -91,7 +91,8 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
             jumps += Vec.Where(jumpCount > jump, JumpQuantile(probability));
         }
 
-        MarketPrice.Publish(tick, i, logPrice + multiple * _deviation * normal + jumps, normal);
+        var motion = new PriceMotion(multiple * multiple * (p.Volatility * p.Volatility), jumps);
+        MarketPrice.Publish(tick, i, logPrice + multiple * _deviation * normal + jumps, normal, motion);
     }
 
     /// <summary>Returns the quantile of the log jump size for a probability.</summary>

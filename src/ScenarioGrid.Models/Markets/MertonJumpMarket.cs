@@ -80,7 +80,10 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
         var jumpCount = _jumpsPerTick > 0
             ? NormalJumps.DrawSharedCount(tick, i, _jumpsPerTick * multiple * multiple)
             : 0;
-        MarketPrice.Publish(tick, i, logPrice + _jumps.LogReturn(multiple * _deviation, jumpCount, normal), normal);
+        var logReturn = _jumps.LogReturn(multiple * _deviation, jumpCount, normal);
+        var jump = _jumps.JumpPart(multiple * _deviation, jumpCount, logReturn);
+        var motion = new PriceMotion(multiple * multiple * (p.Volatility * p.Volatility), jump);
+        MarketPrice.Publish(tick, i, logPrice + logReturn, normal, motion);
     }
 
     private static ProcessRisk ComputeRisk(Parameters p, NormalJumps jumps) => new(

@@ -170,6 +170,13 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Price of the asset to which the token is pegged, or one dollar without an underlying market.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
+    /// <summary>Jump of the underlying's log price in this tick.</summary>
+    public Lane<Number> UnderlyingJump { get; } = Lane.Input<Number>("underlying.logJump?", fallback: 0);
+
+    /// <summary>Annualised variance of the underlying's price, excluding jumps.</summary>
+    public Lane<PerYear> UnderlyingVariance { get; } =
+        Lane.Input<PerYear>("underlying.diffusionVariance?", fallback: 0);
+
     /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
 
@@ -225,6 +232,20 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     private ProcessRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (p.RunSpeed > 0)
+        {
+            // In this time, 5 % of the holders exit at an excess discount of 10 %.
+            var seconds = Math.Max(0.5 * Tick.SecondsPerYear / p.RunSpeed, blockSeconds);
+            yield return new TickLimit(seconds, "holders react to the discount of the previous tick")
+            {
+                AppliesOnlyUnderStress = true,
+            };
+        }
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, Risk);
@@ -256,10 +277,11 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         logPrice += pressure;
         var gap = LaneMath.Log(Vec.Max(Backing[i], MinValue)) - (logPrice + _logStart - LogPar[i]);
         logPrice += gap * reverted + multiple * (p.PegVolatility * _sqrtYears) * Vec.Sqrt(varianceShare) * normal;
-        logPrice += p.JumpIntensity > 0
+        var jump = p.JumpIntensity > 0
             ? _jumps.Sum(tick.Words(JumpDraw, i), p.JumpIntensity * _years * multiple * multiple)
             : 0;
-        MarketPrice.Publish(tick, i, logPrice, normal);
+        var variance = multiple * multiple * (p.PegVolatility * p.PegVolatility) + Vec.Max(UnderlyingVariance[i], 0);
+        MarketPrice.Publish(tick, i, logPrice + jump, normal, new PriceMotion(variance, jump + UnderlyingJump[i]));
         PegRatio[i] = MarketPrice.Price[i] / par;
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
     }

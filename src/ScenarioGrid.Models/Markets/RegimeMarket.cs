@@ -168,6 +168,14 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
     [DisplayName("share of time in the turbulent regime")]
     public FlagLane IsTurbulent { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        var fastestExit = Math.Max(_rates[1] + _rates[2], Math.Max(_rates[3] + _rates[5], _rates[6] + _rates[7]));
+        yield return new TickLimit(
+            Math.Max(0.5 * Tick.SecondsPerYear / fastestExit, blockSeconds), "the regime changes only between ticks");
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Prepare(tick);
@@ -199,8 +207,11 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         var deviation = multiple * (volatility * _sqrtYears);
         var meanJumps = multiple * multiple * (intensity * _years);
         var jumpCount = (meanJumps > 0).Any ? NormalJumps.DrawSharedCount(tick, i, meanJumps) : 0;
-        logPrice += _jumps.LogReturn(deviation, jumpCount, normal);
-        MarketPrice.Publish(tick, i, logPrice - 0.5 * deviation * deviation - meanJumps * _growth, normal);
+        var logReturn = _jumps.LogReturn(deviation, jumpCount, normal);
+        var jump = _jumps.JumpPart(deviation, jumpCount, logReturn);
+        var motion = new PriceMotion(multiple * multiple * (volatility * volatility), jump);
+        logPrice += logReturn;
+        MarketPrice.Publish(tick, i, logPrice - 0.5 * deviation * deviation - meanJumps * _growth, normal, motion);
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Markets;
 /// </code>
 /// <para>
 /// Ticks within a bar follow a Brownian bridge that ends at the bar's close. The bridge touches the high and the low at
-/// random ticks, starting with whichever is nearer to the open. Its standard deviation is estimated from the range as
+/// random times, starting with whichever is nearer to the open. Its standard deviation is estimated from the range as
 /// (high - low) / sqrt(4 * ln(2)). The market's normal draws drive the bridge, so replayed markets have the campaign's
 /// correlation within bars.
 /// </para>
@@ -79,7 +79,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
     protected override void Start(in Tick tick, int i)
     {
         MarketPrice.Start(i, RecordedBars.Risk);
-        var needed = Math.Ceiling(Math.Max(0, tick.Count * tick.Seconds - p.Begin) / Series.BarSeconds);
+        var needed = Math.Ceiling(Math.Max(0, tick.Horizon - p.Begin) / Series.BarSeconds);
         var startCount = p.StartAt == StartPosition.Random ? Math.Max(1, Series.Count - needed + 1) : 1;
 
         // Store the starting bar b as -1 - b. A negative index keeps the price constant until NextBar decodes it.
@@ -88,7 +88,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
 
     protected override void BeginTick(in Tick tick)
     {
-        MarketPrice.Begin(tick, RecordedBars.Risk);
+        MarketPrice.Begin(tick, RecordedBars.Risk, RecordedBars.Resolution);
         RecordedBars.Begin(tick, p.Begin);
     }
 
@@ -96,21 +96,17 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
     {
         for (var number = 0; number < RecordedBars.BarsDue; number++)
         {
-            RecordedBars.StartBar(tick, i, number, NextBar(tick, i, RecordedBars.Bar[i], number));
+            RecordedBars.StartBar(tick, i, number, NextBar(RecordedBars.Bar[i]));
         }
 
         var (logPrice, multiple, normal) = MarketPrice.BeginStep(tick, i);
-        MarketPrice.Publish(tick, i, logPrice + RecordedBars.Move(i, multiple, normal), normal);
+        var (logReturn, motion) = RecordedBars.Move(tick, i, multiple, normal);
+        MarketPrice.Publish(tick, i, logPrice + logReturn, normal, motion);
         MarketPrice.CurrentVariance[i] = MarketPrice.Variance[i];
     }
 
-    private Vec NextBar(in Tick tick, int i, Vec bar, int number)
+    private Vec NextBar(Vec bar)
     {
-        if (tick.Start + number * Series.BarSeconds < p.Begin)
-        {
-            return bar;
-        }
-
         var next = Vec.Select(bar < 0, -1.0 - bar, bar + 1);
         return Vec.Select(next < (double)Series.Count, next, Ended);
     }

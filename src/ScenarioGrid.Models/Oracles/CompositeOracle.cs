@@ -52,6 +52,9 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
     /// <summary>Sentinel that sorts the prices of sources that are not live to the end.</summary>
     private const double SortLast = 1e300;
 
+    /// <summary>Tick in seconds within which a push feed with the default latency sends at most two reports.</summary>
+    private const double MaxLiquityTick = 60;
+
     // States of Liquity's price feed, as published in Status.
     private const double WorkingState = 0;
     private const double FirstUntrustedState = 1;
@@ -144,6 +147,21 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 
     /// <summary>Time since the last chain outage or halt ended.</summary>
     public Lane<Second> TimeSinceOutage { get; } = Lane.State<Second>();
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => p.GracePeriod;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        if (p.Rule == Rule.Liquity)
+        {
+            yield return new TickLimit(Math.Max(MaxLiquityTick, blockSeconds), "it compares consecutive reports")
+            {
+                AppliesOnlyUnderStress = true,
+            };
+        }
+    }
 
     protected override void Start(in Tick tick, int i)
     {

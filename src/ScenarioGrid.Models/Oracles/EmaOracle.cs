@@ -6,8 +6,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// A pool is touched when a transaction updates its oracle. The pool then records z, the log of its spot price relative
-/// to the initial spot price P0. It uses the spot price at the end of the previous tick. The parameter truncation
-/// limits the move of z per 12 s block, in Uniswap price ticks (price steps of a factor of 1.0001). In a tick of h
+/// to the initial spot price P0. It uses the spot price at the end of the previous block. The parameter truncation
+/// limits the move of z per block, in Uniswap price ticks (price steps of a factor of 1.0001). In a substep of h
 /// seconds, the moving average e is updated as follows, for the arithmetic or the geometric mean:
 /// </para>
 /// <code>
@@ -24,7 +24,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>
 /// Unlike a windowed average, this average retains some weight on every past price and needs no observation buffer. If
-/// the pool is not touched, the average converges to the last recorded price. The pool is touched in a tick with
+/// the pool is not touched, the average converges to the last recorded price. The pool is touched in a substep with
 /// probability 1 - exp(-h/touchInterval).
 /// </para>
 /// <para>Source: Curve, stableswap-ng and tricrypto-ng (price_oracle, ma_time; arithmetic, half-life 600 s,
@@ -34,9 +34,6 @@ namespace ScenarioGrid.Models.Oracles;
 public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 {
     private const double Ln2 = 0.6931471805599453;
-
-    private double _moveLimit;
-    private double _weight;
 
     /// <summary>The quantity that is averaged.</summary>
     public enum Average
@@ -72,28 +69,35 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
     /// <summary>Moving average, relative to the initial price.</summary>
     public Lane<Number> Mean { get; } = Lane.State<Number>();
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) =>
+        4 * p.HalfLife + PoolObservations.GetResponseTime(blockSeconds);
+
     protected override void Start(in Tick tick, int i)
     {
         var averaging = p.Mean == Average.Geometric ? Averaging.ExponentialGeometric : Averaging.ExponentialArithmetic;
-        PoolObservations.Start(i, p.HalfLife / Ln2, averaging, MoveLimit(tick));
+        PoolObservations.Start(i, p.HalfLife / Ln2, averaging);
         OracleAnswer.Price[i] = PoolObservations.VenueSpot[i];
     }
 
-    protected override void BeginTick(in Tick tick)
-    {
-        PoolObservations.Begin(tick);
-        _moveLimit = MoveLimit(tick);
-        _weight = -LaneMath.Expm1(-Ln2 * tick.Seconds / p.HalfLife);
-    }
+    protected override void BeginTick(in Tick tick) => PoolObservations.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
-        var touched = PoolObservations.Touch(tick, i);
-        var observed = LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
-        var recorded = PoolObservations.Record(i, observed, touched, _moveLimit);
+        var closing = LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
+        var path = PoolObservations.FollowMarket(tick, i);
+        var moveLimit = p.Record.Truncation * PoolObservations.LogTick;
         var isGeometric = p.Mean == Average.Geometric;
-        var sample = isGeometric ? recorded : LaneMath.Expm1(recorded);
-        Mean[i] += _weight * (sample - Mean[i]);
+        for (var index = 0; index < PoolObservations.Substeps.Count; index++)
+        {
+            var step = PoolObservations.Substeps[index];
+            var touched = PoolObservations.Touch(tick, i, index);
+            var observed = closing + PoolObservations.MoveSinceClose(tick, path, step);
+            var recorded = PoolObservations.Record(i, observed, touched, moveLimit, step.Seconds);
+            var sample = isGeometric ? recorded : LaneMath.Expm1(recorded);
+            Mean[i] += -LaneMath.Expm1(-Ln2 * step.Seconds / p.HalfLife) * (sample - Mean[i]);
+        }
+
         var mean = PoolObservations.InitialSpot[i] * (isGeometric ? LaneMath.Exp(Mean[i]) : 1 + Mean[i]);
         var isOpen = PoolObservations.IsOpen(i);
         var isNearSpot = PoolObservations.IsWithinDeviationLimit(i, mean);
@@ -107,10 +111,4 @@ public sealed class EmaOracle(EmaOracle.Parameters p) : Component
         var age = PoolObservations.TimeSinceTouch[i];
         OracleAnswer.Publish(tick, i, mean, age, status, PoolObservations.ReferencePrice(i));
     }
-
-    /// <summary>
-    /// Returns the largest move of the recorded log price in a tick. It is infinite without truncation.
-    /// </summary>
-    private double MoveLimit(in Tick tick) =>
-        p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
 }

@@ -118,9 +118,8 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
 
     protected override void BeginTick(in Tick tick)
     {
-        var seconds = (tick.Index + 1) * tick.Seconds;
-        _growth = LaneMath.Exp(p.RateGrowth * seconds / Tick.SecondsPerYear);
-        _capGrowth = CapGrowth(seconds);
+        _growth = LaneMath.Exp(p.RateGrowth * tick.End / Tick.SecondsPerYear);
+        _capGrowth = CapGrowth(tick.End);
     }
 
     protected override void Step(in Tick tick, int i)

@@ -84,6 +84,12 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Available liquidity of each lender that uses the price.</summary>
     public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);
 
+    /// <summary>Path of the market price within a tick.</summary>
+    public PricePath PricePath { get; } = new("market");
+
+    /// <summary>Initial market price.</summary>
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
+
     /// <summary>Most recently asserted price.</summary>
     public Lane<UsdPerToken> Asserted { get; } = Lane.State<UsdPerToken>(1);
 
@@ -114,10 +120,18 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>Cost of running the watchers.</summary>
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => 2 * p.Disputes.Window;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(Math.Max(p.Disputes.Window / 2, blockSeconds), "an assertion is disputed at most once in a tick")];
+
     protected override void Start(in Tick tick, int i)
     {
         OracleAnswer.Price[i] = MarketPrice[i];
         Asserted[i] = MarketPrice[i];
+        InitialPrice[i] = MarketPrice[i];
     }
 
     protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
@@ -144,14 +158,24 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         AssertionAge[i] += Vec.Where(!isReportingFalseData, uptime);
         var settles = falseClaimSettles | (!isReportingFalseData & !disputed & (AssertionAge[i] >= p.Disputes.Window));
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
-        OracleAnswer.Publish(tick, i, Asserted[i], p.Disputes.Window, status, MarketPrice[i]);
+
+        // Assertions settle within the tick, and a tick longer than the window contains several.
+        var path = PricePath.Advance(tick, i, LaneMath.Log(MarketPrice[i] / InitialPrice[i]));
+        var window = Math.Max(p.Disputes.Window, 1e-3);
+        var windows = Vec.Where(settles & !falseClaimSettles, Vec.Floor(AssertionAge[i] / window));
+        var sinceSettled = Vec.Where(windows > 0, Vec.Max(AssertionAge[i] - windows * window, 0));
+        var settled = Vec.Select(windows > 1, MarketPriceAt(i, path, sinceSettled + window), Asserted[i]);
+        OracleAnswer.Publish(tick, i, settled, p.Disputes.Window + sinceSettled, status, MarketPrice[i]);
         FalseAccepted[i] |= falseClaimSettles;
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
         Disputed[i] = disputed.ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
 
-        // The next proposer asserts the current market price.
-        Asserted[i] = Vec.Select(settles | disputed, MarketPrice[i], Asserted[i]);
-        AssertionAge[i] = Vec.Where(!(settles | disputed), AssertionAge[i]);
+        // The next proposer asserts the market price at the time of the settlement.
+        Asserted[i] = Vec.Select(settles | disputed, MarketPriceAt(i, path, sinceSettled), Asserted[i]);
+        AssertionAge[i] = Vec.Select(settles | disputed, sinceSettled, AssertionAge[i]);
     }
+
+    private Vec MarketPriceAt(int i, in TickPath path, Vec age) =>
+        MarketPrice[i] * LaneMath.Exp(Vec.Clamp(path.OffsetAt(age), -100, 100));
 }

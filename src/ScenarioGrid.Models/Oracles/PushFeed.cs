@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Parts.Time;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Oracles;
@@ -12,10 +13,10 @@ namespace ScenarioGrid.Models.Oracles;
 /// </summary>
 /// <remarks>
 /// <para>
-/// In a tick of h seconds, each node observes the market price with probability 1 - exp(-h / nodeDelay), and otherwise
-/// keeps its last observation. A node's bias is drawn once per path, from a normal distribution with the standard
-/// deviation nodeBias. Z is a standard normal draw. Byzantine nodes are always up. Of an even number of votes, the
-/// median is the higher of the middle two.
+/// Each node observes the market price at random times, nodeDelay apart on average, and keeps its last observation in
+/// between. A node's bias is drawn once per path, from a normal distribution with the standard deviation
+/// nodeBias. Z is a standard normal draw. Byzantine nodes are always up. Of an even number of votes, the median
+/// is the higher of the middle two.
 /// </para>
 /// <code>
 /// honest vote     = ln(observed price) + bias + nodeNoise * Z
@@ -40,6 +41,13 @@ namespace ScenarioGrid.Models.Oracles;
 /// nodeOutage on average. If fewer than half of the voting nodes are Byzantine, the median stays within the range of
 /// the honest votes.
 /// </para>
+/// <para>
+/// Reports are sent and included in substeps of a tick (<see cref="Substeps"/>). The nodes vote at the end of the tick.
+/// Earlier reports follow a Brownian bridge from the previous vote, with the market's jump kept as a jump
+/// (<see cref="PricePath"/>). A substep of d seconds that is longer than a block of b seconds narrows the deviation
+/// threshold by 0.5826 * volatility * (sqrt(d) - sqrt(b)), which corrects for the checks that it skips (Broadie,
+/// Glasserman and Kou, 1997). If several reports would fit into it, all of them are counted and paid for.
+/// </para>
 /// <para>Without drift, the mean time between deviation-triggered pushes is (deviation/volatility)^2.</para>
 /// <para>
 /// Sources: Chainlink ETH/USD on mainnet (heartbeat 3600 s, 31 nodes; deviation unverified), offchain reporting
@@ -53,16 +61,28 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private const int MaxNodes = 63;
     private const int UpDraw = MaxNodes;
     private const int BiasDraw = 0;
+    private const int FirstSubstepDraw = 100;
+
+    /// <summary>Mean overshoot of a barrier by a random walk, in standard deviations of one step.</summary>
+    private const double Overshoot = 0.5826;
+
+    /// <summary>Reciprocal of the standard deviation of a uniform variate.</summary>
+    private const double SqrtTwelve = 3.4641016151377544;
+
+    private const double Ln2 = 0.6931471805599453;
+
+    /// <summary>Time in seconds below which a wait counts as over, despite rounding errors.</summary>
+    private const double TimeTolerance = 1e-9;
 
     /// <summary>Sentinel that sorts the votes of offline nodes to the end.</summary>
     private const double SortLast = 1e9;
 
     private readonly int[] _sortComparisons = SortingNetwork.CreateComparisons((int)p.Nodes);
-    private double _refreshProbability;
+    private readonly Substeps _substeps =
+        new(p.Latency > 0 ? Math.Clamp(p.Latency, 1, Substeps.BaseSeconds) : Substeps.BaseSeconds);
+
     private double _failureProbability;
     private double _recoveryProbability;
-    private double _staleAge;
-    private bool _isOsmUpdate;
 
     public sealed record Parameters : IConstrainedParameters
     {
@@ -184,6 +204,18 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Expected inclusion delay of an ordinary user's gas bid, or 0 without a chain.</summary>
     public Lane<Second> ChainDelay { get; } = Lane.Input<Second>("chain.delay", fallback: 0);
 
+    /// <summary>Time between the chain's blocks, or 12 s without a chain.</summary>
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval?", Substeps.BaseSeconds);
+
+    /// <summary>Path of the market price within a tick.</summary>
+    public PricePath PricePath { get; } = new("market");
+
+    /// <summary>Log of the previous tick's report relative to the initial price.</summary>
+    public Lane<Number> PreviousLogReport { get; } = Lane.State<Number>();
+
+    /// <summary>Number of pushes for which the last report sent stands. It is above 1 only in long substeps.</summary>
+    public Lane<Count> SentCount { get; } = Lane.State<Count>();
+
     /// <summary>Log of the price that each node last observed, relative to the initial price.</summary>
     public Lane<Number> ObservedLogPrice { get; } = Lane.State<Number>(rows: (int)p.Nodes);
 
@@ -244,6 +276,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>True while too few nodes are up to produce a report. As a measure, the share of time.</summary>
     public FlagLane WithoutQuorum { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) =>
+        3 * p.NodeDelay + 2 * p.Latency + 2 * p.OsmDelay + p.GracePeriod;
+
     protected override void Start(in Tick tick, int i)
     {
         var price = MarketPrice[i];
@@ -264,39 +300,38 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        _refreshProbability = p.NodeDelay > 0 ? -LaneMath.Expm1(-tick.Seconds / p.NodeDelay) : 1;
+        _substeps.Begin(tick);
 
         // A node's state is redrawn at the sum of its failure and recovery rates, 1 / (availability * outage). The new
         // state is up with a probability equal to the availability.
         var redrawProbability = -LaneMath.Expm1(-tick.Seconds / (p.NodeAvailability * p.NodeOutage));
         _failureProbability = (1 - p.NodeAvailability) * redrawProbability;
         _recoveryProbability = p.NodeAvailability * redrawProbability;
-        _isOsmUpdate = p.OsmDelay > 0 && tick.CompletesInterval(p.OsmDelay);
-
-        // A tick longer than the heartbeat contains pushes that are not simulated, so allow one extra tick of age.
-        _staleAge = p.StaleAge + (tick.Seconds > p.Heartbeat ? tick.Seconds : 0);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        var report = Report(tick, i, out var voters);
+        var logPrice = LaneMath.Log(MarketPrice[i] / InitialPrice[i]);
+        var market = PricePath.Advance(tick, i, logPrice);
+        var report = Report(tick, i, logPrice, market, out var voters);
         Hosting.Pay(i);
         report = Hosting.GetReportedPrice(i, report);
         var hasQuorum = Hosting.Agrees(i) & (voters >= Math.Ceiling(p.Quorum * p.Nodes - 1e-9)) & (voters > 0);
         WithoutQuorum[i] = !hasQuorum;
         var isOpen = OracleAnswer.IsOpen(i);
         var isUp = isOpen & ChainIsUp[i];
-        Push(tick, i, report, hasQuorum & isOpen, isUp);
+        var path = FindReportPath(tick, i, Vec.Select(hasQuorum, report, MarketPrice[i]), market);
+        var peakLag = Transmit(tick, i, report, path, hasQuorum & isOpen, isUp);
+        PushCost[i] = Pushes[i] * GasCost.Compute(i, p.PushGas);
         PublishAnswer(tick, i, isUp);
+        OracleAnswer.LagMax[i] = Vec.Max(OracleAnswer.LagMax[i], peakLag);
     }
 
     /// <summary>Returns the median vote of the nodes that are up, clamped to the minimum and maximum answers.</summary>
     [SkipLocalsInit]
-    private Vec Report(in Tick tick, int i, out Vec voters)
+    private Vec Report(in Tick tick, int i, Vec logPrice, in TickPath market, out Vec voters)
     {
         Span<Vec> votes = stackalloc Vec[(int)p.Nodes];
-        var initialPrice = InitialPrice[i];
-        var logPrice = LaneMath.Log(MarketPrice[i] / initialPrice);
         voters = 0;
         for (var j = 0; j < votes.Length; j++)
         {
@@ -308,7 +343,8 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
             }
 
             var draws = tick.Words(j, i);
-            var observed = Vec.Select(draws.Coarse2 < _refreshProbability, logPrice, ObservedLogPrice[j, i]);
+            var age = p.NodeDelay > 0 ? -p.NodeDelay.Value * LaneMath.Log(1 - draws.Coarse2) : 0;
+            var observed = Vec.Select(age < tick.Seconds, logPrice + market.OffsetAt(age), ObservedLogPrice[j, i]);
             ObservedLogPrice[j, i] = observed;
             var upProbability = Vec.Select(NodeIsUp[j, i], 1.0 - _failureProbability, _recoveryProbability);
             var isUp = upProbability > draws.Coarse3;
@@ -327,67 +363,152 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         }
 
         // The cap on the log price keeps the report finite if no node is up and the median is the sentinel.
-        var report = initialPrice * LaneMath.Exp(Vec.Min(median, 40));
-        report = Vec.Max(report, p.MinAnswer);
-        return Vec.Min(report, p.MaxAnswer);
+        var report = InitialPrice[i] * LaneMath.Exp(Vec.Min(median, 40));
+        return Vec.Min(Vec.Max(report, p.MinAnswer), p.MaxAnswer);
     }
 
-    private void Push(in Tick tick, int i, Vec report, Mask canSend, Mask canInclude)
+    /// <summary>Returns the path from the previous tick's report to this one.</summary>
+    private TickPath FindReportPath(in Tick tick, int i, Vec report, in TickPath market)
     {
-        if (!p.MaxGasPrice.IsNone)
+        var logReport = LaneMath.Log(report / InitialPrice[i]);
+        var move = logReport - PreviousLogReport[i];
+        PreviousLogReport[i] = logReport;
+
+        // The median sees a jump when half of the nodes do. A large move that the market did not make is a jump too.
+        var hasJump = !Vec.Equal(market.Jump, 0);
+        var excess = move - market.Rate * tick.Seconds;
+        var jump = Vec.Where(hasJump | (Vec.Abs(excess) > p.Deviation), excess);
+        var jumpAge = Vec.Select(hasJump, Vec.Max(market.JumpAge - Ln2 * p.NodeDelay, 0), tick.Seconds);
+        var isClamped = (report <= p.MinAnswer) | (report >= p.MaxAnswer);
+        var rate = Vec.Where(!isClamped, (move - jump) * (1 / tick.Seconds));
+        return new TickPath(rate, jump, jumpAge, Vec.Where(!isClamped, market.Volatility));
+    }
+
+    /// <summary>
+    /// Sends and includes the tick's reports. Returns the largest log distance between a report and the included price.
+    /// </summary>
+    private Vec Transmit(in Tick tick, int i, Vec report, in TickPath path, Mask canSend, Mask isUp)
+    {
+        var canInclude = p.MaxGasPrice.IsNone ? isUp : isUp & (GasCost.GasPrice[i] <= p.MaxGasPrice);
+        var wait = p.Latency + p.CongestionShare * ChainDelay[i];
+        var block = Vec.Max(BlockInterval[i], 1e-3);
+        var blockDeviation = path.Volatility * Vec.Sqrt(block);
+        var period = _substeps.Count > 1 ? MeanTimeBetweenPushes(path, wait, block) : double.MaxValue;
+        Vec bridge = 0;
+        Vec peakRatio = 1;
+        Pushes[i] = 0;
+        for (var index = 0; index < _substeps.Count; index++)
         {
-            canInclude &= GasCost.GasPrice[i] <= p.MaxGasPrice;
+            var step = _substeps[index];
+            var candidate = new Candidate(report, report, p.Deviation.Value, 1);
+            if (step.Age > 0)
+            {
+                var draws = tick.Words(FirstSubstepDraw + index, i);
+                var kept = step.Age / (step.Age + step.Seconds);
+                var spread = SqrtTwelve * Math.Sqrt(step.Seconds * kept);
+                bridge = kept * bridge + spread * path.Volatility * (draws.Uniform0 - 0.5);
+                var price = report * LaneMath.Exp(Vec.Clamp(path.OffsetAt(step.Age) + bridge, -100, 100));
+                price = Vec.Clamp(price, Vec.Min(report, p.MinAnswer), Vec.Max(report, p.MaxAnswer));
+
+                // Looking ahead by a random share of the skipped blocks makes a trend trigger on time on average.
+                var skippedMove = draws.Uniform1 * Vec.Max(step.Seconds - block, 0) * path.Rate;
+                var skippedNoise = Overshoot * Vec.Max(path.Volatility * Math.Sqrt(step.Seconds) - blockDeviation, 0);
+                var count = Vec.Max(Vec.Min(TimeSinceSent[i], wait) + step.Seconds, period) / period;
+                count = Vec.Select(step.Seconds > block, count, 1);
+                candidate = new Candidate(price, price * (1 + skippedMove), p.Deviation - skippedNoise, count);
+            }
+
+            Push(i, step.Seconds, candidate, wait, canSend, canInclude);
+            var ratio = Vec.Max(candidate.Price, IncludedPrice[i]) / Vec.Min(candidate.Price, IncludedPrice[i]);
+            peakRatio = Vec.Max(peakRatio, Vec.Where(canSend & (step.Seconds <= period), ratio));
+            if (p.OsmDelay > 0)
+            {
+                UpdateSecurityModule(i, tick.End - step.Age, step.Seconds, isUp);
+            }
         }
 
-        var timeSinceSent = TimeSinceSent[i] + tick.Seconds;
-        var inFlight = InFlight[i];
-        var moved = (report > Sent[i] * (1 + p.Deviation)) | (report < Sent[i] * (1 - p.Deviation));
-        var sends = canSend & !inFlight & (moved | (timeSinceSent >= p.Heartbeat));
-        var wait = p.Latency + p.CongestionShare * ChainDelay[i];
-        var remaining = Vec.Select(sends, wait, TimeToInclusion[i] - Vec.Where(canInclude, tick.Seconds));
-        var value = Vec.Select(sends, report, Sent[i]);
-        timeSinceSent = Vec.Select(sends, 0, timeSinceSent);
-        inFlight |= sends;
-        var isIncluded = inFlight & canInclude & (remaining <= 0);
-        Sent[i] = value;
-        TimeSinceSent[i] = timeSinceSent;
-        TimeToInclusion[i] = Vec.Max(remaining, 0);
-        InFlight[i] = inFlight & !isIncluded;
-        IncludedPrice[i] = Vec.Select(isIncluded, value, IncludedPrice[i]);
-        IncludedAge[i] = Vec.Select(isIncluded, timeSinceSent, IncludedAge[i] + tick.Seconds);
-        Pushes[i] = isIncluded.ToIndicator();
-        PushCost[i] = Vec.Where(isIncluded, GasCost.Compute(i, p.PushGas));
+        var jumpLag = Vec.Where(canSend & (wait > 0), Vec.Abs(path.Jump));
+        return _substeps.Count > 1 ? Vec.Max(LaneMath.Log(peakRatio), jumpLag) : 0;
+    }
+
+    /// <summary>Returns the mean time between the pushes of a feed that checks the price in every block.</summary>
+    private Vec MeanTimeBetweenPushes(in TickPath path, Vec wait, Vec block)
+    {
+        var speed = Vec.Abs(path.Rate);
+        var band = Vec.Max(p.Deviation + Overshoot * path.Volatility * Vec.Sqrt(block) + 0.5 * speed * block, 1e-12);
+        var exitRate = Vec.Max(path.Volatility * path.Volatility / (band * band), speed / band);
+        var waitInBlocks = Vec.Max(-Vec.Floor(-wait / block), 1);
+        return Vec.Max(1 / Vec.Max(exitRate, 1 / p.Heartbeat), waitInBlocks * block);
+    }
+
+    /// <summary>Lets time pass, in which the pending report may be included, and then sends a report if due.</summary>
+    private void Push(int i, double seconds, in Candidate candidate, Vec wait, Mask canSend, Mask canInclude)
+    {
+        TimeSinceSent[i] += seconds;
+        IncludedAge[i] += seconds;
+        TimeToInclusion[i] = Vec.Max(TimeToInclusion[i] - Vec.Where(canInclude, seconds), 0);
+        Include(i, canInclude);
+        var moved = Vec.Abs(candidate.CheckedPrice - Sent[i]) > candidate.Threshold * Sent[i];
+        var sends = canSend & !InFlight[i] & (moved | (TimeSinceSent[i] >= p.Heartbeat - TimeTolerance));
+        if (sends.None)
+        {
+            return;
+        }
+
+        Sent[i] = Vec.Select(sends, candidate.Price, Sent[i]);
+        SentCount[i] = Vec.Select(sends, candidate.Count, SentCount[i]);
+        TimeSinceSent[i] = Vec.Where(!sends, TimeSinceSent[i]);
+        TimeToInclusion[i] = Vec.Select(sends, wait, TimeToInclusion[i]);
+        InFlight[i] |= sends;
+        Include(i, canInclude);
+    }
+
+    /// <summary>Includes the pending report where its wait is over.</summary>
+    private void Include(int i, Mask canInclude)
+    {
+        var isIncluded = InFlight[i] & canInclude & (TimeToInclusion[i] <= TimeTolerance);
+        InFlight[i] &= !isIncluded;
+        IncludedPrice[i] = Vec.Select(isIncluded, Sent[i], IncludedPrice[i]);
+        IncludedAge[i] = Vec.Select(isIncluded, TimeSinceSent[i], IncludedAge[i]);
+        Pushes[i] += Vec.Where(isIncluded, SentCount[i]);
+    }
+
+    /// <summary>Advances the security module over the seconds that end at the given time.</summary>
+    private void UpdateSecurityModule(int i, double end, double seconds, Mask isUp)
+    {
+        var lastRead = Math.Floor(end / p.OsmDelay + TimeTolerance);
+        var isRead = lastRead > Math.Floor((end - seconds) / p.OsmDelay + TimeTolerance);
+        var isDue = IsOsmUpdateDue[i] | isRead;
+        var updates = isDue & isUp;
+        OsmPrice[i] = Vec.Select(updates, OsmNextPrice[i], OsmPrice[i]);
+        OsmNextPrice[i] = Vec.Select(updates, IncludedPrice[i], OsmNextPrice[i]);
+        IsOsmUpdateDue[i] = isDue & !updates;
+        OsmAge[i] = Vec.Select(updates, OsmNextAge[i], OsmAge[i]) + seconds;
+        OsmNextAge[i] = Vec.Select(updates, IncludedAge[i], OsmNextAge[i] + seconds);
     }
 
     private void PublishAnswer(in Tick tick, int i, Mask up)
     {
-        var answer = IncludedPrice[i];
-        var age = IncludedAge[i];
-        if (p.OsmDelay > 0)
-        {
-            var due = IsOsmUpdateDue[i] | _isOsmUpdate;
-            var osmUpdates = due & up;
-            OsmPrice[i] = Vec.Select(osmUpdates, OsmNextPrice[i], OsmPrice[i]);
-            OsmNextPrice[i] = Vec.Select(osmUpdates, answer, OsmNextPrice[i]);
-            IsOsmUpdateDue[i] = due & !osmUpdates;
-            OsmAge[i] = Vec.Select(osmUpdates, OsmNextAge[i], OsmAge[i]) + tick.Seconds;
-            OsmNextAge[i] = Vec.Select(osmUpdates, age, OsmNextAge[i] + tick.Seconds);
-            answer = OsmPrice[i];
-            age = OsmAge[i];
-        }
-
+        var answer = p.OsmDelay > 0 ? OsmPrice[i] : IncludedPrice[i];
+        var age = p.OsmDelay > 0 ? OsmAge[i] : IncludedAge[i];
         var timeSinceOutage = Vec.Where(up, TimeSinceOutage[i] + tick.Seconds);
         TimeSinceOutage[i] = timeSinceOutage;
         var inGrace = up & (timeSinceOutage < p.GracePeriod);
-        var fresh = up & !inGrace & (IncludedAge[i] <= _staleAge);
         var status = new OracleStatus
         {
             Updates = up,
-            IsFresh = fresh,
+            IsFresh = up & !inGrace & (IncludedAge[i] <= p.StaleAge),
             IsFrozen = inGrace,
             Reverts = timeSinceOutage < p.GracePeriod,
         };
         OracleAnswer.Publish(tick, i, answer, age, status, MarketPrice[i]);
         NextPrice[i] = p.OsmDelay > 0 ? OsmNextPrice[i] : OracleAnswer.Price[i];
     }
+
+    /// <summary>A report that the nodes may send at the end of a substep.</summary>
+    /// <param name="Price">The reported price.</param>
+    /// <param name="CheckedPrice">Price that is compared with the last report.</param>
+    /// <param name="Threshold">Relative difference above which the report is sent.</param>
+    /// <param name="Count">Number of pushes for which the report stands.</param>
+    private readonly record struct Candidate(Vec Price, Vec CheckedPrice, Vec Threshold, Vec Count);
 }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// A pool is touched when a transaction updates its oracle. The first touch in a block records the closing price of the
 /// previous block as z, the log of the spot price relative to the initial spot price P0. The parameter truncation
-/// limits the move of z per 12 s block, in Uniswap price ticks (price steps of a factor of 1.0001). In a tick of h
+/// limits the move of z per block, in Uniswap price ticks (price steps of a factor of 1.0001). In a substep of h
 /// seconds, the accumulator A grows as shown below. It is sampled every cadence seconds and interpolated linearly
 /// between samples.
 /// </para>
@@ -27,13 +27,13 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// The price is valid if the buffer is at least as old as the window, the window has fewer touches than the
 /// cardinality, and the price passes two optional guards that Uniswap does not have. One is breakLimit, on its change
-/// since the previous tick. The other is deviationLimit, on its distance from the spot price. A price that a guard
+/// in one block. The other is deviationLimit, on its distance from the spot price. A price that a guard
 /// rejects counts as frozen. The price is updated while it is valid and the chain is up. It is fresh if, in addition,
 /// the pool was touched within staleAge.
 /// </para>
 /// <para>
 /// The price before the start of the scenario is taken to be P0. Every block with a touch writes one observation. The
-/// pool is touched in a tick with probability 1 - exp(-h / touchInterval).
+/// pool is touched in a substep with probability 1 - exp(-h / touchInterval).
 /// </para>
 /// <para>
 /// Sources: the oracles of Uniswap v2 (arithmetic) and v3 (geometric, price ticks, cardinality). The limit of 9116
@@ -46,16 +46,13 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     private const int MaxRows = 4096;
     private const int MaxMedianRows = 513;
 
-    private double _cadence;
-    private double _moveLimit;
-    private double _touchRateWhenTouched;
+    private readonly double _cadence = EffectiveCadence(p);
+
     private double _lastSample;
     private double _window;
     private double _windowStart;
     private double _interpolationWeight;
-    private double _touchesBeforeStart;
     private int _startSampleAge;
-    private bool _isOldEnough;
 
     /// <summary>The type of average.</summary>
     public enum Average
@@ -103,7 +100,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         [Bounds(1, 65_535, IsInteger = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
 
         /// <summary>
-        /// Relative change of the average in one tick above which the oracle reverts. Liquity's feed uses 50 %. Use
+        /// Relative change of the average in one block above which the oracle reverts. Liquity's feed uses 50 %. Use
         /// none for no limit, as in Uniswap.
         /// </summary>
         [Bounds(0.0001, 10, AllowsNone = true)]
@@ -162,17 +159,23 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     /// <summary>Price accumulator at the end of the previous tick.</summary>
     public Lane<Number> Cumulative { get; } = Lane.State<Number>();
 
-    /// <summary>Average computed in the previous tick, whether or not it was published.</summary>
+    /// <summary>Average computed in the previous substep, whether or not it was published.</summary>
     public Lane<UsdPerToken> LastMean { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Price tick of the initial spot price.</summary>
     public Lane<Number> InitialPriceTick { get; } = Lane.State<Number>();
 
+    /// <summary>Largest move of the recorded price per block, in price ticks. It may be infinite.</summary>
+    private double MaxMoveInPriceTicks => p.WholeTicks ? Math.Floor(p.Record.Truncation) : p.Record.Truncation;
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) =>
+        p.Window + PoolObservations.GetResponseTime(blockSeconds);
+
     protected override void Start(in Tick tick, int i)
     {
-        var limit = PoolObservations.MaxMoveInPriceTicks(tick);
-        var moveLimit = (p.WholeTicks ? Math.Floor(limit) : limit) * PoolObservations.LogTick;
-        PoolObservations.Start(i, p.Window, GetAveraging(p), moveLimit);
+        PoolObservations.Start(i, p.Window, GetAveraging(p));
+        PoolObservations.MoveLimit[i] = p.Record.Truncation.IsNone ? 0 : MaxMoveInPriceTicks * PoolObservations.LogTick;
         LastMean[i] = PoolObservations.VenueSpot[i];
         OracleAnswer.Price[i] = LastMean[i];
         InitialPriceTick[i] = p.WholeTicks
@@ -180,43 +183,56 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
             : 0;
     }
 
-    protected override void BeginTick(in Tick tick)
-    {
-        PoolObservations.Begin(tick);
-        _moveLimit = p.WholeTicks
-            ? Math.Floor(PoolObservations.MaxMoveInPriceTicks(tick))
-            : p.Record.Truncation * PoolObservations.LogTick * Math.Max(1, tick.Seconds / 12);
-        var rate = PoolObservations.TouchRate(tick);
-        var touchProbability = Math.Max(PoolObservations.TouchProbability(tick.Seconds), 1e-300);
-        _touchRateWhenTouched = rate * tick.Seconds / touchProbability / tick.Seconds;
+    protected override void BeginTick(in Tick tick) => PoolObservations.Begin(tick);
 
-        // Find the sampling times that fall in this tick, and the two that bracket the start of the window.
-        var now = (tick.Index + 1) * tick.Seconds;
-        _cadence = EffectiveCadence(p);
+    protected override void Step(in Tick tick, int i)
+    {
+        var substeps = PoolObservations.Substeps;
+        var path = PoolObservations.FollowMarket(tick, i);
+        var closing = LaneMath.Log(PoolObservations.VenueSpot[i] / (p.WholeTicks ? 1 : PoolObservations.InitialSpot[i]));
+        var start = tick.Start;
+        for (var index = 0; index < substeps.Count; index++)
+        {
+            var step = substeps[index];
+            AdvanceTo(start, tick.End - step.Age);
+            var touched = PoolObservations.Touch(tick, i, index);
+            Record(i, closing + PoolObservations.MoveSinceClose(tick, path, step), touched, start, step.Seconds);
+            start = tick.End - step.Age;
+            if (index == substeps.Count - 2)
+            {
+                LastMean[i] = ComputeAverage(i);
+            }
+        }
+
+        PublishAnswer(tick, i, substeps[substeps.Count - 1].Seconds);
+    }
+
+    /// <summary>Finds the sampling times in a substep, and the two that bracket the start of the window.</summary>
+    private void AdvanceTo(double start, double now)
+    {
         _lastSample = Math.Floor(now / _cadence);
-        Observed.Begin(Math.Floor(tick.Start / _cadence), _lastSample);
-        Touched.Begin(Math.Floor(tick.Start / _cadence), _lastSample);
-        _isOldEnough = p.BufferAge + now >= p.Window;
+        Observed.Begin(Math.Floor(start / _cadence), _lastSample);
+        Touched.Begin(Math.Floor(start / _cadence), _lastSample);
         _window = Math.Min(p.Window, p.BufferAge + now);
         _windowStart = Math.Max(now - _window, 0);
         var startSample = Math.Floor(_windowStart / _cadence);
         _startSampleAge = (int)(_lastSample - startSample);
         _interpolationWeight = _windowStart / _cadence - startSample;
-        _touchesBeforeStart = rate * (_window - (now - _windowStart));
     }
 
-    protected override void Step(in Tick tick, int i)
+    private void PublishAnswer(in Tick tick, int i, double secondsSinceLastMean)
     {
-        Record(tick, i);
         var mean = ComputeAverage(i);
-        var coversWindow = (Vec)(_isOldEnough ? 1 : 0) > 0;
+        Mask coversWindow = p.BufferAge + tick.End >= p.Window;
         if (Touched.Count > 1)
         {
-            coversWindow &= Touches[i] - AtWindowStart(Touched, i) + _touchesBeforeStart < p.Cardinality - 0.5;
+            var touchesBeforeStart = PoolObservations.TouchRate(i) * (_window - (tick.End - _windowStart));
+            coversWindow &= Touches[i] - AtWindowStart(Touched, i) + touchesBeforeStart < p.Cardinality - 0.5;
         }
 
-        var breakFactor = 1 + p.BreakLimit;
-        var passesGuards = (mean <= LastMean[i] * breakFactor) & (mean >= LastMean[i] * (2 - breakFactor))
+        // A mean changes gradually, whereas a median changes in steps.
+        var blocks = p.Mean == Average.Median ? 1 : secondsSinceLastMean / PoolObservations.BlockSeconds(i);
+        var passesGuards = (Vec.Abs(mean - LastMean[i]) <= p.BreakLimit * blocks * LastMean[i])
             & PoolObservations.IsWithinDeviationLimit(i, mean);
         LastMean[i] = mean;
         var isOpen = PoolObservations.IsOpen(i);
@@ -232,16 +248,16 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         OracleAnswer.Publish(tick, i, mean, age, status, PoolObservations.ReferencePrice(i));
     }
 
-    private void Record(in Tick tick, int i)
+    /// <summary>Records the log of the spot price in a substep, which is given by its start and its length.</summary>
+    private void Record(int i, Vec logSpot, Mask touched, double start, double seconds)
     {
-        var touched = PoolObservations.Touch(tick, i);
-        var observed = p.WholeTicks
-            ? Vec.Floor(LaneMath.Log(PoolObservations.VenueSpot[i]) / PoolObservations.LogTick) - InitialPriceTick[i]
-            : LaneMath.Log(PoolObservations.VenueSpot[i] / PoolObservations.InitialSpot[i]);
-        var recorded = PoolObservations.Record(i, observed, touched, _moveLimit);
+        var observed = p.WholeTicks ? Vec.Floor(logSpot / PoolObservations.LogTick) - InitialPriceTick[i] : logSpot;
+        var moveLimit = MaxMoveInPriceTicks * (p.WholeTicks ? 1 : PoolObservations.LogTick);
+        var recorded = PoolObservations.Record(i, observed, touched, moveLimit, seconds);
         if (Touched.Count > 1)
         {
-            Accumulate(tick, i, Touched, ref Touches[i], Vec.Where(touched, _touchRateWhenTouched));
+            var touchRate = Vec.Where(touched, PoolObservations.TouchedBlocks(i, seconds) / seconds);
+            Touches[i] = Accumulate(i, Touched, Touches[i], touchRate, start, seconds);
         }
 
         if (p.Mean == Average.Median)
@@ -251,18 +267,18 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         }
 
         var sample = p.Mean == Average.Geometric ? recorded : LaneMath.Expm1(recorded);
-        Accumulate(tick, i, Observed, ref Cumulative[i], sample);
+        Cumulative[i] = Accumulate(i, Observed, Cumulative[i], sample, start, seconds);
     }
 
-    /// <summary>Adds one tick to an accumulator and stores its value at each sampling time in the tick.</summary>
-    private void Accumulate(in Tick tick, int i, RingBuffer<Number> ring, ref Vec sum, Vec perSecond)
+    /// <summary>Stores an accumulator's value at each sampling time in a substep, and returns its final value.</summary>
+    private Vec Accumulate(int i, RingBuffer<Number> ring, Vec sum, Vec perSecond, double start, double seconds)
     {
         for (var age = 0; age < ring.OpenedCount; age++)
         {
-            ring[age, i] = sum + perSecond * ((_lastSample - age) * _cadence - tick.Start);
+            ring[age, i] = sum + perSecond * ((_lastSample - age) * _cadence - start);
         }
 
-        sum += perSecond * tick.Seconds;
+        return sum + perSecond * seconds;
     }
 
     /// <summary>

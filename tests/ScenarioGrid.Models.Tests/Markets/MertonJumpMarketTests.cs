@@ -111,11 +111,11 @@ public class MertonJumpMarketTests
     {
         var market = new MertonJumpMarket(
             Constant with { Market = Constant.Market with { VolatilityHalfLife = new(600) } });
-        var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step();
+        var harness = new Harness(market, seconds: 60).Start().Set(market.MarketPrice.LogShift, -0.1).Step(5);
         var first = market.MarketPrice.Volatility.Span[0];
         harness.Step(10);
 
-        Assert.Equal(Math.Sqrt((1 - Math.Pow(2, -0.1)) * 0.01 / (60 / Tick.SecondsPerYear)), first, 1e-9 * first);
+        Assert.Equal(Math.Sqrt((1 - Math.Pow(2, -0.5)) * 0.01 / (300 / Tick.SecondsPerYear)), first, 1e-9 * first);
         Assert.Equal(first / Math.Sqrt(2), market.MarketPrice.Volatility.Span[0], 1e-9 * first);
     }
 

@@ -212,7 +212,7 @@ public class PushFeedTests
     {
         var (feed, harness) = Make(new() { NodeAvailability = new(0.8) });
         harness.Step(300, tick => harness.Set(feed.MarketPrice, Price * (1 + tick % 50 * 0.004)));
-        Assert.Equal([2335.938129784844, 84], new[] { feed.OracleAnswer.Price.Span[0], feed.IncludedAge.Span[0] });
+        Assert.Equal([2349.1328924211798, 60], new[] { feed.OracleAnswer.Price.Span[0], feed.IncludedAge.Span[0] });
     }
 
     private static (PushFeed Feed, Harness Harness) Make(Parameters parameters, double seconds = 12, int paths = 8)

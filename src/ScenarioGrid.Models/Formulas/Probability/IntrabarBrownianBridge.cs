@@ -1,74 +1,75 @@
-using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Models.Formulas.Probability;
 
 /// <summary>
-/// A Brownian bridge that generates the ticks within a price bar, passing through the bar's high and low to its close.
+/// One tick of a Brownian bridge within a price bar, which passes through the bar's high and low to its close.
 /// </summary>
 /// <remarks>
 /// <para>
-/// Prices are log ratios to the open, and a bar has n ticks. The path passes through three nodes: the two extremes, at
-/// ticks drawn uniformly from 1 to n - 1, and the close. The extreme that is nearer to the open comes first. Let x be
-/// the current price, X the next node, m the number of ticks until that node, and Z a standard normal variate.
+/// Prices are log ratios to the open, and times are shares of the bar. The path passes through three nodes: the two
+/// extremes, at uniformly distributed times, and the close. The extreme that is nearer to the open comes first. Let x
+/// be the current price, X the next node, m the time until that node, h the tick and Z a standard normal variate.
 /// </para>
 /// <code>
 /// sigma  = (high - low) / sqrt(4 * ln(2))
-/// next x = clamp(x + (X - x) / m + sigma * sqrt((m - 1) / m / n) * Z, low, high)
+/// next x = clamp(x + (X - x) * h / m + sigma * sqrt(h * (1 - h / m)) * Z, low, high)
 /// </code>
-/// <para>Sigma is the range-based volatility of the bar (Parkinson 1980).</para>
 /// <para>
-/// If a bar has fewer than three ticks, or the series has only closing prices, the bridge runs directly to the close.
-/// Sigma is then the root mean square return of the series.
+/// Sigma is the range-based volatility of the bar (Parkinson 1980). An extreme is shown at the end of the tick in which
+/// it falls, so that other components see it. It is brought forward if the bar would otherwise end first.
+/// </para>
+/// <para>
+/// If a tick is longer than a third of a bar, or the series has only closing prices, the bridge runs directly to the
+/// close. With closing prices only, sigma is the root mean square return of the series.
 /// </para>
 /// </remarks>
 /// <param name="series">Price series that contains the bars.</param>
-/// <param name="ticks">Number of ticks per bar.</param>
-internal readonly struct IntrabarBrownianBridge(PriceSeries series, int ticks)
+/// <param name="from">Share of the bar that has elapsed at the start of the tick.</param>
+/// <param name="to">Share of the bar that has elapsed at the end of the tick. It is above the first.</param>
+/// <param name="nextTick">Length of the next tick, as a share of a bar.</param>
+internal readonly struct IntrabarBrownianBridge(PriceSeries series, double from, double to, double nextTick)
 {
     private const double FourLogTwo = 2.772588722239781;
+    private const double Tolerance = 1e-9;
 
-    private readonly bool _hasNodes = series.HasRange && ticks >= 3;
-    private readonly double _ticks = ticks;
-    private readonly Vec _deviation = Math.Sqrt(series.MeanSquare / ticks);
+    private readonly bool _showsExtremes = series.HasRange && nextTick <= 1.0 / 3 + Tolerance;
 
-    /// <summary>Draws the two ticks at which the extremes are reached, from two uniform variates.</summary>
-    public (Vec First, Vec Second) DrawNodes(Vec u, Vec w)
-    {
-        // Draw two distinct ticks from 1 .. n-1. The second draw skips the tick that the first one chose.
-        var a = 1 + Vec.Floor(u * (_ticks - 1));
-        var b = 1 + Vec.Floor(w * (_ticks - 2));
-        b = Vec.Select(b >= a, b + 1, b);
-        return (Vec.Min(a, b), Vec.Max(a, b));
-    }
+    /// <summary>Returns the variance of the log price over a whole bar.</summary>
+    public Vec Variance(in BarVec bar) =>
+        series.HasRange ? (bar.High - bar.Low) * (bar.High - bar.Low) * (1 / FourLogTwo) : series.MeanSquare;
 
-    /// <summary>Returns ln(price / open) after the next tick.</summary>
+    /// <summary>Returns ln(price / open) at the end of the tick.</summary>
     /// <param name="x">Current ln(price / open).</param>
-    /// <param name="elapsed">Number of ticks of the bar that have elapsed.</param>
     /// <param name="bar">Return and extremes of the bar.</param>
-    /// <param name="nodes">Ticks at which the extremes are reached.</param>
+    /// <param name="nodes">Times of the extremes, in ascending order.</param>
+    /// <param name="reached">Number of extremes that the path has reached. It is updated.</param>
     /// <param name="normal">Standard normal.</param>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vec Next(Vec x, int elapsed, in BarVec bar, (Vec First, Vec Second) nodes, Vec normal)
+    public Vec Next(Vec x, in BarVec bar, (Vec First, Vec Second) nodes, ref Vec reached, Vec normal)
     {
-        var target = bar.Return;
-        Vec ticksLeft = _ticks - elapsed;
-        var deviation = _deviation;
-        if (_hasNodes)
+        if (to >= 1)
         {
-            var isLowFirst = -bar.Low < bar.High;
-            var first = Vec.Select(isLowFirst, bar.Low, bar.High);
-            var second = Vec.Select(isLowFirst, bar.High, bar.Low);
-            var before = (double)elapsed < nodes.First;
-            var between = (double)elapsed < nodes.Second;
-            target = Vec.Select(before, first, Vec.Select(between, second, bar.Return));
-            ticksLeft = Vec.Select(before, nodes.First, Vec.Select(between, nodes.Second, _ticks)) - (double)elapsed;
-            deviation = (bar.High - bar.Low) * Math.Sqrt(1 / (FourLogTwo * _ticks));
+            return bar.Return;
         }
 
-        var next = x + (target - x) / ticksLeft + deviation * Vec.Sqrt((ticksLeft - 1) / ticksLeft) * normal;
-        next = Vec.Select(ticksLeft <= 1, target, next);
-        return _hasNodes ? Vec.Clamp(next, bar.Low, bar.High) : next;
+        var target = bar.Return;
+        Vec time = 1;
+        if (_showsExtremes)
+        {
+            var isFirst = reached < 1;
+            var isLow = isFirst ^ (-bar.Low >= bar.High);
+            var nodeTime = Vec.Select(
+                isFirst, Vec.Min(nodes.First, 1 - 2 * nextTick), Vec.Min(nodes.Second, 1 - nextTick));
+            target = Vec.Select(reached < 2, Vec.Select(isLow, bar.Low, bar.High), target);
+            time = Vec.Select(reached < 2, nodeTime, 1);
+        }
+
+        var arrives = time <= to + Tolerance;
+        var progress = (to - from) / Vec.Max(time - from, to - from);
+        var next = x + (target - x) * progress + Vec.Sqrt(Variance(bar) * (to - from) * (1 - progress)) * normal;
+        next = Vec.Select(arrives, target, next);
+        reached += arrives.ToIndicator();
+        return series.HasRange ? Vec.Clamp(next, bar.Low, bar.High) : next;
     }
 }
 

@@ -63,6 +63,22 @@ public readonly record struct NormalJumps(double Mean, double Deviation)
         return jumps * Mean + Vec.Select(hasJumps, totalDeviation, deviation) * normal;
     }
 
+    /// <summary>Returns the expected sum of the jumps, given the result of <see cref="LogReturn"/>.</summary>
+    /// <param name="deviation">Standard deviation of the diffusion over the tick.</param>
+    /// <param name="jumps">Number of jumps.</param>
+    /// <param name="logReturn">Log return of the diffusion and the jumps together.</param>
+    public Vec JumpPart(Vec deviation, Vec jumps, Vec logReturn)
+    {
+        if ((jumps > 0).None)
+        {
+            return 0;
+        }
+
+        var jumpVariance = jumps * (Deviation * Deviation);
+        var share = jumpVariance / Vec.Max(deviation * deviation + jumpVariance, 1e-300);
+        return Vec.Where(jumps > 0, jumps * Mean + share * (logReturn - jumps * Mean));
+    }
+
     /// <summary>Draws the sum of the log jump sizes in a tick.</summary>
     /// <param name="words">Random bits. The first uniform determines the count, and the second the sum.</param>
     /// <param name="count">Expected count, at least 0.</param>

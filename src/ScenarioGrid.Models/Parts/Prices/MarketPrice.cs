@@ -20,6 +20,11 @@ public readonly record struct ProcessRisk(
 /// <param name="Normal">Correlated standard normal draw.</param>
 public readonly record struct PriceStepInputs(Vec LogPrice, Vec VolatilityMultiple, Vec Normal);
 
+/// <summary>The way in which a price process moved within a tick.</summary>
+/// <param name="Variance">Variance per year of the diffusion, including the volatility multiplier of shocks.</param>
+/// <param name="Jump">Sum of the log sizes of the tick's jumps.</param>
+public readonly record struct PriceMotion(Vec Variance, Vec Jump = default);
+
 /// <summary>
 /// Parameters that all markets share: initial price, systemic jumps, price impact and the half-life of realised
 /// volatility.
@@ -50,6 +55,12 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 
     /// <summary>Half-life of the weight of past returns in the realised volatility.</summary>
     [Bounds(1, 31_536_000)] public Quantity<Second> VolatilityHalfLife { get; init; } = new(3600);
+
+    /// <summary>
+    /// Length of the returns from which the realised volatility is estimated. It is capped at volatilityHalfLife. The
+    /// default is the customary five minutes (Liu, Patton and Sheppard, 2015).
+    /// </summary>
+    [Bounds(1, 86_400)] public Quantity<Second> VolatilityInterval { get; init; } = new(300);
 
     /// <summary>
     /// Share of price discovery that happens on chain. Use 0 for an infinitely liquid external market, 0.25 for major
@@ -109,10 +120,14 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 /// The volatility multiplier is a time change by the factor v^2. The total variance, including jumps, is multiplied by
 /// v^2, while the expected price still grows at the rate drift. The daily deviation is the standard deviation of a
 /// day's return from all sources of risk in calm markets. The realised variance is a moving average of the squared log
-/// returns, with the half-life volatilityHalfLife.
+/// returns over intervals of volatilityInterval, with the half-life volatilityHalfLife.
 /// </para>
 /// <para>
-/// The whipsaw stress drives the swing, a deviation that decays with a half-life of one hour. It adds tick-to-tick
+/// The market also publishes how the price moved within the tick, as a jump and the variance of a diffusion. A change
+/// of logShift counts as a jump unless it continues the change in the previous tick.
+/// </para>
+/// <para>
+/// The whipsaw stress drives the swing, a deviation that decays with a half-life of one hour. It adds short-term
 /// volatility without changing the distribution of the price days later. At 400 %, the swings have a standard deviation
 /// of 3.6 %, and the expected price is 0.07 % higher.
 /// </para>
@@ -144,8 +159,6 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private double _drift;
     private double _compensation;
     private double _impact;
-    private double _varianceDecay;
-    private double _returnWeight;
     private double _swingDecay;
     private double _swingScale;
 
@@ -177,6 +190,15 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// Log of the price divided by the initial price in the previous tick, including shifts and swings.
     /// </summary>
     public Lane<Number> LogShifted { get; } = Lane.State<Number>();
+
+    /// <summary>Value of the stress input logShift in the previous tick.</summary>
+    public Lane<Number> PreviousShift { get; } = Lane.State<Number>();
+
+    /// <summary>Change of logShift per second in the previous tick.</summary>
+    public Lane<Number> ShiftRate { get; } = Lane.State<Number>();
+
+    /// <summary>Estimator of the realised variance.</summary>
+    public RealisedVariance RealisedVariance { get; } = new();
 
     /// <summary>Realised variance per year.</summary>
     public Lane<Number> Variance { get; } = Lane.State<Number>();
@@ -224,6 +246,12 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>Volatility multiplier that shocks currently apply.</summary>
     [Bounds(0)] public Lane<Number> VolatilityStress { get; } = Lane.Output<Number>(1);
 
+    /// <summary>Part of this tick's change of the log price that happened in a single instant.</summary>
+    public Lane<Number> LogJump { get; } = Lane.Output<Number>();
+
+    /// <summary>Annualised variance of the price in this tick, excluding jumps and including shocks.</summary>
+    [Bounds(0)] public Lane<PerYear> DiffusionVariance { get; } = Lane.Output<PerYear>();
+
     /// <summary>Variance per year that systemic jumps add.</summary>
     public double SystemicVariance { get; } = p.SystemicIntensity * (p.SystemicLoading * p.SystemicLoading)
         * new NormalJumps(p.SystemicMean, p.SystemicVolatility).Variance;
@@ -236,6 +264,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         LogPrice[i] = logPrice;
         LogShifted[i] = logPrice;
         Variance[i] = (risk.InitialVariance ?? risk.Variance) + SystemicVariance;
+        RealisedVariance.ClosedVariance[i] = Variance[i];
         CurrentVariance[i] = Variance[i];
         Volatility[i] = Vec.Sqrt(Variance[i]);
         LongRunVariance[i] = risk.Variance + SystemicVariance;
@@ -244,8 +273,14 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         VarianceReversionSpeed[i] = risk.MeanReversion ?? LaneMath.Log(2) * Tick.SecondsPerYear / p.VolatilityHalfLife;
     }
 
-    public void Begin(in Tick tick, in ProcessRisk risk)
+    /// <summary>Computes the values that all paths share in this tick.</summary>
+    /// <param name="tick">The tick.</param>
+    /// <param name="risk">Risk figures of the price process.</param>
+    /// <param name="resolution">Shortest time in seconds over which the process has informative returns.</param>
+    public void Begin(in Tick tick, in ProcessRisk risk, double resolution = 0)
     {
+        var interval = Math.Max(Math.Min(p.VolatilityInterval, p.VolatilityHalfLife), resolution);
+        RealisedVariance.Begin(tick, interval, p.VolatilityHalfLife);
         _compensation = -(risk.Growth + _systemicGrowth) * tick.Years;
         _impact = p.Feedback > 0
             ? p.Feedback * p.Impact * Math.Sqrt((risk.Variance + SystemicVariance) / 365) / p.DailyVolume
@@ -258,8 +293,6 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         _seconds = tick.Seconds;
         _systemicJumpsPerTick = p.SystemicIntensity * tick.Years;
         _drift = p.Drift * tick.Years;
-        _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.VolatilityHalfLife);
-        _returnWeight = (1 - _varianceDecay) / tick.Years;
         var rate = LaneMath.Log(2) / SwingHalfLife;
         _swingDecay = LaneMath.Exp(-rate * tick.Seconds);
         _swingScale = Math.Sqrt(-LaneMath.Expm1(-2 * rate * tick.Seconds) / (2 * rate * Tick.SecondsPerYear));
@@ -283,25 +316,40 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         return new PriceStepInputs(LogPrice[i] + _drift + multiple * multiple * _compensation, multiple, normal);
     }
 
+    /// <summary>Publishes the price of a process without jumps of its own, whose variance is currentVariance.</summary>
+    public void Publish(in Tick tick, int i, Vec logPrice, Vec normal)
+    {
+        var variance = Vec.Max(CurrentVariance[i] - SystemicVariance, 0);
+        Publish(tick, i, logPrice, normal, new PriceMotion(VolatilityMultiple[i] * VolatilityMultiple[i] * variance));
+    }
+
     /// <summary>
     /// Adds price impact, systemic jumps, shifts and swings to the process's log price, and publishes the price.
     /// <paramref name="normal"/> is the normal draw that the process used.
     /// </summary>
-    public void Publish(in Tick tick, int i, Vec logPrice, Vec normal)
+    public void Publish(in Tick tick, int i, Vec logPrice, Vec normal, in PriceMotion motion)
     {
+        var jump = motion.Jump + ShiftJump(tick, i);
         var multiple = VolatilityMultiple[i];
         VolatilityStress[i] = multiple;
         logPrice += multiple * _impact * NetFlow[i];
         if (_systemicJumpsPerTick > 0)
         {
-            logPrice += p.SystemicLoading * SystemicJump(tick, i, _systemicJumpsPerTick * (multiple * multiple));
+            var systemic = p.SystemicLoading * SystemicJump(tick, i, _systemicJumpsPerTick * (multiple * multiple));
+            logPrice += systemic;
+            jump += systemic;
         }
 
         var swing = _swingDecay * Swing[i] + _swingScale * Whipsaw[i] * normal;
         Swing[i] = swing;
         var logShifted = Vec.Clamp(logPrice + LogShift[i] + swing, -LogRange, LogRange);
         var logReturn = logShifted - LogShifted[i];
-        var variance = _varianceDecay * Variance[i] + _returnWeight * logReturn * logReturn;
+
+        // The same normal draw drives the process and the swings, so their volatilities add up.
+        var volatility = Vec.Sqrt(motion.Variance) + Whipsaw[i];
+        DiffusionVariance[i] = volatility * volatility;
+        LogJump[i] = Vec.Clamp(jump, -LogRange, LogRange);
+        var variance = RealisedVariance.Add(i, logReturn, LogJump[i], DiffusionVariance[i]);
         var price = p.Spot * LaneMath.Exp(logShifted);
         var peak = Vec.Max(Peak[i], price);
         LogPrice[i] = logPrice;
@@ -311,6 +359,16 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         Price[i] = price;
         Volatility[i] = Vec.Sqrt(variance);
         Drawdown[i] = 1 - price / peak;
+    }
+
+    /// <summary>Returns the change of the shocks' shift if it is a step, and 0 if it continues a gradual move.</summary>
+    private Vec ShiftJump(in Tick tick, int i)
+    {
+        var change = LogShift[i] - PreviousShift[i];
+        var isStep = !PricePath.ContinuesTrend(change, ShiftRate[i] * tick.Seconds, tolerance: 0);
+        PreviousShift[i] = LogShift[i];
+        ShiftRate[i] = change * (1 / tick.Seconds);
+        return Vec.Where(isStep, change);
     }
 
     /// <summary>Returns the sum of this tick's systemic log jumps, before the loading is applied.</summary>

@@ -55,6 +55,7 @@ public readonly record struct OracleStatus
 public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 {
     private const double SecondsPerHour = 3600;
+    private const double MaxTimeOffMarket = 24;
 
     /// <summary>Bound on the log of the change that the rate limit allows, which keeps it finite.</summary>
     private const double MaxLogChange = 100;
@@ -91,12 +92,12 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// </summary>
     public FlagLane IsFresh { get; } = FlagLane.Output(true);
 
-    /// <summary>Consecutive ticks in which the price has been further than falseLimit from the market.</summary>
-    public Lane<Count> TicksOffMarket { get; } = Lane.State<Count>();
+    /// <summary>Time for which the price has been further than falseLimit from the market.</summary>
+    public Lane<Second> TimeOffMarket { get; } = Lane.State<Second>();
 
     /// <summary>
-    /// False once the price has been further than falseLimit from the market for more than two ticks. A simulated
-    /// update takes up to two ticks, so a shorter deviation may only reflect the length of the tick.
+    /// False once the price has been further than falseLimit from the market for more than 24 s, which allows
+    /// two blocks for an update (assumed).
     /// </summary>
     public FlagLane IsAccurate { get; } = FlagLane.Output(true);
 
@@ -156,7 +157,7 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     {
         var isActive = IsOpen(i);
         var updates = status.Updates & isActive;
-        UnadjustedPrice[i] = Vec.Select(updates, price, tick.Index == 0 ? Price[i] : UnadjustedPrice[i]);
+        UnadjustedPrice[i] = Vec.Select(updates, price, tick.IsFirst ? Price[i] : UnadjustedPrice[i]);
         var target = UnadjustedPrice[i] * Vec.Clamp(PriceMultiple[i], 1 / MaxMultiple, MaxMultiple);
         Price[i] = p.MaxHourlyChange.IsNone ? target : ApplyRateLimit(tick, i, target, updates);
         var isLimited = !Vec.Equal(Price[i], target);
@@ -170,8 +171,8 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         StaleTime[i] = Vec.Where(!IsFresh[i], tick.Seconds);
         FrozenTime[i] = Vec.Where(status.IsFrozen | isLimited, tick.Seconds);
         var isOffMarket = Lag[i] > p.FalseLimit;
-        TicksOffMarket[i] = Vec.Where(isOffMarket, TicksOffMarket[i] + 1);
-        IsAccurate[i] = TicksOffMarket[i] <= PriceCheck.MinResolvedAgeInTicks;
+        TimeOffMarket[i] = Vec.Where(isOffMarket, TimeOffMarket[i] + tick.Seconds);
+        IsAccurate[i] = TimeOffMarket[i] <= MaxTimeOffMarket;
         FalseShare[i] = (isOffMarket & IsValid[i]).ToIndicator();
     }
 

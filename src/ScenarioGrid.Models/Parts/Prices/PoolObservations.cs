@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Time;
+
 namespace ScenarioGrid.Models.Parts.Prices;
 
 /// <summary>
@@ -33,7 +35,7 @@ public sealed record PoolObservationParameters : PartParameters
 
     /// <summary>
     /// Mean time between touches, which are transactions that update the pool's oracle. Use 0 for a touch in every
-    /// tick.
+    /// block.
     /// </summary>
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
 
@@ -56,10 +58,13 @@ public sealed record PoolObservationParameters : PartParameters
 /// <remarks>
 /// <para>
 /// A pool is touched when a transaction updates its oracle, which requires that the chain is up. The recorded log price
-/// z changes only on a touch, and by no more than the limit that truncation sets. A tick lasts h seconds.
+/// z changes only on a touch, and by no more than the limit that truncation sets. A tick is divided into substeps
+/// of h seconds (<see cref="Time.Substeps"/>). Within a tick, a venue with arbitrage moves with its market and keeps the
+/// distance from it that it had at the end of the previous tick.
 /// </para>
 /// <code>
 /// P(touch) = 1 - exp(-h / touchInterval)
+/// limit    = truncation * ln(1.0001) * number of touched blocks
 /// z       += clamp(ln(spot / initial spot) - z, -limit, limit)
 /// </code>
 /// <para>
@@ -72,10 +77,9 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     /// <summary>Natural logarithm of one price tick, 1.0001.</summary>
     public const double LogTick = 9.999500033330834e-5;
 
-    private const double BlockSeconds = 12;
+    private const double MinBlockSeconds = 1e-3;
 
-    private double _touchProbability;
-    private double _maxPriceRatio;
+    private readonly double _maxPriceRatio = LaneMath.Exp(p.DeviationLimit);
 
     /// <summary>Spot price of the venue at the end of the previous tick.</summary>
     [ClosingValue] public Lane<UsdPerToken> VenueSpot { get; } = Lane.Input<UsdPerToken>("venue.spot");
@@ -85,6 +89,21 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
 
     /// <summary>True while the chain is up. Always true without a chain.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
+
+    /// <summary>Time between the chain's blocks, or 12 s without a chain.</summary>
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval?", Substeps.BaseSeconds);
+
+    /// <summary>True while the venue trades.</summary>
+    public FlagLane VenueIsUp { get; } = FlagLane.Input("venue.isUp?", fallback: true);
+
+    /// <summary>Negative if no arbitrageurs keep the venue near its market.</summary>
+    public Lane<Count> ArbitrageLag { get; } = Lane.Input<Count>("venue.arbitrageLag?", fallback: 0);
+
+    /// <summary>Path of the market price within a tick.</summary>
+    public PricePath PricePath { get; } = new("venue/market");
+
+    /// <summary>Initial price of the venue's market.</summary>
+    public Lane<UsdPerToken> InitialMarketPrice { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Recorded price relative to the initial spot price, as a log ratio or in price ticks.</summary>
     public Lane<Number> Recorded { get; } = Lane.State<Number>();
@@ -104,68 +123,113 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     [Bounds(0, 4)] public Lane<Count> Averaging { get; } = Lane.Output<Count>();
 
     /// <summary>
-    /// Largest move of the recorded log price in a tick. Lanes must be finite, so 0 stands for no truncation. An actual
-    /// truncation of 0 is not allowed.
+    /// Largest move of the recorded log price in a block. Lanes must be finite, so 0 stands for no truncation. An
+    /// actual truncation of 0 is not allowed.
     /// </summary>
     [Bounds(0)] public Lane<Number> MoveLimit { get; } = Lane.Output<Number>();
 
-    /// <summary>
-    /// Returns the largest move of the recorded price in one simulation tick, in price ticks of 1.0001. It may be
-    /// infinite.
-    /// </summary>
-    public double MaxMoveInPriceTicks(in Tick tick) => p.Truncation * Math.Max(1, tick.Seconds / BlockSeconds);
+    /// <summary>Substeps of the current tick, in which the oracle records prices.</summary>
+    internal Substeps Substeps { get; } = new();
 
-    /// <summary>
-    /// Returns the number of touched blocks per second while the chain is up. A block lasts 12 s, or one tick if that
-    /// is shorter.
-    /// </summary>
-    public double TouchRate(in Tick tick)
+    /// <summary>Returns the time between blocks in seconds.</summary>
+    public Vec BlockSeconds(int i) => Vec.Max(BlockInterval[i], MinBlockSeconds);
+
+    /// <summary>Returns the number of touched blocks per second while the chain is up.</summary>
+    public Vec TouchRate(int i)
     {
-        var block = Math.Min(tick.Seconds, BlockSeconds);
-        return TouchProbability(block) / block;
+        var block = BlockSeconds(i);
+        return (p.TouchInterval > 0 ? -LaneMath.Expm1(-block / p.TouchInterval) : 1) / block;
     }
 
     /// <summary>Returns the probability that the pool is touched within the given time.</summary>
     public double TouchProbability(double seconds) =>
         p.TouchInterval > 0 ? -LaneMath.Expm1(-seconds / p.TouchInterval) : 1;
 
+    /// <summary>Returns the time in seconds that the record needs to follow a halving of the spot price.</summary>
+    public double GetResponseTime(double blockSeconds) =>
+        3 * p.TouchInterval + blockSeconds * (1 + LaneMath.Log(2) / (p.Truncation * LogTick));
+
     /// <summary>Stores the initial spot price and publishes the oracle's settings.</summary>
-    public void Start(int i, double window, Averaging averaging, double moveLimit)
+    public void Start(int i, double window, Averaging averaging)
     {
         InitialSpot[i] = VenueSpot[i];
+        InitialMarketPrice[i] = MarketPrice[i];
         Window[i] = window;
         Averaging[i] = (double)averaging;
-        MoveLimit[i] = p.Truncation.IsNone ? 0 : moveLimit;
+        MoveLimit[i] = p.Truncation.IsNone ? 0 : p.Truncation * LogTick;
     }
 
     /// <summary>Computes the values that all paths share in this tick.</summary>
-    public void Begin(in Tick tick)
+    public void Begin(in Tick tick) => Substeps.Begin(tick);
+
+    /// <summary>Returns the path of the market price in this tick, or no move where the venue does not follow it.</summary>
+    public TickPath FollowMarket(in Tick tick, int i)
     {
-        _touchProbability = TouchProbability(tick.Seconds);
-        _maxPriceRatio = LaneMath.Exp(p.DeviationLimit);
+        var hasMarket = (MarketPrice[i] > 0) & (InitialMarketPrice[i] > 0);
+        var logPrice = LaneMath.Log(Vec.Select(hasMarket, MarketPrice[i] / InitialMarketPrice[i], 1));
+        var path = PricePath.Advance(tick, i, logPrice);
+        var follows = VenueIsUp[i] & (ArbitrageLag[i] >= 0);
+        return path with { Rate = Vec.Where(follows, path.Rate), Jump = Vec.Where(follows, path.Jump) };
     }
 
-    /// <summary>Draws and returns the paths on which the pool is touched in this tick.</summary>
-    public Mask Touch(in Tick tick, int i)
+    /// <summary>
+    /// Returns the mean change of the log price from the end of the previous tick to the blocks of a substep. Each
+    /// block records the closing price of the block before it.
+    /// </summary>
+    public Vec MoveSinceClose(in Tick tick, in TickPath path, in Substep step)
     {
-        var touched = ChainIsUp[i];
-        if (_touchProbability < 1)
+        if (Substeps.Count == 1)
         {
-            touched &= tick.Uniform(0, i) < _touchProbability;
+            return 0;
         }
 
-        TimeSinceTouch[i] = Vec.Select(touched, 0, TimeSinceTouch[i] + tick.Seconds);
+        var block = Math.Min(step.Seconds, Substeps.BaseSeconds);
+        var offset = path.MeanOffset(step.Age + block, Math.Max(step.Seconds - block, 1e-9));
+        return path.Rate * tick.Seconds + path.Jump + offset;
+    }
+
+    /// <summary>Draws and returns the paths on which the pool is touched in a substep.</summary>
+    public Mask Touch(in Tick tick, int i, int substep)
+    {
+        var seconds = Substeps[substep].Seconds;
+        var touched = ChainIsUp[i];
+        if (p.TouchInterval > 0)
+        {
+            touched &= tick.Uniform(substep, i) < TouchProbability(seconds);
+        }
+
+        TimeSinceTouch[i] = Vec.Select(touched, 0, TimeSinceTouch[i] + seconds);
         return touched;
     }
 
     /// <summary>
-    /// Moves the recorded price towards the observed price, by at most the limit, on the touched paths.
+    /// Moves the recorded price towards the observed price on the touched paths, as far as truncation allows in a
+    /// substep. Returns the mean of the recorded price over the blocks of the substep.
     /// </summary>
-    public Vec Record(int i, Vec observed, Mask touched, double limit)
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="observed">Observed price, in the unit of <see cref="Recorded"/>.</param>
+    /// <param name="touched">Paths on which the pool is touched.</param>
+    /// <param name="limit">Largest move per block, in the same unit. It may be infinite.</param>
+    /// <param name="seconds">Length of the substep.</param>
+    public Vec Record(int i, Vec observed, Mask touched, double limit, double seconds)
     {
-        Recorded[i] += Vec.Where(touched, Vec.Clamp(observed - Recorded[i], -limit, limit));
-        return Recorded[i];
+        if (p.Truncation.IsNone)
+        {
+            Recorded[i] = Vec.Select(touched, observed, Recorded[i]);
+            return Recorded[i];
+        }
+
+        var blocks = TouchedBlocks(i, seconds);
+        var move = Vec.Where(touched, Vec.Clamp(observed - Recorded[i], -limit * blocks, limit * blocks));
+        Recorded[i] += move;
+        var blocksShortOfEnd = Vec.Max(Vec.Abs(move) * (1 / limit) - 1, 0);
+        return Recorded[i] - move * 0.5 * blocksShortOfEnd / blocks;
     }
+
+    /// <summary>Returns the mean number of touched blocks in a time in which the pool is touched at least once.</summary>
+    public Vec TouchedBlocks(int i, double seconds) => p.TouchInterval > 0
+        ? TouchRate(i) * (seconds / Math.Max(TouchProbability(seconds), 1e-300))
+        : seconds / BlockSeconds(i);
 
     /// <summary>Returns the paths on which the chain is up.</summary>
     public Mask IsOpen(int i) => ChainIsUp[i];

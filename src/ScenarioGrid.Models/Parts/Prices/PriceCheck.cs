@@ -16,12 +16,8 @@ public sealed record PriceCheckParameters : PartParameters
 /// <summary>The check that a contract applies to an oracle price before it uses it.</summary>
 /// <remarks>
 /// <code>
-/// accepted = the oracle does not revert, and age &lt;= max(maxPriceAge, 2 ticks)
+/// accepted = the oracle does not revert, and age &lt;= maxPriceAge
 /// </code>
-/// <para>
-/// A simulated update is sent in one tick and included in the next, so a healthy feed is up to two ticks old. A shorter
-/// limit would close the protocol only because the tick is long.
-/// </para>
 /// <para>Source: AaveOracle.getAssetPrice, Comet.getPrice, Maker's Spotter.poke and Liquity's PriceFeed.fetchPrice,
 /// none of which reverts on an old price.</para>
 /// </remarks>
@@ -30,9 +26,6 @@ public sealed record PriceCheckParameters : PartParameters
 /// <param name="slot">Slot that names the oracle.</param>
 public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = false, string slot = "oracle") : Part
 {
-    /// <summary>Age that the price of a healthy simulated feed can reach, in ticks.</summary>
-    internal const double MinResolvedAgeInTicks = 2;
-
     /// <summary>True while the oracle returns a price, and false while a call to it reverts.</summary>
     // The suffix "?" makes an input optional, because a market has no such output.
     public FlagLane OracleIsValid { get; } =
@@ -47,17 +40,8 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
     public FlagLane PriceAccepted { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
-    public void Update(in Tick tick, int i)
-    {
-        if (p.MaxPriceAge.IsNone)
-        {
-            PriceAccepted[i] = OracleIsValid[i];
-            return;
-        }
-
-        var maxAge = Math.Max(p.MaxPriceAge, MinResolvedAgeInTicks * tick.Seconds);
-        PriceAccepted[i] = OracleIsValid[i] & (OracleAge[i] <= maxAge);
-    }
+    public void Update(in Tick tick, int i) =>
+        PriceAccepted[i] = OracleIsValid[i] & (OracleAge[i] <= p.MaxPriceAge);
 
     /// <summary>Returns the paths on which the contract accepts the price of this tick.</summary>
     public Mask IsAccepted(int i) => PriceAccepted[i];

@@ -5,6 +5,7 @@ namespace ScenarioGrid.Models.Parts.Prices;
 
 /// <summary>
 /// A price path driven by historical bars (open, high, low and close), in the order in which the caller selects them.
+/// Ticks may start and end anywhere within a bar.
 /// </summary>
 /// <param name="scale">Multiplier applied to every return.</param>
 public sealed class RecordedBars(double scale) : Part
@@ -15,10 +16,12 @@ public sealed class RecordedBars(double scale) : Part
 
     private PriceSeries? _series;
     private IntrabarBrownianBridge _bridge;
-    private int _ticksPerBar;
-    private int _barsPerTick;
-    private int _tickInBar;
-    private bool _barSpansTicks;
+    private double _finishedShare;
+    private double _currentShare;
+
+    // Log return and variance of the bars that have ended in this tick, for the vector of paths being advanced.
+    private Vec _finishedReturn;
+    private Vec _finishedVariance;
 
     /// <summary>Historical prices. The default is the series of 12 March 2020.</summary>
     public PriceSeries Series
@@ -33,7 +36,7 @@ public sealed class RecordedBars(double scale) : Part
     /// <summary>Log return since the start of the current bar.</summary>
     public Lane<Number> IntrabarReturn { get; } = Lane.State<Number>();
 
-    /// <summary>Log return of the current bar, or of all bars in the tick.</summary>
+    /// <summary>Log return of the current bar.</summary>
     public Lane<Number> BarReturn { get; } = Lane.State<Number>();
 
     /// <summary>High of the current bar, as a log return since its start.</summary>
@@ -42,31 +45,26 @@ public sealed class RecordedBars(double scale) : Part
     /// <summary>Low of the current bar, as a log return since its start.</summary>
     public Lane<Number> BarLow { get; } = Lane.State<Number>();
 
-    /// <summary>Tick of the bar at which its first extreme is reached.</summary>
-    public Lane<Count> FirstNode { get; } = Lane.State<Count>();
+    /// <summary>Share of the bar after which its first extreme is reached.</summary>
+    public Lane<Fraction> FirstNode { get; } = Lane.State<Fraction>();
 
-    /// <summary>Tick of the bar at which its second extreme is reached.</summary>
-    public Lane<Count> SecondNode { get; } = Lane.State<Count>();
+    /// <summary>Share of the bar after which its second extreme is reached.</summary>
+    public Lane<Fraction> SecondNode { get; } = Lane.State<Fraction>();
+
+    /// <summary>Number of extremes of the current bar that the price has reached.</summary>
+    public Lane<Count> ExtremesReached { get; } = Lane.State<Count>();
 
     /// <summary>Risk figures of the price process that the bars define.</summary>
     public ProcessRisk Risk => new(scale * scale * Series.MeanSquare * Tick.SecondsPerYear / Series.BarSeconds);
 
+    /// <summary>
+    /// Shortest time in seconds over which returns reflect the volatility of the moment. Between closing prices, the
+    /// path has the average volatility of the series.
+    /// </summary>
+    public double Resolution => Series.HasRange ? 0 : Series.BarSeconds;
+
     /// <summary>Number of bars that start in this tick.</summary>
-    public int BarsDue
-    {
-        get
-        {
-            if (!_barSpansTicks)
-            {
-                return _barsPerTick;
-            }
-
-            return _tickInBar == 0 ? 1 : 0;
-        }
-    }
-
-    /// <summary>Converts an amount per bar to an amount per tick.</summary>
-    public double PerTick(double perBar) => perBar * _barsPerTick / _ticksPerBar;
+    public int BarsDue { get; private set; }
 
     /// <summary>
     /// Locates the tick within the bars. <paramref name="delaySeconds"/> is the time in seconds from the start of the
@@ -74,51 +72,75 @@ public sealed class RecordedBars(double scale) : Part
     /// </summary>
     public void Begin(in Tick tick, double delaySeconds)
     {
-        // In a campaign, ticks and bars divide evenly. Otherwise the ratio is rounded to the nearest integer.
-        _barSpansTicks = Series.BarSeconds >= tick.Seconds;
-        _ticksPerBar = _barSpansTicks ? (int)Math.Round(Series.BarSeconds / tick.Seconds) : 1;
-        _barsPerTick = _barSpansTicks ? 1 : (int)Math.Round(tick.Seconds / Series.BarSeconds);
-        _bridge = new IntrabarBrownianBridge(Series, _ticksPerBar);
-        var elapsedTicks = tick.Index - (int)Math.Ceiling(delaySeconds / tick.Seconds - 1e-9);
-        _tickInBar = elapsedTicks < 0 ? -1 : elapsedTicks % _ticksPerBar;
+        var start = ToBars(tick.Start - delaySeconds);
+        var end = ToBars(tick.End - delaySeconds);
+        BarsDue = (int)(Math.Ceiling(end) - Math.Ceiling(start));
+        var currentBar = Math.Ceiling(end) - 1;
+        var from = Math.Max(start - currentBar, 0);
+        _finishedShare = Math.Ceiling(start) - start;
+        _currentShare = end - currentBar - from;
+        _bridge = new IntrabarBrownianBridge(Series, from, end - currentBar, tick.NextSeconds / Series.BarSeconds);
     }
 
     /// <summary>
-    /// Starts a bar. <paramref name="number"/> is its zero-based position among the bars that start in this tick.
+    /// Ends the current bar and starts another. <paramref name="number"/> is its zero-based position among the bars
+    /// that start in this tick.
     /// </summary>
     public void StartBar(in Tick tick, int i, int number, Vec bar)
     {
+        _finishedReturn += BarReturn[i] - IntrabarReturn[i];
+        _finishedVariance += Variance(i, number == 0 ? _finishedShare : 1);
         Bar[i] = bar;
         var prices = BarVec.Read(Series, Vec.Max(bar, 0));
         var moves = bar >= 0;
-        BarReturn[i] = (number > 0 ? BarReturn[i] : 0) + Vec.Where(moves, prices.Return);
-        if (_barSpansTicks)
+        BarReturn[i] = Vec.Where(moves, prices.Return);
+        BarHigh[i] = Vec.Where(moves, prices.High);
+        BarLow[i] = Vec.Where(moves, prices.Low);
+        IntrabarReturn[i] = Vec.Zero;
+        ExtremesReached[i] = Vec.Zero;
+        if (number == BarsDue - 1 && _currentShare < 1)
         {
-            BarHigh[i] = Vec.Where(moves, prices.High);
-            BarLow[i] = Vec.Where(moves, prices.Low);
-            IntrabarReturn[i] = Vec.Zero;
-            (FirstNode[i], SecondNode[i]) = _bridge.DrawNodes(
-                tick.SharedUniform(FirstNodeDraw, i), tick.SharedUniform(SecondNodeDraw, i));
+            var first = tick.SharedUniform(FirstNodeDraw, i);
+            var second = tick.SharedUniform(SecondNodeDraw, i);
+            FirstNode[i] = Vec.Min(first, second);
+            SecondNode[i] = Vec.Max(first, second);
         }
     }
 
-    /// <summary>Returns the tick's log return, given the volatility multiplier and the normal draw.</summary>
-    public Vec Move(int i, Vec volatilityMultiple, Vec normal)
+    /// <summary>
+    /// Returns the tick's log return and the way in which the price moved. Call it after starting the bars that are due.
+    /// </summary>
+    public (Vec LogReturn, PriceMotion Motion) Move(in Tick tick, int i, Vec volatilityMultiple, Vec normal)
     {
-        if (!_barSpansTicks)
+        var logReturn = _finishedReturn;
+        var variance = _finishedVariance;
+        _finishedReturn = 0;
+        _finishedVariance = 0;
+        if (_currentShare > 0)
         {
-            return volatilityMultiple * scale * BarReturn[i];
+            var before = IntrabarReturn[i];
+            var next = _bridge.Next(before, GetBar(i), (FirstNode[i], SecondNode[i]), ref ExtremesReached[i], normal);
+            IntrabarReturn[i] = Vec.Where(Bar[i] >= 0, next);
+            logReturn += IntrabarReturn[i] - before;
+            variance += Variance(i, _currentShare);
         }
 
-        return volatilityMultiple * scale * (_tickInBar < 0 ? 0 : WithinBar(i, normal));
+        var factor = volatilityMultiple * scale;
+        return (factor * logReturn, new PriceMotion(factor * factor * variance * (1 / tick.Years)));
     }
 
-    private Vec WithinBar(int i, Vec normal)
+    private BarVec GetBar(int i) => new(BarReturn[i], BarHigh[i], BarLow[i]);
+
+    /// <summary>Returns the variance of the log price over a share of the current bar.</summary>
+    private Vec Variance(int i, double share) => share >= 1 && !Series.HasRange
+        ? BarReturn[i] * BarReturn[i]
+        : Vec.Where(Bar[i] >= 0, share * _bridge.Variance(GetBar(i)));
+
+    /// <summary>Converts a time to bars, without the rounding error that would move it across a boundary.</summary>
+    private double ToBars(double seconds)
     {
-        var before = IntrabarReturn[i];
-        var bar = new BarVec(BarReturn[i], BarHigh[i], BarLow[i]);
-        var next = _bridge.Next(before, _tickInBar, bar, (FirstNode[i], SecondNode[i]), normal);
-        IntrabarReturn[i] = Vec.Where(Bar[i] >= 0, next);
-        return IntrabarReturn[i] - before;
+        var bars = Math.Max(seconds, 0) / Series.BarSeconds;
+        var whole = Math.Round(bars);
+        return Math.Abs(bars - whole) < 1e-9 + 1e-14 * bars ? whole : bars;
     }
 }

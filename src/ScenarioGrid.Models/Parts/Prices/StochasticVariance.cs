@@ -74,8 +74,11 @@ public sealed class StochasticVariance(VarianceParameters p, double intensity = 
             : 0;
         var jumpVariance = jumpCount * (jumps.Deviation * jumps.Deviation);
         var uniform = Vec.Min(Gaussian.Cdf(price.Normal[1, i]), MaxUniform);
-        logPrice += _scheme.Advance(ref SpotVariance[i], uniform, multiple, normal, jumpVariance);
-        price.Publish(tick, i, logPrice + jumpCount * jumps.Mean, normal);
+        var varianceBefore = SpotVariance[i];
+        var move = _scheme.Advance(ref SpotVariance[i], uniform, multiple, normal, jumpVariance);
+        var variance = multiple * multiple * (0.5 * (varianceBefore + SpotVariance[i]));
+        var jump = jumps.JumpPart(Vec.Sqrt(variance * tick.Years), jumpCount, move + jumpCount * jumps.Mean);
+        price.Publish(tick, i, logPrice + move + jumpCount * jumps.Mean, normal, new PriceMotion(variance, jump));
         price.CurrentVariance[i] = SpotVariance[i] + (intensity * jumps.Variance + price.SystemicVariance);
     }
 }

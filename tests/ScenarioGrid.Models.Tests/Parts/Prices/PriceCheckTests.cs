@@ -9,9 +9,9 @@ public class PriceCheckTests
     [InlineData(Quantity.None, 60, 0, 0, false)]
     [InlineData(3600, 60, 3600, 1, true)]
     [InlineData(3600, 60, 3660, 1, false)]
-    [InlineData(3600, 14_400, 28_800, 1, true)]
-    [InlineData(3600, 14_400, 43_200, 1, false)]
-    public void A_valid_price_is_accepted_up_to_the_maximum_age_or_two_ticks(
+    [InlineData(3600, 14_400, 3600, 1, true)]
+    [InlineData(3600, 14_400, 3660, 1, false)]
+    public void A_valid_price_is_accepted_up_to_the_maximum_age_at_any_tick(
         double maxPriceAge, double tickSeconds, double age, double isValid, bool expected)
     {
         var check = new PriceCheck(new() { MaxPriceAge = new(maxPriceAge) });

@@ -236,10 +236,8 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Contains(message, Errors(series), StringComparison.Ordinal);
 
     [Fact]
-    public void Bars_and_ticks_must_be_multiples_of_each_other() => Assert.Contains(
-        "bars of 43200 s and ticks of 700 s do not align",
-        Bind(Markets("replay-market", "ftx-2022"), null, "scenario.tick=700s", "scenario.horizon=7000s").Errors,
-        StringComparison.Ordinal);
+    public void Ticks_need_not_divide_the_bars() => Assert.NotNull(
+        Bind(Markets("replay-market", "ftx-2022"), null, "scenario.tick=700s", "scenario.horizon=7000s").Campaign);
 
     private static double Correlation(Campaign campaign)
     {
