@@ -32,8 +32,9 @@ internal sealed class GridBinder
         _stressTick = ReadTick(StressTickKey);
         if (_stressTick > (tick ?? horizon))
         {
-            _problems.Add(Locate(StressTickKey), "RANGE", "stressTick is the shortest tick, so it must not exceed the "
-                + $"{(tick is null ? "horizon" : TickKey)} of {TickLengths.Format(tick ?? horizon!.Value)}; shorten it");
+            var bound = $"{(tick is null ? "horizon" : TickKey)} of {TickLengths.Format(tick ?? horizon!.Value)}";
+            _problems.Add(Locate(StressTickKey), "RANGE",
+                $"stressTick is the shortest tick, so it must not exceed the {bound}; shorten it");
         }
 
         Tick = horizon is null ? null : tick;
@@ -105,7 +106,7 @@ internal sealed class GridBinder
         _scenario!.TryGet(key, out var node) || _scenario.TryGet(TickKey, out node)
         || _scenario.TryGet("horizon", out node) ? node : _scenario;
 
-    /// <summary>Reports the shocks that the grid skips or distorts.</summary>
+    /// <summary>Reports the shocks that the grid skips or distorts, or might.</summary>
     private void CheckShocks(GridScheduler scheduler, ScheduledGrid scheduled, BoundScenario system)
     {
         foreach (var shock in scheduler.Shocks.GroupBy(variant => variant.Name))

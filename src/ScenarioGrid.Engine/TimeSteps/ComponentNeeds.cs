@@ -101,7 +101,8 @@ internal sealed class ComponentNeeds
         foreach (var (index, instance) in instances.Index())
         {
             var names = specs[index].Slots.Values.SelectMany(slot => slot);
-            var ownBlock = instance.Component.BlockSeconds ?? names.Select(name => chains.GetValueOrDefault(name)).Min();
+            var ownBlock = instance.Component.BlockSeconds
+                ?? names.Select(name => chains.GetValueOrDefault(name)).Min();
             _instances[index].Include(instance.Component, ownBlock ?? shortest ?? DefaultBlockSeconds);
         }
     }

@@ -19,7 +19,7 @@ internal sealed class GridScheduler
     /// <summary>The largest number of default ticks that a limit under stress asks for in calm periods.</summary>
     private const int MaxCalmTicks = 5000;
 
-    /// <summary>The default tick as a multiple of the limit under stress, because markets also move unscripted.</summary>
+    /// <summary>The default tick as a multiple of the limit under stress, for random market moves.</summary>
     private const int CalmTickMultiple = 10;
 
     private const string ReplayKind = "replay-market";

@@ -18,7 +18,7 @@ internal sealed class SettingValues(ScenarioPlan plan)
     public double[] First { get; } =
         [.. plan.Cells.Axes.Select(axis => axis.Value(0)), .. plan.Campaign.StressCases.BaseValues];
 
-    /// <summary>Returns true if the settings differ from the base case in an axis of the default stress cases.</summary>
+    /// <summary>Returns true if the settings belong to a default stress case, not to the base case.</summary>
     public bool IsDefaultStressCase(double[] settings) => !_stressCases.IsUserDefined
         && !settings.AsSpan(_sweep.Axes.Count).SequenceEqual(First.AsSpan(_sweep.Axes.Count));
 

@@ -192,7 +192,7 @@ internal sealed class ShockProfile
         return periods;
     }
 
-    /// <summary>Returns the first time at which a condition differs from its value at the start, by bisection.</summary>
+    /// <summary>Returns the first time at which a condition differs from its initial value, by bisection.</summary>
     private static double FindCrossing(double low, double high, Func<double, bool> condition)
     {
         var initial = condition(low);

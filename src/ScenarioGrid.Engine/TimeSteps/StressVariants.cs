@@ -155,14 +155,15 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
     private static double CountCombinations(List<AxisSample> samples) =>
         samples.Aggregate(1.0, (product, sample) => product * sample.Values.Length);
 
-    /// <summary>Returns the values of the axes that affect an entry, thinned until they have few combinations.</summary>
+    /// <summary>Returns the values of the axes that affect an entry, thinned to few combinations.</summary>
     private List<AxisSample> Sample(string name)
     {
         var samples = plan.Axes.Index().Where(axis => Affects(axis.Item, name))
             .Select(axis => KeepLongestDelay(axis.Item, values.GetValues(axis.Index))).ToList();
         while (CountCombinations(samples) > MaxCombinations)
         {
-            var thinnable = samples.Where(s => s.Values.Length > MinThinnedValues && plan.Axes[s.Axis].Unit is not null);
+            var thinnable = samples.Where(
+                sample => sample.Values.Length > MinThinnedValues && plan.Axes[sample.Axis].Unit is not null);
             if (thinnable.MaxBy(sample => sample.Values.Length) is not { } largest)
             {
                 break;

@@ -35,7 +35,7 @@ internal static class TickLengths
         return Math.Abs(ratio - Math.Round(ratio)) <= Tolerance * ratio;
     }
 
-    /// <summary>Returns a tick that divides a period and does not exceed a limit. A round length is preferred.</summary>
+    /// <summary>Returns a tick that divides a period and does not exceed a limit, if possible a round one.</summary>
     /// <param name="period">The period to divide.</param>
     /// <param name="limit">The longest acceptable tick.</param>
     public static double FindDivisor(double period, double limit)

@@ -88,6 +88,7 @@ public sealed class PassiveBorrowerTests : IDisposable
             scenario:
               horizon: 12h
               tick: 10m
+              stressTick: 10m
               instances:
                 eth: {kind: gbm-market, spot: 2000 USD, volatility: 20 %/yr}
                 pool: {kind: constant-product-venue, market: eth, liquidity: 500M USD}

@@ -106,7 +106,8 @@ public class ValidateCommandTests
     public async Task A_valid_file_is_summarised_on_standard_output()
     {
         var ended = (await ConsoleRun.RunAsync("validate", SmallRun.File)).Expect(ExitCode.Ok);
-        Assert.Equal($"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks\n", ended.Out);
+        var summary = $"{SmallRun.File}: valid: 4 instances, 0 shocks, 12 cells x 64 paths x 240 ticks";
+        Assert.StartsWith($"{summary}\ntime grid: 240 ticks of ", ended.Out, StringComparison.Ordinal);
         Assert.Empty(ended.Error);
     }
 
