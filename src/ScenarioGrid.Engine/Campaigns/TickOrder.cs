@@ -4,8 +4,8 @@ namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The order in which the instances of a scenario quote and step within a tick.</summary>
 /// <remarks>
-/// Instances step stage by stage. Within the stages of markets and oracles, an instance steps after those that it
-/// reads, so that a chain of derived prices has no lag. Venues, routes and routers quote just before the oracles step.
+/// Instances step stage by stage. Markets, oracles and quoting protocols are ordered by their inputs within their
+/// stage, so that a chain of derived prices has no lag. See <see cref="QuotingComponent"/> for the order of quotes.
 /// </remarks>
 internal sealed class TickOrder
 {
@@ -15,25 +15,21 @@ internal sealed class TickOrder
     /// <summary>For each instance, the length of the longest chain of prices of its stage that leads to it.</summary>
     private readonly int[] _depths;
 
-    /// <summary>The pairs of instances in which the reader steps after a source in the same stage.</summary>
-    private readonly HashSet<(int Source, int Reader)> _derivations;
-
     public TickOrder(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Wire> inputs)
     {
         _instances = instances;
         _inputs = inputs;
         _depths = new int[instances.Count];
         (int Source, int Reader)[] links = [.. inputs.Select(w => (Source: w.From.Instance, Reader: w.To.Instance))
-            .Where(l => GetStage(l.Source) == GetStage(l.Reader) && GetStage(l.Source) is Stage.Market or Stage.Oracle)
-            .Distinct()];
+            .Where(l => IsOrdered(l.Source, l.Reader)).Distinct()];
 
-        // Prices that depend on each other have no order, so the links of a cycle keep the previous tick's values.
+        // Prices that depend on each other have no order, so the links of a cycle are ignored.
         var readers = links.ToLookup(l => l.Source, l => l.Reader);
-        _derivations = [.. links.Where(l => !Reaches(readers, l.Reader, l.Source))];
+        links = [.. links.Where(l => !Reaches(readers, l.Reader, l.Source))];
         for (var isSettled = false; !isSettled;)
         {
             isSettled = true;
-            foreach (var (source, reader) in _derivations.Where(l => _depths[l.Reader] <= _depths[l.Source]))
+            foreach (var (source, reader) in links.Where(l => _depths[l.Reader] <= _depths[l.Source]))
             {
                 _depths[reader] = _depths[source] + 1;
                 isSettled = false;
@@ -41,24 +37,23 @@ internal sealed class TickOrder
         }
     }
 
-    /// <summary>Returns true if an input must read a copy of its source from before the tick.</summary>
-    public bool IsDelayed(Wire input) => ReadsClose(input)
-        || (GetStage(input.From.Instance) == GetStage(input.To.Instance)
-            && !_derivations.Contains((input.From.Instance, input.To.Instance)));
+    /// <summary>Returns true if the reader of a wire must get a copy of its source from before the tick.</summary>
+    public bool IsDelayed(Wire wire) =>
+        ReadsClose(wire) || GetStepOrder(wire.From.Instance) == GetStepOrder(wire.To.Instance);
 
     /// <summary>Returns the phases of a tick in order.</summary>
     public IReadOnlyList<TickPhase> GetPhases()
     {
-        var all = Enumerable.Range(0, _instances.Count).ToArray();
-        var quoting = all.Where(i => _instances[i].Kind.IsQuoting).ToArray();
         var isCloseRead = _inputs.Any(w => ReadsClose(w) && GetStage(w.From.Instance) != Stage.Venue);
         return
         [
-            .. GetSteps(all.Where(i => GetStage(i) < Stage.Oracle)),
-            .. GetQuotes(PhaseAction.Quote, quoting),
-            .. GetSteps(all.Where(i => GetStage(i) is >= Stage.Oracle and <= Stage.Venue)),
-            .. GetQuotes(PhaseAction.QuoteClose, quoting.Where(i => isCloseRead && GetStage(i) != Stage.Venue)),
-            .. GetSteps(all.Where(i => GetStage(i) > Stage.Venue)),
+            .. GetSteps(Stage.Market, Stage.Governance),
+            .. GetQuotes(PhaseAction.Quote, Stage.Balancer, Stage.Venue),
+            .. GetSteps(Stage.Oracle, Stage.Oracle),
+            .. GetQuotes(PhaseAction.Quote, Stage.Protocol, Stage.Protocol),
+            .. GetSteps(Stage.Protocol, Stage.Venue),
+            .. isCloseRead ? GetQuotes(PhaseAction.QuoteClose, Stage.Balancer, Stage.Route) : [],
+            .. GetSteps(Stage.Defence, Stage.Defence),
         ];
     }
 
@@ -79,14 +74,26 @@ internal sealed class TickOrder
 
     private Stage GetStage(int instance) => _instances[instance].Kind.Stage;
 
-    private bool ReadsClose(Wire input) => _instances[input.From.Instance].Kind.IsQuoting
-        && _instances[input.To.Instance].Kind.Ports[input.To.Port].ReadsClosingValue;
+    private bool IsQuoting(int instance) => _instances[instance].Kind.IsQuoting;
 
-    private IEnumerable<TickPhase> GetSteps(IEnumerable<int> instances) => instances
-        .GroupBy(i => (GetStage(i), _depths[i])).OrderBy(g => g.Key)
-        .Select(g => new TickPhase(PhaseAction.Step, [.. g]));
+    private bool IsOrdered(int source, int reader) => GetStage(source) == GetStage(reader)
+        && (GetStage(source) is Stage.Market or Stage.Oracle || (IsQuoting(source) && IsQuoting(reader)));
 
-    /// <summary>Returns phases in the reverse order of the stages, because prices pass from venues to senders.</summary>
-    private IEnumerable<TickPhase> GetQuotes(PhaseAction action, IEnumerable<int> instances) =>
-        instances.GroupBy(GetStage).OrderByDescending(g => g.Key).Select(g => new TickPhase(action, [.. g]));
+    private bool ReadsClose(Wire wire) => GetStage(wire.From.Instance) > Stage.Protocol && IsQuoting(wire.From.Instance)
+        && _instances[wire.To.Instance].Kind.Ports[wire.To.Port].ReadsClosingValue;
+
+    /// <summary>Returns a sort key. Quoting instances step last in their stage, and after their readers.</summary>
+    private (Stage Stage, int Rank) GetStepOrder(int instance) =>
+        (GetStage(instance), IsQuoting(instance) ? int.MaxValue - _depths[instance] : _depths[instance]);
+
+    private IEnumerable<int> GetInstances(Stage first, Stage last) =>
+        Enumerable.Range(0, _instances.Count).Where(i => GetStage(i) >= first && GetStage(i) <= last);
+
+    private IEnumerable<TickPhase> GetSteps(Stage first, Stage last) => GetInstances(first, last)
+        .GroupBy(GetStepOrder).OrderBy(g => g.Key).Select(g => new TickPhase(PhaseAction.Step, [.. g]));
+
+    /// <summary>Returns phases in the reverse order of the steps, because prices flow against the orders.</summary>
+    private IEnumerable<TickPhase> GetQuotes(PhaseAction action, Stage first, Stage last) => GetInstances(first, last)
+        .Where(IsQuoting).GroupBy(GetStepOrder).OrderByDescending(g => g.Key)
+        .Select(g => new TickPhase(action, [.. g]));
 }

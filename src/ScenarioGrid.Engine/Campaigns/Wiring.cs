@@ -68,6 +68,7 @@ public sealed class Wiring
         var order = new TickOrder(instances, _inputs);
         Phases = order.GetPhases();
         _inputs = [.. _inputs.Select(w => w with { Delayed = order.IsDelayed(w) })];
+        _pushes = [.. _pushes.Select(w => w with { Delayed = order.IsDelayed(w) })];
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);
         Inboxes = inboxes
             .Select(g => CreateInbox(
@@ -253,7 +254,7 @@ public sealed class Wiring
             var otherLane = new LaneAddress(target, otherPort, 0);
             if (isPush)
             {
-                _pushes.Add(new Wire(source, otherLane, Delayed: other.Kind.Stage == spec.Kind.Stage));
+                _pushes.Add(new Wire(source, otherLane, Delayed: false));
             }
             else
             {

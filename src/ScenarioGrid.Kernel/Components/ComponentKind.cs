@@ -269,10 +269,10 @@ public sealed class ComponentKind
 
     private void CheckQuotingFamily()
     {
-        if (IsQuoting && Family is not (Family.Venues or Family.Routes or Family.Balancers))
+        if (IsQuoting && Stage is < Stage.Protocol or > Stage.Venue)
         {
             throw new InvalidOperationException(
-                $"{Type.Name}: a QuotingComponent must belong to the family Venues, Routes or Balancers.");
+                $"{Type.Name}: a QuotingComponent must be a protocol, a router, a route or a venue.");
         }
     }
 

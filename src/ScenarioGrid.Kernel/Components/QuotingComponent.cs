@@ -3,12 +3,17 @@ using System.Runtime.CompilerServices;
 namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>
-/// A venue, route or router. It advances in two phases, so that senders see the prices at which their orders execute.
+/// A component that advances in two phases, so that others see its prices of the same instant before it acts on their
+/// response. Venues, routes, routers and hedgers are examples.
 /// </summary>
 /// <remarks>
 /// <para>
-/// It quotes after the markets and chains have stepped and before the oracles and protocols do. Venues quote first,
-/// then routes, then routers. It executes the tick's orders when its own stage steps.
+/// A venue, route or router quotes after the markets and chains have stepped and before the oracles and protocols do.
+/// Venues quote first, then routes, then routers. Each executes the tick's orders when its own stage steps.
+/// </para>
+/// <para>
+/// A component in the protocols' stage quotes after the oracles and before the other protocols step, and steps after
+/// them. If one such component reads another, the source quotes first and steps last.
 /// </para>
 /// <para>
 /// Inputs and stress inputs are up to date when it quotes, but inboxes are not. Quoting must leave the results of the

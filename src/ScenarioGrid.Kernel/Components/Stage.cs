@@ -6,7 +6,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// </summary>
 /// <remarks>
 /// There are two exceptions, so that prices that are compared belong to the same instant. A market or an oracle steps
-/// after those of its own stage that it reads. A <see cref="QuotingComponent"/> publishes its prices before the oracles
+/// after those of its own stage that it reads. A <see cref="QuotingComponent"/> publishes its prices before its readers
 /// step.
 /// </remarks>
 public enum Stage

@@ -108,7 +108,13 @@ public readonly struct Tick
     /// Returns true if a multiple of <paramref name="interval"/>, counted from the start of the scenario, is reached in
     /// this tick.
     /// </summary>
-    public bool CompletesInterval(double interval) => Math.Floor(End / interval) > Math.Floor(Start / interval);
+    public bool CompletesInterval(double interval) => CountIntervals(interval) > 0;
+
+    /// <summary>
+    /// Returns the number of multiples of <paramref name="interval"/>, counted from the start of the scenario, that are
+    /// reached in this tick.
+    /// </summary>
+    public double CountIntervals(double interval) => Math.Floor(End / interval) - Math.Floor(Start / interval);
 
     /// <summary>Index of the first path of the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int FirstPath { get; }

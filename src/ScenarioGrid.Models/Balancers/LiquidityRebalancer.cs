@@ -8,28 +8,28 @@ namespace ScenarioGrid.Models.Balancers;
 /// <remarks>
 /// <para>
 /// The equations apply per path and tick of h seconds, over the n venues that are up. T(v) is the value of the reserves
-/// of venue v. Its demand f(v) is its trading volume per tick, smoothed with the half-life demandHalfLife. The
-/// root-mean-square target smooths the squared volume and takes the root. The equal target gives every venue the weight
-/// 1/n.
+/// of venue v. Its demand f(v) is its trading volume per demandInterval, smoothed with the half-life
+/// demandHalfLife. The root-mean-square target smooths the squared volume and takes the root. The equal target gives
+/// every venue the weight 1/n.
 /// </para>
 /// <code>
 /// weight(v)    = minShare / n + (1 - minShare) * f(v) / sum of f
 /// target(v)    = weight(v) * (sum of T + value in flight)
 /// gap(v)       = target(v) - T(v)
-/// withdrawn(v) = min((1 - exp(-speed * h)) * max(-gap(v), 0), outflowLimit * T(v))
+/// withdrawn(v) = min((1 - exp(-speed * h)) * max(-gap(v), 0), (1 - exp(-outflowRate * h)) * T(v))
 /// deposited(v) = value arrived * max(gap(v), 0) / sum of max(gap, 0)
 /// saving       = 2 * sum of f(v)^2 * (1 / T(v) - 1 / target(v))
 /// </code>
 /// <para>
 /// Rebalancing starts when any gap exceeds band times its target, and stops when all are below a tenth of that. The
-/// saving is the slippage avoided per tick. Over the payback period (the parameter horizon), it must exceed the cost of
-/// the transfers. Withdrawn value, less that cost, arrives after the delay plus the bridge's delay, but no later than
-/// maxDelay. Deposits that a venue rejects are retried.
+/// saving is the slippage avoided per demandInterval. Over the payback period (the parameter horizon), it must exceed
+/// the cost of the transfers. Withdrawn value, less that cost, arrives after the delay plus the bridge's delay, but no
+/// later than maxDelay. Deposits that a venue rejects are retried.
 /// </para>
 /// <para>
 /// Liquidity in flight is unavailable for trading. It is held as a dollar value, so price moves do not affect it.
-/// Transfers that leave within 1/47 of maxDelay (or one tick, if that is longer) are batched. The model assumes at most
-/// one rebalancer per venue.
+/// Transfers that leave within 1/47 of maxDelay are batched, and arrive with the first of them. The model assumes at
+/// most one rebalancer per venue.
 /// </para>
 /// <para>
 /// Orders are routed to liquidity and liquidity follows demand, so random fluctuations could empty one venue after
@@ -52,9 +52,11 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     private const int BatchCount = 48;
     private const double StopBandShare = 0.1;
 
-    private double _demandWeight;
+    private readonly double _batchSeconds = p.MaxDelay / (BatchCount - 1);
+
     private double _closeShare;
-    private double _batchSeconds;
+    private double _outflowShare;
+    private double _newestBatchAge;
 
     /// <summary>The target allocation of liquidity across venues.</summary>
     public enum Rule
@@ -98,8 +100,9 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         /// <summary>Cap on the total transfer time, including the delay of the bridge.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> MaxDelay { get; init; } = new(14_400);
 
-        /// <summary>Largest share of a venue's liquidity that is withdrawn in one tick.</summary>
-        [Bounds(0, 0.9)] public Quantity<Fraction> OutflowLimit { get; init; } = new(0.2);
+        /// <summary>Highest rate at which a venue's liquidity is withdrawn. Use none for no limit.</summary>
+        [Bounds(0, 1e6, AllowsNone = true)]
+        public Quantity<PerYear> OutflowRate { get; init; } = new(Quantity.None);
 
         /// <summary>
         /// Payback period within which the saved slippage must cover the transfer cost. Use none to rebalance
@@ -110,6 +113,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 
         /// <summary>Half-life of the moving average of demand.</summary>
         [Bounds(1, 2_592_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(3600);
+
+        /// <summary>
+        /// Period over which volume is summed to measure demand. The volume of one period counts as one trade when
+        /// slippage is estimated (assumed, not calibrated).
+        /// </summary>
+        [Bounds(1, 2_592_000)] public Quantity<Second> DemandInterval { get; init; } = new(60);
 
         public IEnumerable<(string Parameter, string Message)> Check()
         {
@@ -154,6 +163,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Smoothed demand of each venue, or its square.</summary>
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: MaxVenues);
 
+    /// <summary>Volume of each venue since its demand was last updated.</summary>
+    public Lane<Usd> RecentVolume { get; } = Lane.State<Usd>(rows: MaxVenues);
+
+    /// <summary>Time at which the demand was last updated.</summary>
+    public Lane<Second> DemandTime { get; } = Lane.State<Second>();
+
     /// <summary>Value in transit, grouped by departure time.</summary>
     public RingBuffer<Usd> InTransit { get; } = new(BatchCount);
 
@@ -178,11 +193,24 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Largest gap of any venue as a share of its target, averaged over time.</summary>
     [Bounds(0)] public Lane<Number> Imbalance { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        var delay = p.Delay + Math.Max(BridgeDelay.Span[0], 0);
+        yield return new(Math.Max(0.1 * delay, p.DemandInterval), "its transfers arrive only at the end of a tick");
+        if (p.Target == Rule.RootMeanSquare)
+        {
+            yield return new(p.DemandInterval, "it measures bursts of demand over demandInterval");
+        }
+    }
+
     protected override void BeginTick(in Tick tick)
     {
-        _demandWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.DemandHalfLife);
         _closeShare = -LaneMath.Expm1(-p.Speed * tick.Years);
-        _batchSeconds = Math.Max(tick.Seconds, p.MaxDelay / (BatchCount - 1));
+        _outflowShare = p.OutflowRate.IsNone ? 1 : -LaneMath.Expm1(-p.OutflowRate * tick.Years);
+
+        // The previous tick's withdrawals left at the start of this tick, and deposits are made at its end.
+        _newestBatchAge = tick.End - Math.Floor(tick.Start / _batchSeconds) * _batchSeconds;
         InTransit.Begin(tick, _batchSeconds);
     }
 
@@ -193,9 +221,10 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         Span<Vec> gap = stackalloc Vec[venues];
         Span<Vec> squaredDemand = stackalloc Vec[venues];
         Offered[i] = Receive(i);
+        UpdateDemand(tick, i);
         ObserveVenues(i, value, squaredDemand);
         ComputeGaps(i, value, squaredDemand, gap);
-        SendFlows(i, tick.Seconds, value, squaredDemand, gap);
+        SendFlows(i, value, squaredDemand, gap);
     }
 
     /// <summary>
@@ -224,12 +253,12 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         // Amounts that a venue rejected are offered again together with the new arrivals.
         var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + InTransit.Open(i, 0);
         InTransit[0, i] += totalWithdrawn - MovingCost[i];
-        var delay = p.Delay + Vec.Max(BridgeDelay[i], 0);
+        var delay = Vec.Min(p.Delay + Vec.Max(BridgeDelay[i], 0), p.MaxDelay);
         var inTransit = Vec.Zero;
         for (var row = 0; row < BatchCount; row++)
         {
             ref var batch = ref InTransit.Slots[row, i];
-            var hasArrived = delay <= InTransit.GetAge(row) * _batchSeconds;
+            var hasArrived = delay <= _newestBatchAge + InTransit.GetAge(row) * _batchSeconds;
             arrived += Vec.Where(hasArrived, batch);
             batch = Vec.Where(!hasArrived, batch);
             inTransit += batch;
@@ -239,15 +268,37 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         return arrived;
     }
 
-    /// <summary>Updates the smoothed demand and computes each venue's value and squared demand.</summary>
+    /// <summary>Adds the previous tick's volume, and updates the smoothed demand if that tick ended a period.</summary>
+    private void UpdateDemand(in Tick tick, int i)
+    {
+        for (var v = 0; v < Flow.Count && !tick.IsFirst; v++)
+        {
+            RecentVolume[v, i] += Vec.Max(VenueVolume[v][i], VenueProceeds[v][i] + VenueSpent[v][i]);
+        }
+
+        if (Math.Floor(tick.Start / p.DemandInterval) <= Math.Floor(Math.Max(tick.PreviousStart, 0) / p.DemandInterval))
+        {
+            return;
+        }
+
+        var seconds = tick.Start - DemandTime[i];
+        var weight = -LaneMath.Expm1(seconds * (-LaneMath.Log(2) / p.DemandHalfLife));
+        for (var v = 0; v < Flow.Count; v++)
+        {
+            var volume = RecentVolume[v, i] * (p.DemandInterval / seconds);
+            Demand[v, i] += weight * ((p.Target == Rule.RootMeanSquare ? volume * volume : volume) - Demand[v, i]);
+            RecentVolume[v, i] = 0;
+        }
+
+        DemandTime[i] = tick.Start;
+    }
+
+    /// <summary>Computes each venue's value and squared demand.</summary>
     private void ObserveVenues(int i, Span<Vec> value, Span<Vec> squaredDemand)
     {
         for (var v = 0; v < value.Length; v++)
         {
             value[v] = VenueBase[v][i] * VenueSpot[v][i] + VenueQuote[v][i];
-            var volume = Vec.Max(VenueVolume[v][i], VenueProceeds[v][i] + VenueSpent[v][i]);
-            volume = p.Target == Rule.RootMeanSquare ? volume * volume : volume;
-            Demand[v, i] += _demandWeight * (volume - Demand[v, i]);
             squaredDemand[v] = p.Target == Rule.RootMeanSquare ? Demand[v, i] : Demand[v, i] * Demand[v, i];
         }
     }
@@ -286,8 +337,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         IsMoving[i] = starts | (IsMoving[i] & (maxRelativeGap > StopBandShare * p.Band));
     }
 
-    private void SendFlows(
-        int i, double seconds, ReadOnlySpan<Vec> value, ReadOnlySpan<Vec> squaredDemand, ReadOnlySpan<Vec> gap)
+    private void SendFlows(int i, ReadOnlySpan<Vec> value, ReadOnlySpan<Vec> squaredDemand, ReadOnlySpan<Vec> gap)
     {
         Vec deficit = 0;
         Vec surplus = 0;
@@ -303,14 +353,14 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
             upCount += IsUp(v, i).ToIndicator();
         }
 
-        var paysBack = saved * (p.Horizon / seconds) > p.Cost * surplus;
+        var paysBack = saved * (p.Horizon / p.DemandInterval) > p.Cost * surplus;
         var moves = IsMoving[i];
         moves = p.Horizon.IsNone ? moves : moves & paysBack;
         for (var v = 0; v < gap.Length; v++)
         {
             var equalShare = Vec.Where(IsUp(v, i), 1 / upCount);
             var share = Vec.Select(deficit > 0, Vec.Max(gap[v], 0) / deficit, equalShare);
-            var outflow = Vec.Min(_closeShare * Vec.Max(-gap[v], 0), p.OutflowLimit * value[v]);
+            var outflow = Vec.Min(_closeShare * Vec.Max(-gap[v], 0), _outflowShare * value[v]);
             var inflow = Vec.Where(Offered[i] > 0, Offered[i] * share);
             Flow[v][i] = inflow - Vec.Where(moves & (inflow <= 0), outflow);
         }

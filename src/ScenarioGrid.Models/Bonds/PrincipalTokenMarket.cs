@@ -86,7 +86,7 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         [Bounds(0, 0.99)] public Quantity<Fraction> SlashShare { get; init; } = new(0.1);
     }
 
-    /// <summary>Price of the underlying in the previous tick, or one dollar if none is connected.</summary>
+    /// <summary>Price of the underlying, or one dollar if none is connected.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
     /// <summary>Initial price of the underlying.</summary>

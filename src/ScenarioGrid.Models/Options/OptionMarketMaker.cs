@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Options;
 /// </remarks>
 [Component("option-market-maker", Family.Options)]
 [SameInstance("surface/market", "market")]
-public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Component
+public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingComponent
 {
     private double _refillShare;
 
@@ -94,12 +94,15 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
     [DisplayName("options traded")]
     [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [Book.TickLimit];
+
     protected override void Start(in Tick tick, int i)
     {
         Book.Open(tick, i, MarketPrice[i]);
         for (var contract = 0; contract < Book.Contracts; contract++)
         {
-            Quote(i, contract);
+            Publish(i, contract);
             Offered[contract, i] = FullQuoteSize(i);
         }
     }
@@ -110,10 +113,9 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
         _refillShare = -LaneMath.Expm1(-tick.Seconds / p.RefillTime);
     }
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
         IsUp[i] = !Halted.IsOn(i);
-        Traded[i] = 0;
         for (var expiry = 0; expiry < Book.Expiries; expiry++)
         {
             if (Book.Ends(expiry))
@@ -129,11 +131,19 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
         for (var contract = 0; contract < Book.Contracts; contract++)
         {
             HasExpired[contract, i] = Book.Ends(Book.ExpiryOf(contract));
+            Offered[contract, i] += (FullQuoteSize(i) - Offered[contract, i]) * _refillShare;
+            Publish(i, contract);
+        }
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        Traded[i] = 0;
+        for (var contract = 0; contract < Book.Contracts; contract++)
+        {
             var tradedSize = Vec.Abs(Orders[contract, i]);
             Traded[i] += tradedSize * MarketPrice[i];
-            var refill = (FullQuoteSize(i) - Offered[contract, i]) * _refillShare;
-            Offered[contract, i] = Vec.Max(Offered[contract, i] + refill - tradedSize, 0);
-            Quote(i, contract);
+            Offered[contract, i] = Vec.Max(Offered[contract, i] - tradedSize, 0);
         }
     }
 
@@ -147,7 +157,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : Componen
 
     private Vec FullQuoteSize(int i) => p.QuoteSize / (MarketPrice[i] * Vec.Max(MarketStress[i], 1));
 
-    private void Quote(int i, int contract)
+    private void Publish(int i, int contract)
     {
         var stdDev = Book.StdDev[contract, i];
         var density = Gaussian.Density(Book.LogMoneyness[contract, i] / stdDev + 0.5 * stdDev);

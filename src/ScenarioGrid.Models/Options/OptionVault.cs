@@ -134,7 +134,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
-    /// <summary>Hedging profit in the previous tick.</summary>
+    /// <summary>Hedging profit in this tick.</summary>
     public Lane<Usd> HedgeProfit { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Cash of the vault, including hedging profit.</summary>
@@ -179,6 +179,9 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     [DisplayName("ruin of the vault", IsEvent = true)]
     public FlagLane IsRuined { get; } = FlagLane.Output(false, Aggregation.Final);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [Book.TickLimit];
+
     protected override void Start(in Tick tick, int i)
     {
         Cash[i] = p.Capital;
@@ -197,7 +200,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         // The initial sale is reported in the first tick.
-        if (tick.Index > 0)
+        if (!tick.IsFirst)
         {
             ResetAuctionMeasures(i);
         }

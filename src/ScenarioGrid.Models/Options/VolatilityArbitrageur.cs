@@ -12,7 +12,7 @@ namespace ScenarioGrid.Models.Options;
 /// cost. It measures the cost of a wrong pricing model or a stale volatility surface.
 /// </summary>
 /// <remarks>
-/// <para>P is the market price of the underlying, and dt the time since the quotes were last checked:</para>
+/// <para>P is the market price of the underlying, and dt the interval between checks of the quotes:</para>
 /// <code>
 /// quote         = Black-76 price at the oracle price, on the venue's volatility surface
 /// fair value    = expected payoff under the market's price process, computed by <see cref="HestonOption"/>
@@ -44,7 +44,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
 
     private readonly Expiry[] _expiries = [new(p, p.Tenor), new(p, 4 * p.Tenor)];
 
-    private bool _isDue;
+    private double _checks;
 
     public sealed record Parameters
     {
@@ -139,7 +139,11 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     /// <summary>Number of quotes traded.</summary>
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
-    protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(p.Interval, "it looks for stale quotes once per interval")];
+
+    protected override void BeginTick(in Tick tick) => _checks = tick.CountIntervals(p.Interval);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -149,13 +153,13 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         VolatilityError[i] = 0;
         Trades[i] = 0;
         PriceCheck.Update(tick, i);
-        if (!_isDue)
+        if (_checks == 0)
         {
             return;
         }
 
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
-        Vec size = p.Depth * Math.Max(p.Interval, tick.Seconds);
+        Vec size = p.Depth * p.Interval;
         var gas = GasCost.Compute(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)
         {
@@ -167,9 +171,9 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
                 var grossProfit = (mispricing - p.Fee) * size;
                 var isTraded = isOpen & (grossProfit > gas);
                 Mispricing[i] = Vec.Max(Mispricing[i], mispricing);
-                MakersLoss[i] += Vec.Where(isTraded, grossProfit);
-                Profit[i] += Vec.Where(isTraded, grossProfit - gas);
-                Trades[i] += isTraded.ToIndicator();
+                MakersLoss[i] += Vec.Where(isTraded, _checks * grossProfit);
+                Profit[i] += Vec.Where(isTraded, _checks * (grossProfit - gas));
+                Trades[i] += Vec.Where(isTraded, _checks);
             }
         }
     }

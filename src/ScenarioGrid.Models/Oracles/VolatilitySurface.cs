@@ -43,7 +43,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 {
     private const double MonthInYears = 30.0 / 365;
 
-    private bool _isDue;
+    private double _publications;
 
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
@@ -160,15 +160,15 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         Publish(i, isOpen: true);
     }
 
-    protected override void BeginTick(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
+    protected override void BeginTick(in Tick tick) => _publications = tick.CountIntervals(p.Interval);
 
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = !Halted.IsOn(i) & ChainIsUp[i];
         GasPaid[i] = 0;
-        if (_isDue && isOpen.Any)
+        if (_publications > 0 && isOpen.Any)
         {
-            GasPaid[i] = Vec.Where(isOpen, GasCost.Compute(i, p.PublicationGas));
+            GasPaid[i] = Vec.Where(isOpen, _publications * GasCost.Compute(i, p.PublicationGas));
             Publish(i, isOpen);
         }
     }

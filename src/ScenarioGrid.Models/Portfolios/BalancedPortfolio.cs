@@ -10,11 +10,11 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </summary>
 /// <remarks>
 /// <para>
-/// P is the market price, r its log return in the tick, and dt the tick length in years. The target weight of the token
-/// is the parameter weight, unless targetVolatility or floor is set:
+/// P is the market price, r its log return over dt years, and dt the interval or one day, whichever is shorter. The
+/// target weight of the token is the parameter weight, unless targetVolatility or floor is set:
 /// </para>
 /// <code>
-/// decay                       = 2^(-tick length / lookback)
+/// decay                       = 2^(-dt / lookback)
 /// next variance               = decay * variance + (1 - decay) * r^2 / dt
 /// target for a volatility     = min(targetVolatility / sqrt(variance), leverageLimit)
 /// target for a floor          = min(multiplier * (value - floor * initial value) / value, leverageLimit)
@@ -35,8 +35,6 @@ namespace ScenarioGrid.Models.Portfolios;
 [SameInstance("oracle/market", "router/market")]
 public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Component
 {
-    private double _varianceDecay;
-
     public sealed record Parameters
     {
         /// <summary>Initial value of the portfolio.</summary>
@@ -90,6 +88,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Performance measures of the portfolio.</summary>
     public Performance Performance { get; } = new(p.Value);
 
+    /// <summary>Schedule of the returns in the volatility estimate.</summary>
+    public ReturnSampler ReturnSampler { get; } = new(p.Rebalancing.Interval, p.Lookback);
+
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck, acceptsMarket: true);
 
     public Valuation Valuation { get; } = new(acceptsMarket: true);
@@ -99,6 +100,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
 
     /// <summary>Market price in the previous tick.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Market price at the latest sample of returns.</summary>
+    public Lane<UsdPerToken> SampledPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Estimate of the token's annual variance.</summary>
     public Lane<PerYear> Variance { get; } = Lane.State<PerYear>();
@@ -126,10 +130,15 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Long-run annual variance of the market, used as the initial estimate.</summary>
     public Lane<PerYear> MarketVariance { get; } = Lane.Input<PerYear>("market.longRunVariance", fallback: 0.64);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [p.TargetVolatility.IsNone ? Rebalancer.TickLimit : ReturnSampler.TickLimit];
+
     protected override void Start(in Tick tick, int i)
     {
         Variance[i] = MarketVariance[i];
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
+        SampledPrice[i] = PreviousPrice[i];
         Performance.Start(i);
         var target = ComputeTargetWeight(i);
         Target[i] = target;
@@ -137,11 +146,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         Rebalancer.Cash[i] = (1 - target) * p.Value;
     }
 
-    protected override void BeginTick(in Tick tick)
-    {
-        Rebalancer.Begin(tick);
-        _varianceDecay = LaneMath.Exp(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
-    }
+    protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);
 
     protected override void Step(in Tick tick, int i)
     {
@@ -152,17 +157,24 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var cash = Rebalancer.Cash[i];
 
         var price = Valuation.MarketPrice(OraclePrice[i], i);
-        var logReturn = LaneMath.Log(price / PreviousPrice[i]);
+        var tokenReturn = price / PreviousPrice[i] - 1;
         PreviousPrice[i] = price;
-        Variance[i] = _varianceDecay * Variance[i] + (1 - _varianceDecay) / tick.Years * logReturn * logReturn;
+        if (ReturnSampler.IsDue(tick))
+        {
+            var (weight, years) = ReturnSampler.Sample(tick, i);
+            var logReturn = LaneMath.Log(price / SampledPrice[i]);
+            Variance[i] += weight * (logReturn * logReturn / years - Variance[i]);
+            SampledPrice[i] = price;
+        }
+
         var previousValue = Performance.NetAssetValue[i];
         var value = cash + tokens * price;
         Performance.Update(i, value);
         IsActive[i] = (value > 0) & !IsLiquidated[i];
         TokenWeight[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
-        var activeReturn = value / previousValue - 1 - Target[i] * LaneMath.Expm1(logReturn);
+        var activeReturn = value / previousValue - 1 - Target[i] * tokenReturn;
         SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
-        TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / ((tick.Index + 1) * tick.Years));
+        TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / (tick.End / Tick.SecondsPerYear));
 
         Target[i] = ComputeTargetWeight(i);
         Trade(i, price);

@@ -10,8 +10,9 @@ namespace ScenarioGrid.Models.Portfolios;
 /// unhedged delta = delta of the book - tokens held - pending orders
 /// </code>
 /// <para>
-/// Rules with a no-trade band tolerate an unhedged delta up to a share of the book's size. For the optimal rule, this
-/// share depends on the book's gamma per option.
+/// The book starts hedged, and the hedge is valued at the same market price as the book. Rules with a no-trade band
+/// tolerate an unhedged delta up to a share of the book's size. For the optimal rule, this share depends on the book's
+/// gamma per option.
 /// </para>
 /// <para>
 /// The hedge can be short, through borrowing or a perpetual. Source: A. E. Whalley and P. Wilmott, "An asymptotic
@@ -20,8 +21,14 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </remarks>
 [Component("delta-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "router/market")]
-public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
+public sealed class DeltaHedger : QuotingComponent
 {
+    public DeltaHedger(Parameters p)
+    {
+        Rebalancer = new Rebalancer(p.Rebalancing);
+        HedgeAccount = new HedgeAccount(Rebalancer);
+    }
+
     public sealed record Parameters
     {
         /// <summary>Rebalancing rule.</summary>
@@ -32,7 +39,10 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     }
 
     /// <summary>Holdings and rebalancing trades.</summary>
-    public Rebalancer Rebalancer { get; } = new(p.Rebalancing);
+    public Rebalancer Rebalancer { get; }
+
+    /// <summary>Valuation of the hedge.</summary>
+    public HedgeAccount HedgeAccount { get; }
 
     /// <summary>Number of tokens needed to delta-hedge the book.</summary>
     public Lane<Token> BookDelta { get; } = Lane.Input<Token>("book.delta");
@@ -45,12 +55,6 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     /// </summary>
     public Lane<Number> BookRelativeGamma { get; } = Lane.Input<Number>("book.relativeGamma");
 
-    /// <summary>Hedging profit in this tick.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
-
-    /// <summary>Value of the hedger's cash and tokens in the previous tick.</summary>
-    public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
-
     /// <summary>True while the book has positions.</summary>
     public FlagLane HasPositions { get; } = FlagLane.State();
 
@@ -58,19 +62,25 @@ public sealed class DeltaHedger(DeltaHedger.Parameters p) : Component
     [MeanOver(nameof(HasPositions), IsLevel = true)]
     [Bounds(0)] public Lane<Fraction> OpenShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [Rebalancer.TickLimit];
+
+    protected override void Start(in Tick tick, int i)
+    {
+        Rebalancer.Cash[i] = 0;
+        HedgeAccount.Start(i, BookDelta[i]);
+    }
+
     protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);
+
+    protected override void Quote(in Tick tick, int i) => HedgeAccount.Revalue(i, optionValue: 0);
 
     protected override void Step(in Tick tick, int i)
     {
-        Rebalancer.Settle(i);
-        var price = Rebalancer.Sales.Spot[i];
+        var price = HedgeAccount.MarketPrice[i];
         var unhedgedDelta = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
         HasPositions[i] = BookSize[i] > 0;
         OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(unhedgedDelta) / BookSize[i], 10));
         Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], BookRelativeGamma[i]), price);
-
-        var value = Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = value - PreviousValue[i];
-        PreviousValue[i] = value;
     }
 }

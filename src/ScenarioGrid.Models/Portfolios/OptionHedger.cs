@@ -21,13 +21,14 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>
 /// Three options are never cheaper, because a linear programme with two equality constraints has an optimal solution
 /// with at most two non-zero variables. If an order exceeds the quoted size, both orders are scaled down equally and
-/// the remainder waits for the next trading time.
+/// the remainder waits for the next trading time. The book starts hedged: the first options are bought at the start, at
+/// their usual cost. The hedge is valued at the same instant as the book.
 /// </para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
 /// </remarks>
 [Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
-public sealed class OptionHedger : Component
+public sealed class OptionHedger : QuotingComponent
 {
     /// <summary>Relative size of the determinant below which two options count as linearly dependent.</summary>
     private const double SingularityTolerance = 1e-3;
@@ -39,6 +40,7 @@ public sealed class OptionHedger : Component
     {
         _p = p;
         Rebalancer = new(p.Rebalancing);
+        HedgeAccount = new HedgeAccount(Rebalancer);
         Held = Lane.StateTable<Token>(Mark);
     }
 
@@ -74,6 +76,9 @@ public sealed class OptionHedger : Component
 
     /// <summary>Token holdings and rebalancing trades.</summary>
     public Rebalancer Rebalancer { get; }
+
+    /// <summary>Valuation of the hedger's options and tokens.</summary>
+    public HedgeAccount HedgeAccount { get; }
 
     /// <summary>Number of tokens needed to delta-hedge the book.</summary>
     public Lane<Token> BookDelta { get; } = Lane.Input<Token>("book.delta");
@@ -122,14 +127,8 @@ public sealed class OptionHedger : Component
     /// <summary>Amount of each contract to buy. A negative value is a sale.</summary>
     public Lane<Token> Order { get; } = Lane.PushTable<Token>("desk.orders");
 
-    /// <summary>Profit on the hedger's options and tokens in this tick.</summary>
-    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
-
     /// <summary>Position in each contract.</summary>
     public Lane<Token> Held { get; }
-
-    /// <summary>Value of the hedger's cash, tokens and options in the previous tick.</summary>
-    public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
 
     /// <summary>True while the book has gamma.</summary>
     public FlagLane HasGamma { get; } = FlagLane.State();
@@ -142,58 +141,78 @@ public sealed class OptionHedger : Component
     [DisplayName("cost of trading options")]
     [Bounds(0)] public Lane<Usd> OptionCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [Rebalancer.TickLimit, new(_p.OptionInterval, "it trades options once per optionInterval")];
+
+    protected override void Start(in Tick tick, int i)
+    {
+        Rebalancer.Cash[i] = 0;
+        OptionCost[i] = 0;
+        for (var c = 0; c < Held.Rows; c++)
+        {
+            Held[c, i] = 0;
+        }
+
+        TradeOptions(i, isOpen: true);
+        HedgeAccount.Start(i, BookDelta[i] - SumHeld(i, ContractDelta));
+    }
+
     protected override void BeginTick(in Tick tick)
     {
         Rebalancer.Begin(tick);
-        _isDue = tick.Index == 0 || tick.CompletesInterval(_p.OptionInterval);
+        _isDue = tick.CompletesInterval(_p.OptionInterval);
     }
 
-    protected override void Step(in Tick tick, int i)
+    protected override void Quote(in Tick tick, int i)
     {
-        Rebalancer.Settle(i);
-        var bookGamma = BookSize[i] * BookRelativeGamma[i];
-        Vec heldGamma = 0;
-        Vec heldVega = 0;
         for (var c = 0; c < Held.Rows; c++)
         {
             Rebalancer.Cash[i] += HasExpired[c, i].ToIndicator() * Held[c, i] * SettlementValue[c, i];
             Held[c, i] *= (!HasExpired[c, i]).ToIndicator();
             Order[c, i] = 0;
-            heldGamma += Held[c, i] * ContractRelativeGamma[c, i];
-            heldVega += Held[c, i] * ContractVega[c, i];
         }
 
-        OptionCost[i] = 0;
+        HedgeAccount.Revalue(i, SumHeld(i, Mark));
+    }
+
+    protected override void Step(in Tick tick, int i)
+    {
+        // The cost of the initial options is reported in the first tick.
+        OptionCost[i] = tick.IsFirst ? OptionCost[i] : 0;
         var isOpen = DeskIsUp[i] & Rebalancer.ChainIsUp[i] & !Rebalancer.Halted.IsOn(i);
         if (_isDue && isOpen.Any)
         {
-            Trade(i, isOpen, _p.HedgeRatio * bookGamma - heldGamma, _p.HedgeRatio * BookVega[i] - heldVega);
+            TradeOptions(i, isOpen);
         }
 
-        var price = Rebalancer.Sales.Spot[i];
-        Vec value = 0;
-        var delta = BookDelta[i];
-        var netGamma = bookGamma;
-        for (var c = 0; c < Held.Rows; c++)
-        {
-            value += Held[c, i] * Mark[c, i];
-            delta -= Held[c, i] * ContractDelta[c, i];
-            netGamma -= Held[c, i] * ContractRelativeGamma[c, i];
-        }
-
-        var unhedgedDelta = delta - Rebalancer.TokensAfterOpenOrders(i, price);
+        var price = HedgeAccount.MarketPrice[i];
+        var bookGamma = BookSize[i] * BookRelativeGamma[i];
+        var netGamma = bookGamma - SumHeld(i, ContractRelativeGamma);
+        var unhedgedDelta = BookDelta[i] - SumHeld(i, ContractDelta) - Rebalancer.TokensAfterOpenOrders(i, price);
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
         Rebalancer.Trade(i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption), price);
         HasGamma[i] = bookGamma > 0;
         OpenGamma[i] = Vec.Where(bookGamma > 0, Vec.Min(Vec.Abs(netGamma) / bookGamma, 10));
-        value += Rebalancer.Cash[i] + Rebalancer.Tokens[i] * price;
-        Profit[i] = value - PreviousValue[i];
-        PreviousValue[i] = value;
     }
 
-    /// <summary>Buys the options that offset a gamma and a vega at the lowest cost.</summary>
-    private void Trade(int i, Mask isOpen, Vec gamma, Vec vega)
+    /// <summary>Returns the sum of a per-contract quantity over the options held.</summary>
+    private Vec SumHeld(int i, Lane perContract)
     {
+        var sum = Vec.Zero;
+        for (var c = 0; c < Held.Rows; c++)
+        {
+            sum += Held[c, i] * perContract[c, i];
+        }
+
+        return sum;
+    }
+
+    /// <summary>Buys the options that offset the missing gamma and vega at the lowest cost.</summary>
+    private void TradeOptions(int i, Mask isOpen)
+    {
+        var gamma = _p.HedgeRatio * BookSize[i] * BookRelativeGamma[i] - SumHeld(i, ContractRelativeGamma);
+        var vega = _p.HedgeRatio * BookVega[i] - SumHeld(i, ContractVega);
         var vegaPenalty = _p.VolatilityStress * Volatility[i];
         Vec minCost = double.MaxValue;
         Vec bestA = 0;

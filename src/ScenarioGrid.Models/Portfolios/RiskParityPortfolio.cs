@@ -10,11 +10,11 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The tick lasts dt years. r(i) is the log return of token i in the tick, w the vector of weights and S the annual
-/// covariance matrix:
+/// r(i) is the log return of token i over dt years, and dt the interval or one day, whichever is shorter. w is the
+/// vector of weights and S the annual covariance matrix:
 /// </para>
 /// <code>
-/// decay                 = 2^(-tick length / lookback)
+/// decay                 = 2^(-dt / lookback)
 /// next S(i, j)          = decay * S(i, j) + (1 - decay) * r(i) * r(j) / dt
 /// risk contribution i   = w(i) * sum over j of S(i, j) * w(j)
 /// volatility            = sqrt(sum of the risk contributions)
@@ -38,7 +38,6 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     private const int MaxTokens = RiskBudget.MaxTokens;
     private const double MinVariance = 1e-8;
 
-    private double _updateWeight;
     private bool _isSellTick;
     private bool _isBuyTick;
 
@@ -91,6 +90,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     /// <summary>Performance measures of the portfolio.</summary>
     public Performance Performance { get; } = new(p.Value);
 
+    /// <summary>Schedule of the returns in the covariance estimate.</summary>
+    public ReturnSampler ReturnSampler { get; } = new(p.Interval, p.Lookback);
+
     /// <summary>Price of each token.</summary>
     public LaneList<UsdPerToken> Prices { get; } = Lane.Inputs<UsdPerToken>("venues/market.price");
 
@@ -102,6 +104,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     /// <summary>Prices in the previous tick.</summary>
     public Lane<UsdPerToken> PreviousPrices { get; } = Lane.State<UsdPerToken>(1, MaxTokens);
+
+    /// <summary>Prices at the latest sample of returns.</summary>
+    public Lane<UsdPerToken> SampledPrices { get; } = Lane.State<UsdPerToken>(1, MaxTokens);
 
     /// <summary>Annual covariance matrix in row-major order.</summary>
     public Lane<PerYear> Covariances { get; } = Lane.State<PerYear>(rows: MaxTokens * MaxTokens);
@@ -126,6 +131,9 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
     [DisplayName("cost of rebalancing")]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) => [ReturnSampler.TickLimit];
+
     protected override void Start(in Tick tick, int i)
     {
         var n = Prices.Count;
@@ -147,6 +155,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
         for (var a = 0; a < n; a++)
         {
             PreviousPrices[a, i] = Prices[a][i];
+            SampledPrices[a, i] = Prices[a][i];
             Tokens[a, i] = Targets[a, i] * p.Value / Prices[a][i];
             Cash[i] -= Targets[a, i] * p.Value;
         }
@@ -154,16 +163,24 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     protected override void BeginTick(in Tick tick)
     {
-        _updateWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.Lookback);
         _isSellTick = tick.CompletesInterval(p.Interval);
-        _isBuyTick = Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
+        _isBuyTick = !tick.IsFirst && Math.Floor(tick.Start / p.Interval) > Math.Floor(tick.PreviousStart / p.Interval);
     }
 
     protected override void Step(in Tick tick, int i)
     {
         Span<Vec> covariance = stackalloc Vec[Prices.Count * Prices.Count];
         Settle(i);
-        UpdateCovariances(tick, i, covariance);
+        if (ReturnSampler.IsDue(tick))
+        {
+            UpdateCovariances(tick, i);
+        }
+
+        for (var k = 0; k < covariance.Length; k++)
+        {
+            covariance[k] = Covariances[k, i];
+        }
+
         PublishMeasures(i, covariance);
         if (_isSellTick)
         {
@@ -183,26 +200,27 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
             Tokens[a, i] += bought - sold;
             Cash[i] += proceeds - spent;
             TradingCost[i] += (sold - bought) * PreviousPrices[a, i] + (spent - proceeds);
+            PreviousPrices[a, i] = Prices[a][i];
         }
     }
 
-    private void UpdateCovariances(in Tick tick, int i, Span<Vec> covariance)
+    private void UpdateCovariances(in Tick tick, int i)
     {
         var n = Prices.Count;
+        var (weight, years) = ReturnSampler.Sample(tick, i);
         Span<Vec> logReturns = stackalloc Vec[n];
         for (var a = 0; a < n; a++)
         {
-            logReturns[a] = LaneMath.Log(Prices[a][i] / PreviousPrices[a, i]);
-            PreviousPrices[a, i] = Prices[a][i];
+            logReturns[a] = LaneMath.Log(Prices[a][i] / SampledPrices[a, i]);
+            SampledPrices[a, i] = Prices[a][i];
         }
 
         for (var k = 0; k < n * n; k++)
         {
             var row = k / n;
             var column = k % n;
-            var observed = logReturns[row] * logReturns[column] / tick.Years + (row == column ? MinVariance : 0);
-            Covariances[k, i] += _updateWeight * (observed - Covariances[k, i]);
-            covariance[k] = Covariances[k, i];
+            var observed = logReturns[row] * logReturns[column] / years + (row == column ? MinVariance : 0);
+            Covariances[k, i] += weight * (observed - Covariances[k, i]);
         }
     }
 

@@ -84,6 +84,10 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
     /// <summary>Losses in excess of the reserve.</summary>
     [Loss] [Bounds(0)] public Lane<Usd> Uncovered { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(p.Period, "it compares the loss with the reserve once per period")];
+
     protected override void Start(in Tick tick, int i) => StartPeriod(i);
 
     protected override void BeginTick(in Tick tick) => _isEndOfPeriod = tick.CompletesInterval(p.Period);

@@ -111,7 +111,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     protected override void BeginTick(in Tick tick)
     {
-        _expensesDue = tick.CompletesInterval(Month) ? p.Expenses * Math.Max(Month, tick.Seconds) : 0;
+        _expensesDue = tick.CountIntervals(Month) * p.Expenses * Month;
         var shareOfTickInSale = Math.Clamp((p.SaleTime - tick.Start) / tick.Seconds, 0, 1);
         _saleShareInTick = p.SaleShare * shareOfTickInSale * tick.Seconds / p.SaleTime;
     }
@@ -159,7 +159,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
         // In addition to the planned sale, native tokens are sold to pay expenses that nothing else covers.
         var available = NativeHeld[i] - NativeSales.Open[i];
-        var forced = Vec.Where(IsInsolvent[i], Unpaid[i] / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
+        var uncovered = Unpaid[i] - InTransit[i] - EtherHeld[i] * EtherSales.Spot[i];
+        var forced = Vec.Where(IsInsolvent[i], uncovered / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
         var wanted = _saleShareInTick * InitialNativeTokens[i] + Vec.Max(forced, 0);
         NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(wanted, available)));
         SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)

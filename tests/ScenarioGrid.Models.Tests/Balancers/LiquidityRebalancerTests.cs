@@ -8,7 +8,7 @@ public class LiquidityRebalancerTests
     private static readonly Parameters Immediate = new()
     {
         Target = LiquidityRebalancer.Rule.Equal, Speed = new(1e6), Cost = new(0), Band = new(0.2), Delay = new(0),
-        OutflowLimit = new(0.9), MinShare = new(0),
+        DemandInterval = new(12), MinShare = new(0),
     };
 
     [Fact]
@@ -121,8 +121,8 @@ public class LiquidityRebalancerTests
             Assert.True(fixture[fixture.Rebalancer.InFlight] >= taken * 0.999);
         }
 
-        // The withdrawal is recorded one tick later, is in transit for 180 s, and is deposited in the tick of arrival.
-        Assert.Equal(1 + 180 / 12, ticks);
+        // The withdrawal is in transit for 180 s, and is deposited in the tick of arrival.
+        Assert.Equal(180 / 12, ticks);
     }
 
     [Fact]

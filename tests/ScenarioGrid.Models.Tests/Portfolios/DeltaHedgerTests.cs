@@ -15,12 +15,21 @@ public class DeltaHedgerTests
     public void The_interval_rule_trades_the_whole_gap()
     {
         var (hedger, harness) = Run(IntervalRule with { Interval = new(4 * Hour) });
-        harness.Step(2);
+        harness.Step(5);
         Assert.Equal(100, Value(hedger.Rebalancer.Tokens), 1e-9);
-        harness.Set(hedger.BookDelta, 130).Step(1);
+        harness.Set(hedger.BookDelta, 130).Step(2);
         Assert.Equal(0, Value(hedger.Rebalancer.Trades));
         harness.Step(2);
         Assert.Equal(130, Value(hedger.Rebalancer.Tokens), 1e-9);
+    }
+
+    [Fact]
+    public void The_book_starts_hedged()
+    {
+        var (hedger, harness) = Run(IntervalRule);
+        harness.Start().Set(hedger.HedgeAccount.MarketPrice, 2100).Step();
+        Assert.Equal(100 * 100, Value(hedger.HedgeAccount.Profit), 1e-6);
+        Assert.Equal(0, Value(hedger.Rebalancer.Trades));
     }
 
     [Fact]
@@ -60,8 +69,8 @@ public class DeltaHedgerTests
 
         // The purchase of 100 tokens at 2000 costs 4 dollars of gas.
         Assert.Equal(-4, Value(hedger.Rebalancer.Cash) + 100 * 2000, 1e-6);
-        harness.Set(hedger.Rebalancer.Sales.Spot, 2100).Step();
-        Assert.Equal(100 * 100, Value(hedger.Profit), 1e-6);
+        harness.Set(hedger.HedgeAccount.MarketPrice, 2100).Step();
+        Assert.Equal(100 * 100, Value(hedger.HedgeAccount.Profit), 1e-6);
     }
 
     /// <summary>
@@ -203,6 +212,7 @@ public class DeltaHedgerTests
                 var z = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
                 price *= k == 0 || k > hedges ? 1 : Math.Exp(stepStdDev * z + drift);
                 rebalancer.Purchases.Spot.Span[path] = price;
+                hedger.HedgeAccount.MarketPrice.Span[path] = price;
             }
 
             for (var i = 0; i < Paths / Vec.Width; i++)
@@ -232,8 +242,7 @@ public class DeltaHedgerTests
     {
         var hedger = new DeltaHedger(new() { Rebalancing = rule });
         var harness = SetUpVenue(hedger, paths: 8, Hour, price: 2000, fee: 0.0005);
-        harness.Set(hedger.BookDelta, 100).Set(hedger.BookSize, 1000);
-        return (hedger, harness.Start());
+        return (hedger, harness.Start().Set(hedger.BookDelta, 100).Set(hedger.BookSize, 1000));
     }
 
     /// <summary>Configures a venue that fills every order at its price.</summary>
@@ -241,7 +250,7 @@ public class DeltaHedgerTests
     {
         var sales = hedger.Rebalancer.Sales;
         var purchases = hedger.Rebalancer.Purchases;
-        var harness = new Harness(hedger, paths, seconds);
+        var harness = new Harness(hedger, paths, seconds).Set(hedger.HedgeAccount.MarketPrice, price);
         foreach (var lane in new Lane[] { sales.Spot, sales.AveragePrice, purchases.Spot, purchases.AveragePrice })
         {
             harness.Set(lane, price);

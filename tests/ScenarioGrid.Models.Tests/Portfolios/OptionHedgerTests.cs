@@ -22,6 +22,18 @@ public class OptionHedgerTests
     }
 
     [Fact]
+    public void The_book_starts_hedged_and_pays_for_the_first_options_once()
+    {
+        var (hedger, harness) = Create(FullHedge);
+        harness.Start().Start();
+        Assert.Equal([400, 6000, 0, 0], Rows(hedger.Held), Near);
+        Assert.Equal(-3240, hedger.Rebalancer.Tokens.Span[0], 1e-9);
+        harness.Step();
+        Assert.Equal(-6400, hedger.HedgeAccount.Profit.Span[0], 1e-6);
+        Assert.Equal(6400, hedger.OptionCost.Span[0], 1e-6);
+    }
+
+    [Fact]
     public void A_gamma_only_hedge_uses_the_cheapest_option()
     {
         var (hedger, _) = Run(FullHedge with { VolatilityStress = new(0) });
@@ -53,11 +65,12 @@ public class OptionHedgerTests
     public void The_profit_is_the_payoff_of_the_options_less_their_cost()
     {
         var (hedger, harness) = Run(FullHedge);
-        Assert.Equal(-6400, hedger.Profit.Span[0], 1e-9);
+        harness.Set(hedger.Offered, 0).Step();
+        Assert.Equal(-6400, hedger.HedgeAccount.Profit.Span[0], 1e-9);
         harness.Set(hedger.BookSize, 0).Set(hedger.BookVega, 0).Set(hedger.HasExpired, 1)
             .Set(hedger.SettlementValue, 1, 15).Step();
         Assert.Equal([0, 0, 0, 0], Rows(hedger.Held), Near);
-        Assert.Equal(6000 * 15 - 6400 * 10, hedger.Profit.Span[0], 1e-9);
+        Assert.Equal(6000 * 15 - 6400 * 10, hedger.HedgeAccount.Profit.Span[0], 1e-9);
     }
 
     private static bool Near(double a, double b) => Math.Abs(a - b) < 1e-9;
@@ -78,12 +91,13 @@ public class OptionHedgerTests
         var rebalancer = hedger.Rebalancer;
         var harness = new Harness(hedger, paths: 8, seconds: 3600).Set(hedger.DeskIsUp, 1).Set(rebalancer.ChainIsUp, 1);
         harness.Set(rebalancer.Sales.IsUp, 1).Set(rebalancer.Purchases.IsUp, 1).Set(rebalancer.Sales.Spot, 100);
-        harness.Set(hedger.BookSize, 5000).Set(hedger.BookRelativeGamma, 1).Set(hedger.BookVega, 8000);
+        harness.Set(hedger.HedgeAccount.MarketPrice, 100);
         harness.Set(hedger.Volatility, 10).Set(hedger.Mark, 10).Set(hedger.Cost, 1).Set(hedger.Offered, 1e9);
         harness.Set(hedger.ContractRelativeGamma, 0, 0.5).Set(hedger.ContractVega, 0, 2)
             .Set(hedger.ContractDelta, 0, 0.6);
         harness.Set(hedger.ContractRelativeGamma, 1, 0.8).Set(hedger.ContractVega, 1, 1.2)
             .Set(hedger.ContractDelta, 1, 0.5);
-        return (hedger, harness.Start());
+        harness.Start().Set(hedger.BookSize, 5000).Set(hedger.BookRelativeGamma, 1).Set(hedger.BookVega, 8000);
+        return (hedger, harness);
     }
 }

@@ -53,7 +53,6 @@ public sealed class OptionBook(OptionBookParameters p) : Part
 
     private readonly double[] _yearsToExpiry = new double[(int)p.Expiries];
     private readonly bool[] _endsInThisTick = new bool[(int)p.Expiries];
-    private double _tickSeconds;
 
     /// <summary>Implied volatility.</summary>
     public Smile Smile { get; } = new();
@@ -80,6 +79,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Number of contracts per expiry.</summary>
     public int Strikes { get; } = (int)p.Strikes;
 
+    /// <summary>The limit that keeps the error in the time for which options are held below 5 %.</summary>
+    public TickLimit TickLimit =>
+        new(0.05 * (p.Tenor - p.RollTime), "its options expire or roll only at the end of a tick");
+
     /// <summary>Returns 1 for a call and -1 for a put.</summary>
     public double CallPutSign(int contract) => contract % Strikes * 2 < Strikes ? -1 : 1;
 
@@ -100,24 +103,21 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Updates the time to each expiry, which is the same on all paths.</summary>
     public void Begin(in Tick tick)
     {
-        _tickSeconds = tick.Seconds;
         for (var e = 0; e < Expiries; e++)
         {
             var holdingPeriod = TenorSeconds(e) - p.RollTime;
-            var now = (tick.Index + 1) * tick.Seconds;
             _endsInThisTick[e] = tick.CompletesInterval(holdingPeriod);
-            var listedAt = Math.Floor(now / holdingPeriod) * holdingPeriod;
-            _yearsToExpiry[e] = Math.Max(listedAt + TenorSeconds(e) - now, 1) / Tick.SecondsPerYear;
+            var listedAt = Math.Floor(tick.End / holdingPeriod) * holdingPeriod;
+            _yearsToExpiry[e] = GetYearsHeld(listedAt + TenorSeconds(e) - tick.End, tick.NextSeconds);
         }
     }
 
     /// <summary>Lists and values all contracts at the start of a run.</summary>
     public void Open(in Tick tick, int i, Vec price)
     {
-        _tickSeconds = tick.Seconds;
         for (var e = 0; e < Expiries; e++)
         {
-            _yearsToExpiry[e] = TenorSeconds(e) / Tick.SecondsPerYear;
+            _yearsToExpiry[e] = GetYearsHeld(TenorSeconds(e), tick.Seconds);
             List(i, e, price);
             Value(i, e, price);
         }
@@ -181,8 +181,11 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     }
 
     /// <summary>
-    /// Returns the tenor of an expiry in seconds. A contract is held for at least one tick, because it would otherwise
-    /// carry more risk than its price reflects.
+    /// Returns the time to expiry in years. It covers at least the next tick, for which the contract will be held,
+    /// because the contract would otherwise carry more risk than its price reflects.
     /// </summary>
-    private double TenorSeconds(int expiry) => Math.Max(p.Tenor * LaneMath.Pow(2, expiry), p.RollTime + _tickSeconds);
+    private double GetYearsHeld(double secondsToExpiry, double nextTick) =>
+        Math.Max(secondsToExpiry, p.RollTime + nextTick) / Tick.SecondsPerYear;
+
+    private double TenorSeconds(int expiry) => p.Tenor * LaneMath.Pow(2, expiry);
 }

@@ -91,10 +91,11 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     /// <summary>Returns the token balance after all open orders have been filled.</summary>
     public Vec TokensAfterOpenOrders(int i, Vec price) => Tokens[i] - Sales.Open[i] + Purchases.Open[i] / price;
 
-    /// <summary>
-    /// Determines whether the deviation is checked in this tick. It is checked in the first tick and at every interval.
-    /// </summary>
-    public void Begin(in Tick tick) => _isDue = tick.Index == 0 || tick.CompletesInterval(p.Interval);
+    /// <summary>The limit that lets every check take place.</summary>
+    public TickLimit TickLimit => new(p.Interval, "it checks its position once per interval");
+
+    /// <summary>Determines whether the deviation is checked in this tick. The position starts at its target.</summary>
+    public void Begin(in Tick tick) => _isDue = tick.CompletesInterval(p.Interval);
 
     /// <summary>Updates the balances with the results of earlier orders.</summary>
     public void Settle(int i)

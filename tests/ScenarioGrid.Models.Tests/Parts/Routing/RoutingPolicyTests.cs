@@ -28,6 +28,7 @@ public class RoutingPolicyTests
         }
 
         Assert.Equal([0, 1, 2, 0], Enumerable.Range(0, 4).Select(_ => Next()));
+        harness.Quote();
         Assert.Equal(500, Value(router.MergedVenues.ReserveBase));
         harness.Set(router.RoutedOrders.Sell, 0).Step();
         harness.Set(router.Venues.IsUp[1], 0);

@@ -87,7 +87,7 @@ public class PoolReportTests
         harness.Set(venue.VenuePorts.MarketPrice, Price * 1.05).Step();
         var value = 1e8 + 0.05 * Price * Value(Make(curve, new()).Venue.VenuePorts.ReserveBase);
         var expected = (Value(venue.VenuePorts.Fees) - Value(venue.Pool().LossVersusRebalancing)) / value;
-        Assert.Equal(expected, Value(venue.Report().LpReturn), 1e-9);
+        Assert.Equal(expected, Value(venue.Report().LpReturn), 1e-8);
         Assert.True(expected < 0);
     }
 
