@@ -130,7 +130,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
         Pay(i);
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
-        Sell(i);
+        Sell(tick, i);
         LiquidReserves[i] = Cash[i] + InTransit[i] + EtherHeld[i] * EtherSales.Spot[i];
         NetAssetValue[i] = LiquidReserves[i] + NativeHeld[i] * NativeSales.Spot[i];
     }
@@ -148,7 +148,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         IsInsolvent[i] |= isShort;
     }
 
-    private void Sell(int i)
+    private void Sell(in Tick tick, int i)
     {
         var isOpen = !Halted.IsOn(i);
         var expectedCash = Cash[i] + InTransit[i] + EtherSales.Open[i] * EtherSales.Spot[i];
@@ -161,8 +161,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var available = NativeHeld[i] - NativeSales.Open[i];
         var uncovered = Unpaid[i] - InTransit[i] - EtherHeld[i] * EtherSales.Spot[i];
         var forced = Vec.Where(IsInsolvent[i], uncovered / Vec.Max(NativeSales.Spot[i], 1e-12) - NativeSales.Open[i]);
-        var wanted = _saleShareInTick * InitialNativeTokens[i] + Vec.Max(forced, 0);
-        NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(wanted, available)));
+        var planned = _saleShareInTick * InitialNativeTokens[i];
+        var sent = NativeSales.Send(i, Vec.Where(isOpen, Vec.Min(planned + Vec.Max(forced, 0), available)));
+        NativeSales.SetSteady(tick, i, Vec.Min(planned, sent));
         SaleCost[i] = EtherSales.Order[i] * EtherSales.Spot[i] * EtherSales.RelativeCost(i)
             + NativeSales.Order[i] * NativeSales.Spot[i] * NativeSales.RelativeCost(i);
     }

@@ -51,7 +51,8 @@ internal sealed class ScriptedSignals(Script script)
         "attackCollateral" => Once(1000),
         "burned" => Once(0.05),
         "netFlow" => Flow(-4e6, isSameTick: false),
-        "hedgeProfit" or "coverPaid" => Flow(1e5, isSameTick: false),
+        "hedgeProfit" => Flow(1e5, isSameTick: true),
+        "coverPaid" => Flow(1e5, isSameTick: false),
         "protocolGas" => Flow(500 * script.Horizon, isSameTick: false),
         "work" => Flow(2e6 * script.Horizon, isSameTick: false),
 

@@ -86,7 +86,7 @@ public partial class RebalancerTests
 
         harness.Set(rebalancer.Sales.Reserve, 1e15).Set(rebalancer.Purchases.Reserve, 1e15);
         harness.Set(rebalancer.Sales.Spot, 100).Set(rebalancer.Purchases.Spot, 100);
-        rebalancer.Begin(At(0));
+        rebalancer.Begin(new Tick(0, 10, 86_400, 0, 1, default, default));
         return (rebalancer, harness);
     }
 
