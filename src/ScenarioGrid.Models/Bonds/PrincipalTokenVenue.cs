@@ -111,6 +111,10 @@ public sealed class PrincipalTokenVenue : PoolVenue
     /// <summary>Fees that the pool paid to the protocol in this tick.</summary>
     public Lane<Usd> ProtocolFees { get; } = Lane.State<Usd>();
 
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [new(blockSeconds, "its curve depends on the size of each trade") { AppliesOnlyUnderStress = true }];
+
     protected override void Start(in Tick tick, int i)
     {
         var years = Years(i);

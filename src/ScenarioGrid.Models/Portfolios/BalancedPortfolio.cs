@@ -19,7 +19,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// target for a volatility     = min(targetVolatility / sqrt(variance), leverageLimit)
 /// target for a floor          = min(multiplier * (value - floor * initial value) / value, leverageLimit)
 /// actual weight               = tokens * P / value
-/// tracking error              = annualised root mean square of (portfolio return - target * token return)
+/// tracking error              = annualised root mean square of (portfolio return - target * token return) over dt
 /// </code>
 /// <para>
 /// The portfolio borrows dollars if the weight exceeds 1. Its lenders liquidate it once its value at the oracle price
@@ -107,6 +107,9 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     /// <summary>Estimate of the token's annual variance.</summary>
     public Lane<PerYear> Variance { get; } = Lane.State<PerYear>();
 
+    /// <summary>Return of the portfolio less that of the target since the latest sample.</summary>
+    public Lane<Number> ActiveReturn { get; } = Lane.State<Number>();
+
     /// <summary>Sum of squared differences between the portfolio's returns and the target's returns.</summary>
     public Lane<Number> SquaredTrackingError { get; } = Lane.State<Number>();
 
@@ -159,22 +162,23 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         var price = Valuation.MarketPrice(OraclePrice[i], i);
         var tokenReturn = price / PreviousPrice[i] - 1;
         PreviousPrice[i] = price;
+        var previousValue = Performance.NetAssetValue[i];
+        var value = cash + tokens * price;
+        Performance.Update(i, value);
+        IsActive[i] = (value > 0) & !IsLiquidated[i];
+        TokenWeight[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
+        ActiveReturn[i] += Vec.Where(value > 0, value / previousValue - 1 - Target[i] * tokenReturn);
+        var squaredError = SquaredTrackingError[i] + ActiveReturn[i] * ActiveReturn[i];
+        TrackingError[i] = Vec.Sqrt(squaredError / (tick.End / Tick.SecondsPerYear));
         if (ReturnSampler.IsDue(tick))
         {
             var (weight, years) = ReturnSampler.Sample(tick, i);
             var logReturn = LaneMath.Log(price / SampledPrice[i]);
             Variance[i] += weight * (logReturn * logReturn / years - Variance[i]);
             SampledPrice[i] = price;
+            SquaredTrackingError[i] = squaredError;
+            ActiveReturn[i] = 0;
         }
-
-        var previousValue = Performance.NetAssetValue[i];
-        var value = cash + tokens * price;
-        Performance.Update(i, value);
-        IsActive[i] = (value > 0) & !IsLiquidated[i];
-        TokenWeight[i] = Vec.Where(value > 0, Vec.Clamp(tokens * price / value, 0, 100));
-        var activeReturn = value / previousValue - 1 - Target[i] * tokenReturn;
-        SquaredTrackingError[i] += Vec.Where(value > 0, activeReturn * activeReturn);
-        TrackingError[i] = Vec.Sqrt(SquaredTrackingError[i] / (tick.End / Tick.SecondsPerYear));
 
         Target[i] = ComputeTargetWeight(i);
         Trade(i, price);
