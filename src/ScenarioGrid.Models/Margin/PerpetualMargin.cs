@@ -516,7 +516,8 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         if ((purchases.Total > 0).Any)
         {
             var asks = Purchases.Ladder(i, stackalloc Vec[LiquidityLadder.ExtendedMemorySize]);
-            var cost = purchases.Slices * asks.AmountIn(purchases.Total / purchases.Slices) / (1 - Sales.Fee[i]);
+            var slices = Vec.Max(purchases.Slices, 1);
+            var cost = slices * asks.AmountIn(purchases.Total / slices) / (1 - Sales.Fee[i]);
             Purchases.Order[i] = Vec.Where(purchases.Total > 0, cost);
         }
 

@@ -1,7 +1,7 @@
 # Initial collateral is as of 17 February 2021 (Dune Analytics, reported by Cointelegraph): Aave 6.5bn, Compound 8.7bn
-# and Maker 6.38bn USD. One parameter is calibrated. The lowest initial health factor, 1.565, makes Maker sell the 60M
-# USD that it sold on 19 May. Borrowers' reaction times are assumed: 30 minutes, or 10 minutes at Maker, where the next
-# oracle price is known an hour in advance.
+# and Maker 6.38bn USD. One parameter is calibrated. The lowest initial health factor, 1.5, makes Maker sell the 60M
+# USD that it sold on 19 May. Borrowers' reaction times are assumed: 30 minutes everywhere. At Maker, they see the next
+# oracle price an hour in advance.
 version: 1
 campaign: may-2021
 description: >-
@@ -19,16 +19,16 @@ scenario:
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 2000M USD, fee: 30 bps}
     feed: {kind: push-feed, chain: ethereum, market: eth}
     osm: {kind: push-feed, chain: ethereum, market: eth, osmDelay: 1h}
-    aave: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 1765M USD, positionSize: 200k USD,
-           liquidationThreshold: 82.5 %, keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8,
+    aave: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 1824M USD, positionSize: 200k USD,
+           liquidationThreshold: 82.5 %, keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8,
            responsiveShare: 90 %, borrowerCash: 100 %, reactionDelay: 30m}
-    compound: {kind: compound-lending, chain: ethereum, oracle: feed, router: pool, debt: 2372M USD,
+    compound: {kind: compound-lending, chain: ethereum, oracle: feed, router: pool, debt: 2451M USD,
                positionSize: 200k USD, borrowFactor: 80 %, liquidationThreshold: 83 %, initialInsuranceFund: 5M USD,
-               keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
+               keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
                borrowerCash: 100 %, reactionDelay: 30m}
-    maker: {kind: maker-lending, chain: ethereum, oracle: osm, router: pool, debt: 1516M USD, positionSize: 200k USD,
-            keeperCapital: 500M USD, minInitialHealthFactor: 1.565, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
-            borrowerCash: 100 %, reactionDelay: 10m}
+    maker: {kind: maker-lending, chain: ethereum, oracle: osm, router: pool, debt: 1562M USD, positionSize: 200k USD,
+            keeperCapital: 500M USD, minInitialHealthFactor: 1.5, ratioDecay: 0.4, ratioHigh: 8, responsiveShare: 90 %,
+            borrowerCash: 100 %, reactionDelay: 30m, anticipatesOracle: true}
   stress:
     - {at: 1h, shock: price-path, market: eth, shape: may-2021}
     - {at: 1h, shock: gas-demand, chain: ethereum, multiple: 1.84, for: 24h}

@@ -119,6 +119,25 @@ public sealed class MultiAssetCampaignTests : IDisposable
         Assert.Equal(0, means("aave.liquidated.ETH"));
     }
 
+    /// <summary>The account is larger than the pool's depth, and the pool refills more slowly than the tick.</summary>
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("compound-lending")]
+    public void Lenders_with_one_pair_and_with_factors_agree_when_a_tick_has_many_rounds(string kind)
+    {
+        const string Fall = "  stress: [{shock: price-jump, market: eth, size: -45 %, fall: 50m, recovery: 0s}]";
+        Func<string, double> Run(string slots) => CampaignRuns.RunMeans(Load(
+            $"{slots}{kind}, policy: passive", Fall, OnePair,
+            overrides: ["eth-pool.liquidity=1M USD", "eth-pool.refillTime=2m", "scenario.stressTick=1m"]));
+
+        var pair = Run(Pair);
+        var factors = Run("oracles: {ETH: eth-feed}, routers: {ETH: eth-pool}, kind: ");
+
+        Assert.True(pair("aave.badDebt") > 1e4);
+        Assert.Equal(pair("aave.badDebt"), factors("aave.badDebt"), 0.02 * pair("aave.badDebt"));
+        Assert.Equal(pair("aave.liquidated"), factors("aave.liquidated"), 0.02 * pair("aave.liquidated"));
+    }
+
     [Fact]
     public void The_oracle_of_a_factor_can_be_swept_and_referred_to()
     {
@@ -276,7 +295,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
 
     private Campaign Load(
         string lender, string sections = "", string positions = Positions, string assets = Assets,
-        string stakedMarket = "kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr")
+        string stakedMarket = "kind: gbm-market, spot: 2500 USD, volatility: 1 %/yr", string[]? overrides = null)
     {
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(Path.Combine(_folder.FullName, "positions.csv"), positions);
@@ -303,6 +322,6 @@ public sealed class MultiAssetCampaignTests : IDisposable
                 aave: {positions: {file: positions.csv, assets: assets.csv}, {{lender}} }
             {{sections}}
             """);
-        return CampaignLoader.Load(path, BuiltInComponents.Catalog);
+        return CampaignLoader.Load(path, BuiltInComponents.Catalog, overrides ?? []);
     }
 }

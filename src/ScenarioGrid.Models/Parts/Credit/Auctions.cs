@@ -305,7 +305,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     {
         var pending = context.Seized > 0;
         AuctionCollateral[i] += context.Seized;
-        PreviousMarketPrice[i] = loans.MarketPrice(i);
+        PreviousMarketPrice[i] = Vec.Select(pending, loans.MarketPrice(i), PreviousMarketPrice[i]);
 
         // A flip auction splits a vault into lots. A clip auction sells it as one lot.
         var isClip = p.Auction == AuctionKind.Clip;
@@ -349,7 +349,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AuctionOwed[batch, i] += Vec.Where(joins, context.Absorbed);
             AuctionCount[batch, i] += Vec.Where(joins, lots);
             ref var batchBlocks = ref AuctionBlocks[batch, i];
-            batchBlocks = Vec.Where(existingShare > 0, batchBlocks) + Vec.Where(joins, blocks);
+            batchBlocks = Vec.Select(joins, Vec.Where(existingShare > 0, batchBlocks) + blocks, batchBlocks);
         }
     }
 
@@ -374,7 +374,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             PriceMoveTime = tick.Uniform(PriceMoveDraw, i), EarlierPriceRatio = PreviousMarketPrice[i] / marketPrice,
             Resales = new SlicedSales { Consumed = loans.Liquidators.GetRestored(i) },
         };
-        PreviousMarketPrice[i] = marketPrice;
+        PreviousMarketPrice[i] = Vec.Select(AuctionCollateral[i] > 0, marketPrice, PreviousMarketPrice[i]);
         if (p.Auction == AuctionKind.Flip)
         {
             AdvanceEnglishAuctions(tick, loans, ref sale, i);

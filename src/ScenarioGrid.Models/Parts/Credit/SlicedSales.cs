@@ -26,9 +26,9 @@ public struct SlicedSales
 
     private Vec _impact;
 
-    /// <summary>The total divided by the first slice. It is at least 1.</summary>
+    /// <summary>The total divided by the first slice. It is at least 1, or 0 without a trade.</summary>
     public readonly Vec Slices =>
-        Vec.Max(Vec.Where(Total > 0, Total / Vec.Max(_impact / Total, MinFirstShare * Total)), 1);
+        Vec.Where(Total > 0, Vec.Max(Total / Vec.Max(_impact / Total, MinFirstShare * Total), 1));
 
     /// <summary>Records a trade that is spread over a number of slices.</summary>
     public void Add(Vec tokens, Vec slices)
