@@ -31,6 +31,25 @@ public class MultisigBridgeStepTests
     }
 
     [Fact]
+    public void The_queue_at_a_slightly_overloaded_governor_does_not_depend_on_the_tick()
+    {
+        static double WaitingCost(double seconds)
+        {
+            var bridge = new MultisigBridge(new()
+            {
+                Keys = SafeKeys with { Signers = new(1), Threshold = new(1) },
+                Attendance = new() { Availability = new(1) },
+                Escrow = new() { Limits = new() { Limit = Limiter.Governor, DailyLimit = new(3.3e6) } },
+            });
+            new Harness(bridge, paths: 32, seconds).Start().Step((int)(90 * Day / seconds));
+            return bridge.Escrow.LivenessCost.Mean();
+        }
+
+        var expected = WaitingCost(0.25 * Hour);
+        Assert.Equal(expected, WaitingCost(2 * Hour), 0.06 * expected);
+    }
+
+    [Fact]
     public void Signer_outages_shorter_than_a_tick_delay_transfers_as_much_as_at_a_short_tick()
     {
         static double WaitingCost(double seconds)

@@ -309,8 +309,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
         var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
-        var tooLate = Enqueue(i, requested) * Vec.Min(stallAge * (1 / tick.Seconds), 1);
-        Pay(i, up, tooLate);
+        Pay(i, up, Enqueue(i, requested), Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
         ScenarioLoss[i] += reorgLoss;
@@ -369,22 +368,22 @@ public sealed class Escrow(EscrowParameters p) : Part
         return small;
     }
 
-    /// <summary>Pays the waiting transfers, except for the value that was requested too late in the tick.</summary>
-    private void Pay(int i, Mask up, Vec tooLate)
+    /// <summary>Pays the waiting transfers, except for the given last share of those requested in the tick.</summary>
+    private void Pay(int i, Mask up, Vec requested, Vec unverifiedShare)
     {
         var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
         var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
         var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], payable));
         var paidAfterHold = Vec.Min(Ready[i], available);
-        var verified = Vec.Max(AwaitingLimiter[i] - tooLate, 0);
+        var verified = Vec.Max(AwaitingLimiter[i] - requested * unverifiedShare, 0);
         var paidWithinLimit = Vec.Min(Vec.Min(verified, available - paidAfterHold), OutflowLimit.DailyAllowance(i));
         var paid = paidAfterHold + paidWithinLimit;
+        OutflowLimit.RecordOutflow(i, paidWithinLimit, AwaitingLimiter[i], requested);
         Ready[i] -= paidAfterHold;
         AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - paidWithinLimit, 0);
         Locked[i] = Vec.Max(Locked[i] - paid * payoutRatio, 0);
         Minted[i] = Vec.Max(Minted[i] - paid, 0);
         Outgoing[i] += paid * payoutRatio;
-        OutflowLimit.RecordOutflow(i, paidWithinLimit);
         OutflowLimit.Take(i, paid);
     }
 }

@@ -62,6 +62,9 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Value counted against the daily limit.</summary>
     public DayWindow Counted { get; } = new();
 
+    /// <summary>Value that stops counting in each hour of the tick, the last hour first.</summary>
+    public Lane<Usd> ExpiringByHour { get; } = Lane.State<Usd>(0, DayWindow.Buckets);
+
     /// <summary>Value that stops counting against the daily limit during the tick.</summary>
     public Lane<Usd> Expiring { get; } = Lane.State<Usd>();
 
@@ -87,6 +90,11 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// </summary>
     public void Refill(int i)
     {
+        for (var age = 0; age < Counted.Hours.OpenedCount; age++)
+        {
+            ExpiringByHour[age, i] = Counted.Hours[age, i];
+        }
+
         Expiring[i] = Counted.RemoveExpired(i);
         Tokens[i] = HasBucket ? Tokens[i] + _refill : Unlimited;
     }
@@ -116,6 +124,37 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
         {
             Counted.Add(i, value);
         }
+    }
+
+    /// <summary>
+    /// Counts the outflow from a queue against the daily limit, in the hours of the tick in which it left. It leaves as
+    /// soon as it is both requested and allowed, so a fully used limit keeps its pattern from one day to the next.
+    /// </summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="value">Outflow in the tick.</param>
+    /// <param name="queue">Value that was requested by the end of the tick.</param>
+    /// <param name="requested">Part of the queue that was requested during the tick, at an even rate.</param>
+    public void RecordOutflow(int i, Vec value, Vec queue, Vec requested)
+    {
+        if (!HasGovernor || _windowsInTick > 1)
+        {
+            RecordOutflow(i, value);
+            return;
+        }
+
+        // Go back through the hours. The three amounts then refer to the time before the hour.
+        var allowance = DailyAllowance(i);
+        var firstHour = Counted.TouchedHours - 1;
+        for (var age = 0; age < firstHour; age++)
+        {
+            allowance -= ExpiringByHour[age, i];
+            queue -= requested * Counted.GetShare(age);
+            var earlier = Vec.Clamp(Vec.Min(allowance, queue), 0, value);
+            Counted.AddToHour(age, i, value - earlier);
+            value = earlier;
+        }
+
+        Counted.AddToHour(firstHour, i, value);
     }
 
     /// <summary>Removes an outflow from the bucket at the end of a tick.</summary>
