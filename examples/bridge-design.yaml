@@ -10,6 +10,7 @@ paths: 128
 scenario:
   horizon: 90d
   tick: 6h
+  stressTick: 5m
   instances:
     eth: {kind: merton-jump-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, accidentRate: 0.3 /yr}

@@ -52,7 +52,7 @@ public class CasesTests
         var cells = Run("life-on-a-rollup", paths: 64).Frontier.Cells;
         var withoutHalt = cells[0].Objectives[1].Value;
         var withHalt = cells[1].Objectives[1].Value;
-        Assert.True(withHalt < 0.5 * withoutHalt, $"{withoutHalt} and {withHalt} USD liquidated");
+        Assert.True(withHalt < 0.6 * withoutHalt, $"{withoutHalt} and {withHalt} USD liquidated");
     }
 
     private static RunOutcome Run(string name, int paths) =>

@@ -12,7 +12,7 @@ scenario:
     l1:       {kind: proof-of-stake-chain, market: eth}
     arb:      {kind: optimistic-rollup, chain: l1, sequencerUptime: 10m, window: 12h}
     bridge:   {kind: multisig-bridge, chain: l1, rollup: arb, signers: 9, threshold: 6}
-    pool:     {kind: constant-product-venue, chain: arb, market: eth, liquidity: 20M USD, fee: 30 bps}
+    pool:     {kind: constant-product-venue, chain: arb, market: eth, liquidity: 20M USD, fee: 30 bps, refillTime: 5m}
     router:   {kind: optimal-router, venues: [pool]}
     twap:     {kind: twap-oracle, venue: pool, window: 30m}
     vaults:   {kind: cdp-lending, chain: arb, oracle: twap, router: router, debt: 50M USD, liquidationThreshold: 80 %}

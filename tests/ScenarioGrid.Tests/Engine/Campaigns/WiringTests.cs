@@ -51,7 +51,7 @@ public class WiringTests
                 near: {kind: cdp-lending, oracle: a, router: pool}
             objectives: {loss: minimise far.badDebt.mean}
             """);
-        Assert.Equal(5, new Wiring(campaign.Instances).InitialisationPasses);
+        Assert.Equal(2, new Wiring(campaign.Instances).InitialisationPasses);
         double far = 0;
         double near = 0;
         PathTrace.Replay(new ScenarioPlan(campaign), 0, 0, (instances, lane, tick) =>

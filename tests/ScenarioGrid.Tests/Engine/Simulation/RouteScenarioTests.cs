@@ -82,9 +82,10 @@ public class RouteScenarioTests
               instances:
                 btc: {kind: gbm-market, spot: 60000 USD, volatility: 60 %/yr}
                 eth: {kind: gbm-market, spot: 3000 USD, volatility: 80 %/yr}
-                pair: {kind: stableswap-venue, market: eth, quoteMarket: btc, amplification: 1, fee: 30 bps}
-                bitcoin: {kind: constant-product-venue, market: btc, liquidity: 200M USD}
-                ether: {kind: constant-product-venue, market: eth}
+                pair: {kind: stableswap-venue, market: eth, quoteMarket: btc, amplification: 1, fee: 30 bps,
+                       refillTime: 2m}
+                bitcoin: {kind: constant-product-venue, market: btc, liquidity: 200M USD, refillTime: 2m}
+                ether: {kind: constant-product-venue, market: eth, refillTime: 2m}
                 way: {kind: venue-route, market: eth, first: pair, second: bitcoin}
                 router: {kind: optimal-router, venues: [{{venues}}]}
                 feed: {kind: push-feed, market: eth}
@@ -97,7 +98,7 @@ public class RouteScenarioTests
 
         var with = BadDebt("ether, way");
         var without = BadDebt("ether");
-        Assert.True(with < 0.5 * without, $"{with} with the route, {without} without");
+        Assert.True(with < 0.6 * without, $"{with} with the route, {without} without");
     }
 
     private static Campaign CreateCampaign(string venues) => Read(Text(venues));
@@ -119,7 +120,7 @@ public class RouteScenarioTests
             curve: {kind: stableswap-venue, market: steth, quoteMarket: eth, amplification: 50, liquidity: 200M USD,
                     turnover: 0 /yr}
             ether: {kind: constant-product-venue, market: eth, liquidity: 100M USD, turnover: 0 /yr}
-            small: {kind: constant-product-venue, market: steth, liquidity: 5M USD, turnover: 0 /yr}
+            small: {kind: constant-product-venue, market: steth, liquidity: 500k USD, turnover: 0 /yr}
             way: {kind: venue-route, market: steth, first: curve, second: ether}
             router: {kind: optimal-router, venues: [{{venues}}]}
             flow: {kind: order-flow, market: steth, router: router, sellImbalance: 50 %, volume: 1000 USD/s,

@@ -54,7 +54,7 @@ public class StressCaseSequenceTests
     }
 
     [Theory]
-    [InlineData("1", "-1 USD", 72), InlineData("1", "1B USD", 600)]
+    [InlineData("1", "-1 USD", 72), InlineData("1", "1B USD", 576)]
     [InlineData("0", "1B USD", 600)] // An unobserved loss does not justify stopping early.
     public void Sequential_sampling_stops_when_decided_and_matches_a_run_with_that_many_paths(
         string severity, string limit, int paths)
