@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -9,13 +10,13 @@ namespace ScenarioGrid.Analysis;
 /// <summary>The results of a campaign that <see cref="CampaignRunner"/> has run, and their analysis.</summary>
 public sealed class CampaignResult
 {
-    internal CampaignResult(Campaign campaign, CellGrid grid, IReadOnlyList<CellResult> results)
+    internal CampaignResult(Campaign campaign, CellGrid grid, IReadOnlyList<CellResult> results, TimeStepCheck? check)
     {
         Campaign = campaign;
         Grid = grid;
         Results = results;
         Frontier = Frontier.Compute(campaign, grid, results);
-        var context = new AssessmentContext(campaign, grid, Frontier, results);
+        var context = new AssessmentContext(campaign, grid, Frontier, results) { TimeStep = check };
         Assessment = RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -18,7 +19,7 @@ namespace ScenarioGrid.Analysis;
 /// </example>
 public static class CampaignRunner
 {
-    /// <summary>Runs every cell of a campaign and analyses the results.</summary>
+    /// <summary>Runs every cell of a campaign, checks its time step and analyses the results.</summary>
     /// <remarks>
     /// A cell that cannot be computed does not cause an exception. Its result contains the error, and the status of the
     /// run is <see cref="RunStatus.Incomplete"/>.
@@ -48,7 +49,9 @@ public static class CampaignRunner
         var queue = new CellQueue(plan, progress);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         await Parallel.ForAsync(0, workers, parallel, (_, token) => queue.WorkAsync(token)).ConfigureAwait(false);
-        return new CampaignResult(campaign, plan.Cells, queue.Results);
+        parallel.MaxDegreeOfParallelism = options.Workers;
+        var check = TimeStepChecker.Check(campaign, plan.Cells, queue.Results, parallel);
+        return new CampaignResult(campaign, plan.Cells, queue.Results, check);
     }
 
     private static void Validate(CampaignRunOptions options)

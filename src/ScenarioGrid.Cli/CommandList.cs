@@ -28,6 +28,7 @@ internal static class CommandList
             ResumeCommand.Create(),
             BalanceCommand.Create(),
             ReverseStressCommand.Create(),
+            ConvergenceCommand.Create(),
             BacktestCommand.Create(),
             ModelCheckCommand.Create(),
         ]),

@@ -233,12 +233,16 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         }
     }
 
-    /// <summary>Writes the report if the verified results are complete, then records the state.</summary>
+    /// <summary>Checks the time step and writes the report if the results are complete, then records the state.
+    /// </summary>
     private async Task FinishAsync(CampaignStatus status, ReportWriter writeReport, CancellationToken stop)
     {
-        if (status.State == CampaignState.Completed && !folder.IsLarge)
+        if (status.State == CampaignState.Completed)
         {
-            Outcome = await Task.Run(() => writeReport(folder, status.DisputedCells), stop).WaitAsync(stop);
+            await Task.Run(() => TimeStepResults.GetOrCompute(folder, folder.ResultHash), stop).WaitAsync(stop);
+            Outcome = folder.IsLarge
+                ? null
+                : await Task.Run(() => writeReport(folder, status.DisputedCells), stop).WaitAsync(stop);
         }
 
         RecordState(status);

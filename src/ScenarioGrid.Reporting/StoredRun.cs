@@ -38,7 +38,8 @@ public static class StoredRun
         return outcome;
     }
 
-    /// <summary>Analyses the results of a run.</summary>
+    /// <summary>Analyses the results of a run. The time step is checked now unless the run has stored its check.
+    /// </summary>
     /// <param name="folder">The run. For a large run, use <see cref="LargeRunSummary"/> instead.</param>
     /// <param name="withSeries">
     /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop and the
@@ -60,6 +61,7 @@ public static class StoredRun
         {
             Feedback = storedFeedback ?? reruns.Feedback,
             Passive = ComparePassive(folder, plan, frontier, withSeries),
+            TimeStep = TimeStepResults.GetOrCompute(folder, provenance.ResultHash),
             CostBenefits = reruns.CostBenefits,
             ReverseStressNotes = RunNotes.Read(folder),
             IsInProgress = !folder.Manifest.IsFinished,

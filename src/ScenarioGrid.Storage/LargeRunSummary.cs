@@ -46,8 +46,10 @@ public sealed record LargeRunSummary(
             }
         }
 
-        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.DisputedCells);
-        return new LargeRunSummary(assessment, best, failed, hash.ToString());
+        var resultHash = hash.ToString();
+        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.DisputedCells)
+            .Given(campaign, TimeStepResults.GetOrCompute(folder, resultHash));
+        return new LargeRunSummary(assessment, best, failed, resultHash);
     }
 
     private static void KeepBest(Campaign campaign, EvaluatedCell?[] best, EvaluatedCell cell)

@@ -1,25 +1,29 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
 
 /// <summary>The values that the manifest records about the results of a completed run.</summary>
 /// <param name="Hash">SHA-256 of the binary form of the results, in cell order.</param>
-/// <param name="Status">The verdict that follows from the results, without regard to disputed cells.</param>
+/// <param name="Status">
+/// The verdict that follows from the results and the stored check of the time step, without regard to disputed cells.
+/// </param>
 internal sealed record ResultSummary(string Hash, RunStatus Status)
 {
-    /// <summary>Computes both values in one pass over results that are given in cell order.</summary>
-    public static ResultSummary Compute(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    /// <summary>Computes both values in one pass over the results of a run.</summary>
+    public static ResultSummary Compute(RunFolder folder)
     {
-        var assessor = RunAssessor.Create(campaign, grid);
+        var assessor = RunAssessor.Create(folder.Campaign, folder.Grid);
         using var hash = new ResultHash();
-        foreach (var result in results)
+        foreach (var result in folder.Read())
         {
             hash.Add(result);
             assessor.Add(result);
         }
 
-        return new ResultSummary(hash.ToString(), assessor.Assess(isFinished: true, disputedCells: 0).Status);
+        var resultHash = hash.ToString();
+        var assessment = assessor.Assess(isFinished: true, disputedCells: 0)
+            .Given(folder.Campaign, TimeStepResults.Read(folder, resultHash));
+        return new ResultSummary(resultHash, assessment.Status);
     }
 }

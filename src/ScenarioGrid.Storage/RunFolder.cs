@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
@@ -16,7 +17,7 @@ public sealed class RunFolder : IDisposable
     public const int CellsPerShard = 256;
 
     /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
-    public const long MaxCellsInMemory = 200_000;
+    public const long MaxCellsInMemory = TimeStepChecker.MaxRankedCells;
 
     private readonly string? _path;
     private readonly ResultStore _store;
@@ -230,7 +231,7 @@ public sealed class RunFolder : IDisposable
     public void End(string state, double seconds, long? disputedCells = null)
     {
         var disputed = disputedCells ?? Manifest.DisputedCells;
-        var summary = state == "completed" ? ResultSummary.Compute(Campaign, Grid, Read()) : null;
+        var summary = state == "completed" ? ResultSummary.Compute(this) : null;
         var last = Manifest.Attempts[^1] with
         {
             Seconds = Math.Round(seconds, 3),

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -28,9 +29,7 @@ public sealed class AssessmentContext
         }
 
         Current = frontier.Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
-        Reported = frontier.Recommendation?.Cell
-            ?? Current
-            ?? frontier.Cells.OrderBy(Rank).FirstOrDefault();
+        Reported = frontier.FindReported(campaign.Current);
     }
 
     /// <summary>The campaign.</summary>
@@ -56,6 +55,9 @@ public sealed class AssessmentContext
 
     /// <summary>The results with passive borrowers, as far as they were computed.</summary>
     public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
+
+    /// <summary>The check of the time step, or null if it has not been made.</summary>
+    public TimeStepCheck? TimeStep { get; init; }
 
     /// <summary>The current configuration and then the reported one, each once.</summary>
     public IEnumerable<EvaluatedCell> CurrentAndReported =>
@@ -89,12 +91,4 @@ public sealed class AssessmentContext
         var value = GetEstimate(cell.Value, index, statistic)?.Value;
         return value is { } number && double.IsFinite(number) ? number : null;
     }
-
-    private static int Rank(EvaluatedCell cell) => cell switch
-    {
-        { Passes: true, IsTested: true } => 0,
-        { Passes: true } => 1,
-        { Verdict: Verdict.Undecided } => 2,
-        _ => 3,
-    };
 }

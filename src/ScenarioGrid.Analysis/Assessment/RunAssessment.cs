@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
@@ -9,7 +11,18 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="Counts">The cells, counted by outcome.</param>
 /// <param name="Findings">The reasons for the status, followed by any caveats.</param>
 public sealed record RunAssessment(
-    RunStatus Status, Verdict? Current, CellCounts Counts, IReadOnlyList<Finding> Findings);
+    RunStatus Status, Verdict? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
+{
+    /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
+    public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>Returns this assessment with the status and findings that follow from a check of the time step.
+    /// </summary>
+    /// <param name="campaign">The campaign of the run.</param>
+    /// <param name="check">The check, or null if there is none.</param>
+    public RunAssessment Given(Campaign campaign, TimeStepCheck? check) =>
+        check is null ? this : TimeStepAssessment.Apply(this, campaign, check);
+}
 
 /// <summary>The cells of a run, counted by outcome.</summary>
 /// <param name="Total">All cells of the campaign.</param>

@@ -5,7 +5,10 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Derives the status of a run from its results. No other code decides a run's verdict.</summary>
+/// <summary>
+/// Derives the status of a run from its results. Only the check of the time step can change that status afterwards
+/// (<see cref="RunAssessment.Given"/>).
+/// </summary>
 /// <remarks>
 /// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
 /// runs with millions of cells. It is not thread-safe.
@@ -51,7 +54,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             assessor.Add(failed);
         }
 
-        var assessment = assessor.Assess(isFinished, disputedCells);
+        var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.TimeStep);
         return assessment with { Findings = [.. assessment.Findings, .. FindingRules.Apply(context)] };
     }
 

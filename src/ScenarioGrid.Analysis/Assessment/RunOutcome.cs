@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -29,6 +30,9 @@ public sealed record RunOutcome(
     /// The current and the reported configuration with passive borrowers. It is empty if behaviour is calibrated.
     /// </summary>
     public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
+
+    /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
+    public TimeStepCheck? TimeStep { get; init; }
 
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
@@ -46,22 +47,26 @@ public sealed class ReverseStressTest
     }
 
     /// <summary>
-    /// Finds the breaking points, and also evaluates the user-defined stress cases, so that the configuration gets the
-    /// status that a run would give it. The search alone omits cases that cannot be scaled, such as another model.
+    /// Finds the breaking points, and also evaluates the user-defined stress cases and checks the time step, so that
+    /// the configuration gets the status that a run would give it. The search alone omits cases that cannot be scaled,
+    /// such as another model.
     /// </summary>
     /// <inheritdoc cref="RunAsync"/>
     public static async Task<ReverseStressResult?> RunAndAssessAsync(
         Campaign campaign, long? cell, RoundRunner runRound)
     {
         var result = await RunAsync(campaign, cell, runRound);
-        if (result is null || !campaign.StressCases.IsUserDefined || result.Assessment.Status == RunStatus.Fail)
+        if (result is null)
         {
-            return result;
+            return null;
         }
 
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign;
         var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
-        return result with { Assessment = Assess(evaluated, results[0]) };
+        var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
+        var check = TimeStepChecker.Check(evaluated, grid, results, new ParallelOptions());
+        var assessment = Assess(evaluated, results[0]).Given(evaluated with { Current = null }, check);
+        return result with { Assessment = assessment };
     }
 
     /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>

@@ -85,6 +85,29 @@ public sealed record Frontier(
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
         var cells = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r)).ToList();
+        return Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
+    }
+
+    /// <summary>
+    /// Returns the configuration that reports describe: the recommended one, otherwise the current one, otherwise the
+    /// first cell with the best verdict. Returns null if no cell has a result.
+    /// </summary>
+    /// <param name="current">The cell of the current configuration, or null.</param>
+    public EvaluatedCell? FindReported(long? current) =>
+        Recommendation?.Cell ?? Cells.FirstOrDefault(cell => cell.Index == current) ?? Cells.MinBy(Rank);
+
+    /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
+    internal static int Rank(EvaluatedCell cell) => cell switch
+    {
+        { Passes: true, IsTested: true } => 0,
+        { Passes: true } => 1,
+        { Verdict: Verdict.Undecided } => 2,
+        _ => 3,
+    };
+
+    /// <summary>Computes the recommendation among evaluated cells, which are given in cell order.</summary>
+    internal static Frontier Recommend(Campaign campaign, CellGrid grid, List<EvaluatedCell> cells)
+    {
         cells = campaign.StressCases.IsUserDefined ? cells : [.. EvaluatedCell.RemoveIneffectiveCases(cells)];
         var objectives = campaign.Objectives.Select(o => new Objective(
             o.Axis, $"{campaign.Measures[o.Measure].Name}.{o.Statistic}",
@@ -96,9 +119,7 @@ public sealed record Frontier(
         var recommendation = cells.Count == 0 || objectives.Count == 0
             ? null
             : ChooseCell(campaign, grid, cells, objectives);
-        return new Frontier(
-            objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [],
-            [.. sorted.Where(r => r.Error is not null)]);
+        return new Frontier(objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [], []);
     }
 
     private static Recommendation ChooseCell(

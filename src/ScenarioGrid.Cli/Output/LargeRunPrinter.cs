@@ -56,6 +56,12 @@ internal static class LargeRunPrinter
             $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {summary.ResultHash[..16]}"));
         Terminal.WriteLine(VerdictText.GetHeadline(summary.Assessment, campaign.Limits.Count));
+        var warnings = TimeStepText.GetWarnings(campaign, summary.Assessment);
+        foreach (var sentence in warnings.Concat(TimeStepText.GetNotes(campaign, summary.Assessment)))
+        {
+            terminal.WriteParagraph(sentence);
+        }
+
         Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"{counts.Passing} cells meet every limit, {counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < summary.Best.Count; o++)

@@ -119,18 +119,30 @@ public sealed class TimeGrid
     /// whole ticks of the result.
     /// </summary>
     /// <exception cref="OverflowException">The grid would have more than <see cref="int.MaxValue"/> ticks.</exception>
-    public TimeGrid Refine(double longestTick)
-    {
-        var refined = new TimeGrid(BaseTick, _baseTicks, [.. _splits, .. GetSplits(GetLength(1), longestTick)]);
-        var longestUnits = refined._unitsPerBaseTick;
-        foreach (var parts in refined._splits)
-        {
-            longestUnits /= Fits(refined.GetLength(longestUnits), longestTick) ? 1 : parts;
-        }
+    public TimeGrid Refine(double longestTick) => Refine(_ => longestTick);
 
+    /// <summary>
+    /// Returns a grid in which every tick of this grid consists of one or more whole ticks of a limited length.
+    /// </summary>
+    /// <param name="getLongestPart">
+    /// Returns the longest acceptable part of a tick of the given length. It must not decrease with that length.
+    /// </param>
+    /// <exception cref="OverflowException">The grid would have more than <see cref="int.MaxValue"/> ticks.</exception>
+    public TimeGrid Refine(Func<double, double> getLongestPart)
+    {
+        ArgumentNullException.ThrowIfNull(getLongestPart);
+        var addedSplits = GetSplits(GetLength(1), getLongestPart(ShortestTick));
+        var refined = new TimeGrid(BaseTick, _baseTicks, [.. _splits, .. addedSplits]);
         var scale = refined._unitsPerBaseTick / _unitsPerBaseTick;
         foreach (var (number, segment) in _segments.Index())
         {
+            var longestPart = getLongestPart(GetLength(segment.Units));
+            var longestUnits = refined._unitsPerBaseTick;
+            foreach (var parts in refined._splits)
+            {
+                longestUnits /= Fits(refined.GetLength(longestUnits), longestPart) ? 1 : parts;
+            }
+
             var count = (number + 1 < _segments.Count ? _segments[number + 1].FirstIndex : Count) - segment.FirstIndex;
             var units = Math.Min(segment.Units * scale, longestUnits);
             refined.Append(segment.FirstPosition * scale, units, count * (segment.Units * scale / units));

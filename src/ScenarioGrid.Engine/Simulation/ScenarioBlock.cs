@@ -81,6 +81,9 @@ public sealed class ScenarioBlock
     /// <summary>Callback that receives the tick index after each tick. Only traces and time series use it.</summary>
     public Action<int>? AfterTick { get; set; }
 
+    /// <summary>The stepping of the markets on a finer grid, or null if they use the campaign's grid.</summary>
+    internal MarketSubsteps? Substeps { get; init; }
+
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
     /// <exception cref="ScenarioFaultException">An instance rejects its initial inputs.</exception>
     public void Start(int firstPath)
@@ -101,7 +104,8 @@ public sealed class ScenarioBlock
             CopyDelays();
             for (var i = 0; i < _instances.Length; i++)
             {
-                _instances[i].Start(CreateTick(i, 0));
+                var tick = Substeps?.Includes(i) == true ? Substeps.CreateFirstTick(i, firstPath) : CreateTick(i, 0);
+                _instances[i].Start(tick);
             }
         }
 
@@ -289,6 +293,7 @@ public sealed class ScenarioBlock
         _shocks.Apply(clock);
         _factors.Draw(clock);
         CopyDelays();
+        Substeps?.Step(clock, _shocks, _factors, _inboxes);
     }
 
     /// <summary>Performs the action of a phase on one instance.</summary>
@@ -314,6 +319,11 @@ public sealed class ScenarioBlock
     /// <summary>Steps one instance. Sums its inboxes, steps its component and runs its conservation checks.</summary>
     private void StepInstance(int instance, int index)
     {
+        if (Substeps?.Includes(instance) == true)
+        {
+            return;
+        }
+
         foreach (var inbox in _inboxes[instance])
         {
             inbox.Sum();

@@ -240,7 +240,8 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        var settings = StressCases.All[_stressResults.Count].Settings ?? BuildCombinedWorstCase();
+        Estimate[] baseCase = [.. _criteria.Select(j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))];
+        var settings = StressCaseSettings.Get(_plan.Campaign, _stressResults.Count, baseCase, _stressResults);
         var equalCase = StressCases.All.ToList()
             .FindIndex(c => c.Settings is { } other && other.SequenceEqual(settings));
         if (StressCases.All[_stressResults.Count].Settings is null && equalCase >= 0)
@@ -271,47 +272,6 @@ public sealed class StressCaseSequence
             }
         }
     }
-
-    /// <summary>
-    /// Builds the combined worst case, in which each uncertainty has the level that was worst for this cell when varied
-    /// alone. The last level wins a tie.
-    /// </summary>
-    private double[] BuildCombinedWorstCase()
-    {
-        double[] worst = [.. StressCases.BaseValues];
-        var margins = new double[worst.Length];
-        Array.Fill(margins, GetSmallestMargin([.. _criteria.Select(
-            j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))]));
-        for (var caseIndex = 0; caseIndex < _stressResults.Count; caseIndex++)
-        {
-            var uncertainty = StressCases.All[caseIndex].Uncertainty;
-            var margin = GetSmallestMargin(_stressResults[caseIndex]);
-            if (uncertainty >= 0 && margin <= margins[uncertainty])
-            {
-                margins[uncertainty] = margin;
-                worst[uncertainty] = StressCases.All[caseIndex].Settings![uncertainty];
-            }
-        }
-
-        // The parameters of an instance have no effect once it is substituted, so only the worse of the two stresses is
-        // applied.
-        var substitutions = StressCases.Axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute);
-        foreach (var (substituteAxis, substitute) in substitutions)
-        {
-            var parameterAxes = StressCases.Axes.Index()
-                .Where(a => a.Item.Target == AxisTarget.Instance && a.Item.Owner == substitute.Owner);
-            foreach (var (parameterAxis, _) in parameterAxes)
-            {
-                var unused = margins[parameterAxis] < margins[substituteAxis] ? substituteAxis : parameterAxis;
-                worst[unused] = StressCases.BaseValues[unused];
-            }
-        }
-
-        return worst;
-    }
-
-    private double GetSmallestMargin(Estimate[] estimates) =>
-        EvaluateLimits(estimates).Select(v => v.Margin).DefaultIfEmpty().Min();
 
     private LimitVerdict[] EvaluateLimits(Estimate[] estimates) =>
         StressCaseVerdict.Evaluate(_plan.Campaign, estimates);

@@ -18,7 +18,9 @@ namespace ScenarioGrid.Grains.Execution;
 /// <param name="repository">The stored campaigns.</param>
 /// <param name="catalog">The available component kinds.</param>
 /// <param name="localPlan">The plan that this process has already built for its own campaign, or null.</param>
-public sealed class PlanCache(CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
+/// <param name="audit">The options of the audit, or null for those of a cluster.</param>
+public sealed class PlanCache(
+    CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null, AuditOptions? audit = null)
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
@@ -41,6 +43,11 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
         var plan = await GetAsync(campaign.Id, campaign.ContentHash);
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
+
+    /// <summary>Returns the plan for the audit's check of the time step, or null if this grid omits it.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    public async Task<ScenarioPlan?> FindPlanToCheckAsync(CampaignRecord campaign) =>
+        audit?.ChecksTimeStep == false ? null : await GetAsync(campaign.Id, campaign.ContentHash);
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
     public void Add(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>

@@ -23,7 +23,7 @@ public sealed class EmbeddedCellSource(
             return;
         }
 
-        await using var grid = await EmbeddedGrid.StartAsync(catalog, workers, plan, pathValues);
+        await using var grid = await EmbeddedGrid.StartAsync(catalog, workers, plan, pathValues, checksTimeStep: false);
         await grid.RestoreAsync(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Service, Caller.Local);
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);

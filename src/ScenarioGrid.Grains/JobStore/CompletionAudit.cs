@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Grains.JobStore;
@@ -14,8 +16,10 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="campaigns">The stored campaigns.</param>
 /// <param name="store">The job store.</param>
 /// <param name="createAssessor">Creates the object that derives a campaign's verdict from its results.</param>
+/// <param name="findPlanToCheck">Returns the plan for the check of the time step, or null to omit the check.</param>
 internal sealed class CompletionAudit(
-    CampaignRepository campaigns, IJobStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor)
+    CampaignRepository campaigns, IJobStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor,
+    Func<CampaignRecord, Task<ScenarioPlan?>> findPlanToCheck)
 {
     private const int PageSize = 64;
 
@@ -80,6 +84,8 @@ internal sealed class CompletionAudit(
         var id = campaign.Id;
         var before = await campaigns.GetCountersAsync(id);
         var assessor = await createAssessor(campaign);
+        var plan = await findPlanToCheck(campaign);
+        var checker = plan is null ? null : new TimeStepChecker(plan.Campaign, plan.Cells);
         var faultySilos = (await store.GetMembersAsync(StoreKeys.FaultySilos)).ToHashSet();
         var done = 0L;
         var failed = 0L;
@@ -107,18 +113,32 @@ internal sealed class CompletionAudit(
             {
                 hash.Add(results[index]!);
                 assessor.Add(results[index]!);
+                checker?.Add(results[index]!);
             }
+        }
+
+        // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
+        var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
+        if (checker is not null && assessor.HasLimits && done == campaign.Cells)
+        {
+            // The audit occupies one worker slot, so the check uses one thread.
+            var check = await Task.Run(() => checker.Run(new ParallelOptions { MaxDegreeOfParallelism = 1 }));
+            assessment = assessment.Given(plan!.Campaign, check);
         }
 
         // While this audit ran, another campaign may have revealed a faulty silo.
         var isVerified = done == campaign.Cells
             && faultySilos.IsSupersetOf(await store.GetMembersAsync(StoreKeys.FaultySilos));
         var correction = await CorrectCountersAsync(id, before, done, failed, reopened);
+        var outcome = new Outcome(isVerified, done, failed, hash.ToString(), assessment, assessor.HasLimits);
+        return await RecordAsync(id, silo, outcome, correction);
+    }
 
-        // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
-        var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
-        var hasLimits = assessor.HasLimits;
-        return await campaigns.UpdateAsync(id, (record, now) =>
+    /// <summary>Completes the campaign if its results are verified, and otherwise lets it continue.</summary>
+    private Task<CampaignRecord?> RecordAsync(string id, string silo, Outcome outcome, StoreEffect[] correction)
+    {
+        var (isVerified, done, failed, hash, assessment, hasLimits) = outcome;
+        return campaigns.UpdateAsync(id, (record, now) =>
         {
             if (!IsClaimedBy(record, silo))
             {
@@ -136,7 +156,7 @@ internal sealed class CompletionAudit(
 
             var completed = record with
             {
-                State = CampaignState.Completed, Auditor = null, EndedMs = now, ResultHash = hash.ToString(),
+                State = CampaignState.Completed, Auditor = null, EndedMs = now, ResultHash = hash,
                 AuditedStatus = assessment.Status,
                 Passing = hasLimits ? assessment.Counts.Passing : null,
                 Undecided = hasLimits ? assessment.Counts.Undecided : null,
@@ -197,4 +217,7 @@ internal sealed class CompletionAudit(
             }
         }
     }
+
+    private sealed record Outcome(
+        bool IsVerified, long Done, long Failed, string Hash, RunAssessment Assessment, bool HasLimits);
 }

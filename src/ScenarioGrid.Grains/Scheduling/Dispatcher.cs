@@ -25,7 +25,8 @@ internal sealed class Dispatcher(
     /// </summary>
     private static readonly TimeSpan WorkerCountInterval = TimeSpan.FromSeconds(10);
 
-    private readonly CompletionAudit _audit = new(campaigns, store, plans.CreateAssessorAsync);
+    private readonly CompletionAudit _audit =
+        new(campaigns, store, plans.CreateAssessorAsync, plans.FindPlanToCheckAsync);
     private readonly FairShare _fairShare = new();
     private readonly Dictionary<string, CampaignWork> _known = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();

@@ -53,6 +53,9 @@ public static class WellKnownNames
         /// <summary>Service level of the whole system.</summary>
         public const string Level = "level";
 
+        /// <summary>Part of a tick's change of a market's log price that happened in a single instant.</summary>
+        public const string LogJump = "logJump";
+
         /// <summary>Service level of each monitored instance.</summary>
         public const string PartLevel = "partLevel";
 

@@ -20,7 +20,7 @@ public static class ExecutiveSummary
     public static IReadOnlyList<string> GetSentences(ReportData data)
     {
         ArgumentNullException.ThrowIfNull(data);
-        List<string> sentences = [GetFirstSentence(data)];
+        List<string> sentences = [.. TimeStepText.GetWarnings(data.Campaign, data.Assessment), GetFirstSentence(data)];
         if (data.Recommendation is { } choice)
         {
             sentences.Add(DescribeResults(data, choice));
@@ -28,7 +28,8 @@ public static class ExecutiveSummary
         }
 
         var caveats = FindingText.GetSentences(data, data.Assessment.Findings);
-        return [.. sentences, .. data.Outcome.ReverseStressNotes, .. caveats];
+        var notes = TimeStepText.GetNotes(data.Campaign, data.Assessment);
+        return [.. sentences, .. data.Outcome.ReverseStressNotes, .. caveats, .. notes];
     }
 
     /// <summary>Returns the sentence that states the recommended settings, or why there are none.</summary>

@@ -28,6 +28,7 @@ public sealed class ReportData
         _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results)
         {
             Passive = outcome.Passive,
+            TimeStep = outcome.TimeStep,
         };
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
             Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];

@@ -46,8 +46,15 @@ public static class ReverseStressSummary
 
         if (assessment.Status == RunStatus.Undecided)
         {
-            yield return $"{label}: the paths do not show whether the configuration meets its limits. "
-                + "Run more paths with --paths.";
+            yield return TimeStepText.FindReason(assessment) is { } reason
+                ? $"{label}: {reason}."
+                : $"{label}: the paths do not show whether the configuration meets its limits. "
+                    + "Run more paths with --paths.";
+        }
+
+        foreach (var warning in TimeStepText.GetWarnings(result.Campaign, assessment))
+        {
+            yield return warning;
         }
 
         foreach (var attack in assessment.Findings.Where(finding => finding.Code == FindingCode.AttackNotTested))

@@ -71,6 +71,7 @@ public static class VerdictText
             (RunStatus.Disputed, _) => DescribeDispute(counts.Disputed),
             (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
+            (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
             (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
             (_, Verdict.Pass) => $"the current configuration passes; {tally}",
             (_, Verdict.Fail) => $"the current configuration fails; {tally}",

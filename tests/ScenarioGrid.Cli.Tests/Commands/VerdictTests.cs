@@ -29,6 +29,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
     [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
+    [InlineData("undecided", 98, "? Undecided", "time-step-changes-verdict", "long-tick.yaml", "seed=7")]
     [InlineData("not-tested", 98, "? Not tested", "attack-not-tested", "attack-too-late.yaml", "seed=7")]
     public async Task A_completed_run_has_one_verdict_locally_and_on_a_cluster(
         string status, int exitCode, string label, string? finding, string file, string setting)

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
@@ -54,7 +55,8 @@ internal sealed class JobStoreFixture
             hasRecovered: _ => false);
 
     public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isDead = false) =>
-        new CompletionAudit(Campaigns, Store, CreateAssessorAsync).RunAsync(campaign, silo, _ => isDead);
+        new CompletionAudit(Campaigns, Store, CreateAssessorAsync, _ => Task.FromResult<ScenarioPlan?>(null))
+            .RunAsync(campaign, silo, _ => isDead);
 
     /// <summary>
     /// Changes the store directly. Effects need a change to carry them, so this writes an unused key.

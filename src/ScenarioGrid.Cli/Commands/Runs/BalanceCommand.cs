@@ -47,7 +47,7 @@ internal static class BalanceCommand
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
                 RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);
-                var outcome = await RunCompletion.WriteAsync(folder, stop);
+                var outcome = await RunCompletion.WriteAsync(folder, parsed.GetValue(search.Workers), stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
                 var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);

@@ -109,7 +109,7 @@ internal static class RunCommand
             var cells = new EmbeddedCellSource(
                 folder.Campaign.Catalog, folder.Id, workers, new PathTable(folder, earlier));
             await StoredRun.RunMissingCellsAsync(folder, cells, progress, stop);
-            var outcome = await RunCompletion.WriteAsync(folder, stop);
+            var outcome = await RunCompletion.WriteAsync(folder, workers, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);
             return outcome;
         }

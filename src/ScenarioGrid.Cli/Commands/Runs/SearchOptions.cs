@@ -14,15 +14,16 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 internal sealed class SearchOptions
 {
     private readonly Option<string?> _cluster = ClusterOption.Create();
-    private readonly Option<int> _workers = CommonOptions.Workers();
     private readonly Option<bool> _noColor = CommonOptions.NoColor();
 
     public Option<string> Runs { get; } = CommonOptions.Runs();
 
+    public Option<int> Workers { get; } = CommonOptions.Workers();
+
     public Option<int> Block { get; } = CommonOptions.Block();
 
     /// <summary>Adds the options to a command.</summary>
-    public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, _cluster, Block, _workers, _noColor);
+    public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, _cluster, Block, Workers, _noColor);
 
     /// <summary>Runs a search.</summary>
     /// <param name="parsed">The command line.</param>
@@ -46,7 +47,7 @@ internal sealed class SearchOptions
         ParseResult parsed, Campaign campaign, Func<SearchGrid, Terminal, Task<int>> analyse, CancellationToken stop)
     {
         var block = CommonOptions.CheckBlock(parsed.GetValue(Block));
-        var workers = CommonOptions.CheckWorkers(parsed.GetValue(_workers));
+        var workers = CommonOptions.CheckWorkers(parsed.GetValue(Workers));
         var terminal = new Terminal(parsed.GetValue(_noColor));
         try
         {
@@ -58,7 +59,7 @@ internal sealed class SearchOptions
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers);
+            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers, checksTimeStep: false);
             return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

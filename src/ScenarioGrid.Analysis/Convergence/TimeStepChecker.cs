@@ -1,0 +1,196 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Convergence;
+
+/// <summary>The check of a run's time step, which simulates its deciding cases again on a finer grid.</summary>
+/// <remarks>
+/// Add the result of every cell, in cell order, and then call <see cref="Run"/>. The cases, the grid and the number of
+/// paths follow from the campaign and its results alone, so every process obtains the same check.
+/// </remarks>
+/// <param name="campaign">The campaign.</param>
+/// <param name="grid">Its cells.</param>
+public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
+{
+    /// <summary>The number of cells above which a run has no recommendation, because it needs all cells in memory.
+    /// </summary>
+    public const long MaxRankedCells = 200_000;
+
+    /// <summary>The number of paths of each case, if the campaign has as many and the budget allows it.</summary>
+    public const int MaxPaths = 64;
+
+    /// <summary>The number of paths below which the budget does not reduce a check.</summary>
+    private const int MinReducedPaths = 16;
+
+    /// <summary>The budget as a share of the run's path-ticks, and its bounds in path-ticks.</summary>
+    private const double BudgetShare = 0.2;
+    private const double MinBudget = 100_000;
+    private const double MaxBudget = 16_000_000;
+
+    /// <summary>The largest factor by which a grid that exceeds the budget may multiply the number of ticks.</summary>
+    private const int MaxFactorOverBudget = 64;
+
+    private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria = campaign.CriterionStatistics();
+    private readonly List<Candidate> _candidates = [];
+    private double _runPaths;
+
+    /// <summary>Checks the time step of a run.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="grid">Its cells.</param>
+    /// <param name="results">The results, in cell order.</param>
+    /// <param name="options">The number of workers and the cancellation token.</param>
+    /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
+    public static TimeStepCheck? Check(
+        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, ParallelOptions options)
+    {
+        var checker = new TimeStepChecker(campaign, grid);
+        foreach (var result in results)
+        {
+            checker.Add(result);
+        }
+
+        return checker.Run(options);
+    }
+
+    /// <summary>Adds the result of one cell.</summary>
+    public void Add(CellResult result)
+    {
+        if (result.Error is not null || _criteria.Count == 0)
+        {
+            return;
+        }
+
+        _runPaths += result.Paths + result.StressCases.Sum(c => c.Select(e => (double)e.Paths).DefaultIfEmpty().Max());
+        Estimate[] baseCase = [.. _criteria.Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
+        _candidates.Add(new Candidate(Frontier.EvaluateCell(campaign, grid, result), baseCase, result.StressCases));
+        if (grid.Count > MaxRankedCells)
+        {
+            var best = _candidates.MinBy(candidate => (Frontier.Rank(candidate.Cell), GetCost(candidate.Cell)));
+            _candidates.RemoveAll(other => !ReferenceEquals(other, best) && other.Cell.Index != campaign.Current);
+        }
+    }
+
+    /// <summary>Simulates the current and the reported configuration on both grids.</summary>
+    /// <param name="options">The number of workers and the cancellation token.</param>
+    /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
+    public TimeStepCheck? Run(ParallelOptions options)
+    {
+        if (_candidates.Count == 0)
+        {
+            return null;
+        }
+
+        var own = campaign.Grid;
+        if (FineGrids.IsOneBlock(campaign, own.LongestTick))
+        {
+            return new TimeStepCheck(own.LongestTick, own.ShortestTick, Paths: 0, []);
+        }
+
+        Case[] cases = [.. SelectCells().SelectMany(SelectCases)];
+        if (ChooseSize(cases.Length) is not var (fineGrid, paths))
+        {
+            const string Reason = "no finer grid is affordable; use a tick that is a round multiple of the block time";
+            return new TimeStepCheck(
+                own.LongestTick, own.ShortestTick, Paths: 0, [.. cases.Select(c => c.ToError(Reason))]);
+        }
+
+        var plan = new ScenarioPlan(campaign);
+        var simulated = CoupledSimulation.Run(campaign, fineGrid, [.. cases.Select(c => c.Settings)], paths, options);
+        var compared = cases.Zip(simulated, (selected, values) => Compare(plan, selected, values));
+        return new TimeStepCheck(fineGrid.LongestTick, fineGrid.ShortestTick, paths, [.. compared]);
+    }
+
+    private static CheckedCase Compare(ScenarioPlan plan, Case selected, CoupledPaths paths)
+    {
+        if (paths.Error is { } error)
+        {
+            return selected.ToError(error);
+        }
+
+        var campaign = plan.Campaign;
+        var means = MeanComparison.GetJudgedMeasures(campaign)
+            .Select(measure => MeanComparison.Compute(plan, selected.Settings, measure, paths));
+        var limits = campaign.Limits.Zip(selected.Criteria.Skip(campaign.Objectives.Count), (limit, estimate) =>
+            new LimitExtrapolation(limit, estimate, PairedValues.Create(campaign, limit.Measure, paths)).Compare());
+        return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
+    }
+
+    /// <summary>Returns the first objective of a cell, with the sign that makes smaller values better.</summary>
+    private double GetCost(EvaluatedCell cell) =>
+        campaign.Objectives is [var first, ..] ? cell.Objectives[0].Value * (first.Maximise ? -1 : 1) : 0;
+
+    private IEnumerable<Candidate> SelectCells()
+    {
+        if (grid.Count > MaxRankedCells)
+        {
+            return _candidates.OrderBy(candidate => candidate.Cell.Index != campaign.Current);
+        }
+
+        var frontier = Frontier.Recommend(campaign, grid, _candidates.ConvertAll(candidate => candidate.Cell));
+        long?[] cells = [campaign.Current, frontier.FindReported(campaign.Current)!.Index];
+        return cells.Distinct().SelectMany(cell => _candidates.Where(candidate => candidate.Cell.Index == cell));
+    }
+
+    /// <summary>
+    /// Returns the base case and the user-defined stress case that decides the cell's verdict. That is the worst case
+    /// that the cell is not allowed to fail. Of equally bad cases, the last one counts as the worst.
+    /// </summary>
+    private IEnumerable<Case> SelectCases(Candidate candidate)
+    {
+        var cell = candidate.Cell;
+        yield return new Case(cell.Index, Name: null, cell.Settings, candidate.BaseCase);
+        if (!campaign.StressCases.IsUserDefined || campaign.Limits.Count == 0)
+        {
+            yield break;
+        }
+
+        // User-defined cases are never skipped one by one, so the cell lists them at their positions in the campaign.
+        var worstFirst = cell.StressCases.Index().Reverse().OrderBy(c => (
+            !c.Item.Limits.Any(limit => limit.Verdict == Verdict.Fail),
+            c.Item.IsAccepted,
+            c.Item.Limits.Min(limit => limit.Margin)));
+        foreach (var (index, stressCase) in worstFirst.Skip(campaign.StressCases.MaxFailures).Take(1))
+        {
+            var values = StressCaseSettings.Get(campaign, index, candidate.BaseCase, candidate.StressCases);
+            yield return new Case(
+                cell.Index, stressCase.Name, [.. cell.Settings, .. values], candidate.StressCases[index]);
+        }
+    }
+
+    /// <summary>
+    /// Returns the finest grid within the budget. If no grid is, the paths are reduced. If that is not enough, the
+    /// coarsest grid exceeds the budget, because every run has to be checked.
+    /// </summary>
+    private (TimeGrid Grid, int Paths)? ChooseSize(int cases)
+    {
+        var budget = Math.Clamp(BudgetShare * _runPaths * campaign.Ticks, MinBudget, MaxBudget);
+        TimeGrid? FindAffordable(int count) =>
+            FineGrids.FindFinest(campaign, (long)(budget / count / cases) - campaign.Ticks);
+
+        var paths = Math.Clamp(campaign.Paths, PairedValues.MinPaths, MaxPaths);
+        while (paths > MinReducedPaths && FindAffordable(paths) is null)
+        {
+            paths = Math.Max(paths / 2, MinReducedPaths);
+        }
+
+        if (FindAffordable(paths) is { } affordable)
+        {
+            return (affordable, paths);
+        }
+
+        var coarsest = FineGrids.FindCoarsest(campaign);
+        return coarsest?.Count <= (long)MaxFactorOverBudget * campaign.Ticks ? (coarsest, paths) : null;
+    }
+
+    /// <summary>A cell with the estimates of its objectives and limits in every case.</summary>
+    private sealed record Candidate(EvaluatedCell Cell, Estimate[] BaseCase, IReadOnlyList<Estimate[]> StressCases);
+
+    /// <summary>One case of a cell with the run's estimates of the objectives and limits.</summary>
+    private sealed record Case(long Cell, string? Name, double[] Settings, Estimate[] Criteria)
+    {
+        public CheckedCase ToError(string error) => new(Cell, Name, [], [], error);
+    }
+}

@@ -1,0 +1,161 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The sentences and tables that describe the check of the time step.</summary>
+public static class TimeStepText
+{
+    private const int MaxSubjectsNamed = 3;
+
+    /// <summary>
+    /// Returns the sentences that open a report if its results depend on the time step or could not be checked.
+    /// </summary>
+    public static IEnumerable<string> GetWarnings(Campaign campaign, RunAssessment assessment)
+    {
+        if (assessment.TimeStep is not { } check)
+        {
+            yield break;
+        }
+
+        if (check.Cases.FirstOrDefault(c => c.Error is not null) is { } failed)
+        {
+            yield return $"The time step could not be checked in {DescribeCase(failed)}: {failed.Error}.";
+        }
+
+        var verdicts = check.Cases.SelectMany(c => DescribeChangedVerdicts(campaign, c));
+        var means = check.Cases.SelectMany(c => DescribeChangedMeans(campaign, c));
+        if (verdicts.Concat(means).ToList() is [_, ..] changes)
+        {
+            yield return $"The results depend on the time step. At {DescribeStep(campaign, check)}, "
+                + $"{ListFirst(changes, "results change")}. Run the campaign again with {GetAdvice(campaign, check)}.";
+        }
+    }
+
+    /// <summary>Returns the sentences that state how the time step was checked and what remains open.</summary>
+    public static IEnumerable<string> GetNotes(Campaign campaign, RunAssessment assessment)
+    {
+        if (assessment.TimeStep is not { } check || check.Cases.Any(c => c.Error is not null))
+        {
+            yield break;
+        }
+
+        if (check.Cases.Count == 0)
+        {
+            yield return "No tick is longer than one block, so the time step needs no check.";
+            yield break;
+        }
+
+        var result = GetWarnings(campaign, assessment).Any() ? "" : ", with no material difference";
+        yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
+            + $"{DescribeStep(campaign, check)}{result}."
+            + (campaign.RareEvent is null ? "" : " These paths are too few to contain the rare event.");
+        var unresolved = assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved);
+        if (unresolved.Select(finding => finding.Subject!).Distinct().ToList() is [_, ..] limits)
+        {
+            yield return $"At that step, the paths move towards violating {ListFirst(limits, "limits")}, but within "
+                + $"sampling error. To confirm the verdict, run the campaign with {GetAdvice(campaign, check)}.";
+        }
+    }
+
+    /// <summary>Returns a table of the means on both grids.</summary>
+    public static FormattedTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
+    {
+        string[] CreateRow(MeanComparison mean)
+        {
+            var unit = GetUnit(campaign, mean);
+            double[] values = [mean.Coarse, mean.Fine, mean.StandardError, mean.Tolerance];
+            var amounts = values.Select(value => QuantityFormat.Text(value, unit));
+            return [mean.Measure, .. amounts, mean.IsMaterial ? "DIFFERS" : "within tolerance"];
+        }
+
+        string[] headings = ["mean of", "own grid", "finer grid", "standard error", "tolerance", "result"];
+        return new FormattedTable(caption, headings, [.. means.Select(CreateRow)]);
+    }
+
+    /// <summary>Returns the reason why the check makes a run undecided, or null if it does not.</summary>
+    internal static string? FindReason(RunAssessment assessment)
+    {
+        bool HasError(FindingCode code) =>
+            assessment.Findings.Any(finding => finding.Code == code && finding.Severity == FindingSeverity.Error);
+
+        if (HasError(FindingCode.TimeStepChangesVerdict))
+        {
+            return "the verdict of a limit changes at a shorter time step";
+        }
+
+        return HasError(FindingCode.TimeStepNotChecked) ? "the time step could not be checked" : null;
+    }
+
+    private static IEnumerable<string> DescribeChangedVerdicts(Campaign campaign, CheckedCase result)
+    {
+        foreach (var (limit, comparison) in campaign.Limits.Zip(result.Limits))
+        {
+            if (comparison.FineVerdict != comparison.Verdict)
+            {
+                var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
+                var (value, fineValue) = QuantityFormatter.FormatPair(comparison.Value, comparison.FineValue, unit);
+                var verb = comparison.FineVerdict switch
+                {
+                    Verdict.Pass => "passes",
+                    Verdict.Fail => "fails",
+                    _ => "is undecided",
+                };
+                yield return $"the limit {limit.Text} {verb} in {DescribeCase(result)} "
+                    + $"(about {fineValue} instead of {value})";
+            }
+        }
+    }
+
+    private static IEnumerable<string> DescribeChangedMeans(Campaign campaign, CheckedCase result) =>
+        result.Means.Where(mean => mean.IsMaterial).Select(mean =>
+        {
+            var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
+            return $"the mean of {mean.Measure} in {DescribeCase(result)} is {fine} instead of {coarse}";
+        });
+
+    private static string DescribeCase(CheckedCase result) =>
+        FormattableString.Invariant($"cell {result.Cell}") + (result.StressCase is { } name ? $" under {name}" : "");
+
+    private static string DescribeStep(Campaign campaign, TimeStepCheck check)
+    {
+        var tick = QuantityFormatter.FormatDuration(check.Tick);
+        if (FineGrids.IsOneBlock(campaign, check.Tick))
+        {
+            return $"a tick of {tick} (one block)";
+        }
+
+        var stressTick = QuantityFormatter.FormatDuration(check.StressTick);
+        return $"a tick of {tick}{(stressTick == tick ? "" : $", down to {stressTick}")} (the finest affordable)";
+    }
+
+    /// <summary>Returns the settings that give a run at least the resolution of the check.</summary>
+    private static string GetAdvice(Campaign campaign, TimeStepCheck check)
+    {
+        var advice = $"scenario.tick: {FormatSetting(check.Tick)}";
+        var hasLongStressTick = !FineGrids.IsOneBlock(campaign, campaign.Grid.ShortestTick)
+            && campaign.Grid.ShortestTick < campaign.Grid.BaseTick;
+        return hasLongStressTick ? $"{advice} and scenario.stressTick: {FormatSetting(check.StressTick)}" : advice;
+    }
+
+    /// <summary>Formats a duration as in a campaign file, without rounding, so that it divides the horizon.</summary>
+    private static string FormatSetting(double seconds)
+    {
+        (double Seconds, string Suffix)[] units = [(86_400, "d"), (3600, "h"), (60, "m")];
+        var (factor, suffix) = units.FirstOrDefault(unit => seconds % unit.Seconds == 0, (1, "s"));
+        return FormattableString.Invariant($"{seconds / factor:R}{suffix}");
+    }
+
+    private static UnitInfo GetUnit(Campaign campaign, MeanComparison mean) =>
+        campaign.GetUnit(campaign.IndexOfMeasure(mean.Measure), "mean");
+
+    private static string ListFirst(List<string> items, string ending)
+    {
+        var rest = FormattableString.Invariant($"{items.Count - (MaxSubjectsNamed - 1)} more {ending}");
+        return Prose.List(items.Count <= MaxSubjectsNamed ? items : [.. items[..(MaxSubjectsNamed - 1)], rest]);
+    }
+}

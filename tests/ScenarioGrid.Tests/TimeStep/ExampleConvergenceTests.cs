@@ -1,0 +1,56 @@
+using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Models;
+using ScenarioGrid.Tests.Engine.Loading;
+using Xunit.Abstractions;
+
+namespace ScenarioGrid.Tests.TimeStep;
+
+/// <summary>
+/// Compares the judged means of every example with those on the finest affordable grid. The configuration is the
+/// current one, or else the middle cell. <c>scenariogrid convergence</c> prints the same comparison.
+/// </summary>
+[Trait("Length", "Long")]
+public class ExampleConvergenceTests(ITestOutputHelper output)
+{
+    private const int Paths = 32;
+
+    /// <summary>The path-ticks that the finer grid may take, unless even the coarsest one needs more.</summary>
+    private const int Budget = 400_000;
+
+    /// <summary>The measures that are known to differ, as "example: measure". This list may only shrink.</summary>
+    private static readonly string[] KnownDifferences =
+    [
+    ];
+
+    [Theory]
+    [MemberData(nameof(ExampleTests.Examples), MemberType = typeof(ExampleTests))]
+    public void The_judged_means_of_an_example_agree_with_a_finer_grid(string example)
+    {
+        var file = Path.Combine(Corpus.Root, "examples", example + ".yaml");
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
+
+        var means = FineGrids.IsOneBlock(campaign, campaign.Grid.LongestTick) ? [] : Compare(campaign);
+
+        var expected = KnownDifferences.Where(entry => entry.StartsWith(example + ":", StringComparison.Ordinal));
+        var actual = means.Where(mean => mean.IsMaterial).Select(mean => $"{example}: {mean.Measure}");
+        Assert.Equal(expected.Order(StringComparer.Ordinal), actual.Order(StringComparer.Ordinal));
+    }
+
+    private MeanComparison[] Compare(Campaign campaign)
+    {
+        var plan = new ScenarioPlan(campaign);
+        var settings = plan.Cells.Settings(campaign.Current ?? plan.Cells.Count / 2);
+        var grid = FineGrids.FindFinest(campaign, Budget / Paths) ?? FineGrids.FindCoarsest(campaign)!;
+        var options = new ParallelOptions { MaxDegreeOfParallelism = 1 };
+        var paths = CoupledSimulation.Run(campaign, grid, [settings], Paths, options)[0];
+        Assert.Null(paths.Error);
+        var measures = MeanComparison.GetJudgedMeasures(campaign);
+        MeanComparison[] means = [.. measures.Select(m => MeanComparison.Compute(plan, settings, m, paths))];
+        output.WriteLine($"seed {campaign.Seed}; {campaign.Grid.Describe()}; finer: {grid.Describe()}");
+        Array.ForEach(means, mean => output.WriteLine(mean.ToString()));
+        return means;
+    }
+}
