@@ -82,14 +82,13 @@ internal sealed class LimitExtrapolation
     /// <param name="change">The statistic on the finer grid minus the statistic on the run's grid.</param>
     private double GetSignificantChange(double change)
     {
-        var pooled = new Sample([.. _values.Coarse, .. _values.Fine]);
         var means = _values.CompareMeans(value => value);
         var sign = _limit.Statistic switch
         {
             "mean" => HasOutliers(means) ? AdverseSign : means.SignificantSign,
             "prob" => _values.CompareMeans(value => value > 0 ? 1 : 0).SignificantSign,
-            "sd" => _values.CompareMeans(value => Math.Abs(value - pooled.Mean)).SignificantSign,
-            _ => GetTailSign(pooled) is not 0 and var tailSign ? tailSign : means.SignificantSign,
+            "sd" => GetSpreadSign(),
+            _ => GetTailSign() is not 0 and var tailSign ? tailSign : means.SignificantSign,
         };
 
         // An extreme quantile rests on one or two paths. Towards the limit, it moves at least as far as the mean.
@@ -98,9 +97,18 @@ internal sealed class LimitExtrapolation
         return sign * Math.Max(sign * change, minChange);
     }
 
-    /// <summary>Tests the mean excess over the quartile on the side where the statistic lies.</summary>
-    private int GetTailSign(Sample pooled)
+    /// <summary>Tests the absolute deviations from each grid's own mean, as in Levene's test.</summary>
+    private int GetSpreadSign()
     {
+        double[] coarse = [.. _values.Coarse.Select(value => value - _coarse.Mean)];
+        double[] fine = [.. _values.Fine.Select(value => value - _fine.Mean)];
+        return new PairedValues(coarse, fine).CompareMeans(Math.Abs).SignificantSign;
+    }
+
+    /// <summary>Tests the mean excess over the quartile on the side where the statistic lies.</summary>
+    private int GetTailSign()
+    {
+        var pooled = new Sample([.. _values.Coarse, .. _values.Fine]);
         var isUpperTail = _statistic.Evaluate(pooled).Value >= pooled.Quantile(0.5);
         var threshold = pooled.Quantile(isUpperTail ? 1 - TailShare : TailShare);
         return _values.CompareMeans(value => isUpperTail ? Math.Max(value, threshold) : Math.Min(value, threshold))

@@ -31,10 +31,10 @@ public class TimeStepCheckTests
     public async Task The_current_and_the_recommended_cell_are_checked_in_their_deciding_stress_case()
     {
         var assessment = await AssessAsync("""
-            sweep: {eth.spot: [1000 USD, 2000 USD, 3000 USD]}
-            current: {eth.spot: 1000 USD}
+            sweep: {pool.fee: [5 bps, 30 bps, 100 bps]}
+            current: {pool.fee: 5 bps}
             uncertainties: {eth.volatility: [200 %/yr, 50 %/yr]}
-            objectives: {price: maximise eth.price.mean}
+            objectives: {fees: maximise pool.fees.mean}
             limits: [eth.drawdown.mean < 9 %]
             """);
 
@@ -84,7 +84,8 @@ public class TimeStepCheckTests
         campaign: check
         seed: 1
         paths: 256
-        scenario: { {{grid}}, instances: { eth: {kind: gbm-market, volatility: 100 %/yr} } }
+        scenario: { {{grid}}, instances: {
+          eth: {kind: gbm-market, volatility: 100 %/yr}, pool: {kind: constant-product-venue, market: eth} } }
         {{criteria}}
         """, BuiltInComponents.Catalog);
 }
