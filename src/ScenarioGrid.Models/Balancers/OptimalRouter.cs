@@ -267,6 +267,7 @@ public sealed class OptimalRouter : QuotingComponent
         Route(new OptimalSplit(Venues.Count, scratch, general), tick, i);
         SpotWhenSent[i] = MergedVenues.Spot[i];
         FeeWhenSent[i] = MergedVenues.Fee[i];
+        MergedVenues.PublishDispersion(i, Venues.HasLadders);
         Publish(tick, i);
     }
 
@@ -554,7 +555,6 @@ public sealed class OptimalRouter : QuotingComponent
 
     private void Publish(in Tick tick, int i)
     {
-        MergedVenues.PublishDispersion(i, Venues.HasLadders);
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
         User.PublishBacklog(i, price);

@@ -45,11 +45,13 @@ public class TickOrderTests
     public void Prices_that_depend_on_each_other_read_the_previous_tick()
     {
         var run = new Run("""
-                one: {kind: peg-market, underlying: two}
+                one: {kind: peg-market, underlying: eth}
                 two: {kind: peg-market, underlying: one}
             """);
+        var cyclic = new Wiring(Wiring.Substitute(run.Plan.Campaign.Instances, "eth", "two"));
 
-        Assert.All(run.Plan.WiringVariants.Declared.Inputs, wire => Assert.True(wire.Delayed));
+        Assert.NotEmpty(cyclic.Inputs);
+        Assert.All(cyclic.Inputs, wire => Assert.True(wire.Delayed));
     }
 
     [Theory]
