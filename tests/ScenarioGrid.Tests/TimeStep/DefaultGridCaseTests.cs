@@ -20,6 +20,7 @@ public class DefaultGridCaseTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("feed-latency", "feed.lag", "1m", "10m", 0.2)]
     [InlineData("keepers-between-blocks", "perps.badDebt", "1s", "3s", 0.1)]
     [InlineData("pool-refill", "vaults.liquidated", "1m", "5m", 0.05)]
