@@ -442,7 +442,7 @@ public sealed class ServicePool : Component
         Answered[i] = Vec.Max(flow.Attempts - flow.Rejected - flow.Lost, 0);
         Retries[i] = flow.Retries;
         CompromisedRequests[i] = flow.Compromised;
-        Utilisation[i] = flow.Busy;
+        Utilisation[i] = Vec.Min(flow.Busy, 1);
         LoadImbalance[i] = flow.LoadImbalance;
         HerdIndex[i] = flow.HerdIndex;
         Arrivals[i] = flow.Attempts * (1 / tick.Seconds);
