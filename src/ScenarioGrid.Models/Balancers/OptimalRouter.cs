@@ -242,6 +242,7 @@ public sealed class OptimalRouter : QuotingComponent
 
     protected override void Start(in Tick tick, int i)
     {
+        _blocksWaited = 0;
         PublishQuote(i, hasLadders: false);
         Publish(tick, i);
 

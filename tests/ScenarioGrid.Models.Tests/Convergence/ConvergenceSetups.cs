@@ -25,6 +25,10 @@ internal static class ConvergenceSetups
         Setup("sharded-chain"),
         Setup("sharded-chain", ("assignment", 1), ("migrationDelay", 24), ("threshold", 1.2), ("release", 1.1)),
 
+        // The defaults leave slow recovery, outflow limits and the circuit breaker unused.
+        Setup("constant-product-venue"),
+        Setup("constant-product-venue", ("refillTime", 300), ("outflowLimitPerBlock", 0.01), ("breakerThreshold", 0.2)),
+
         // These attacks are attempted only if they are profitable.
         Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),
 

@@ -63,8 +63,8 @@ public class ConstantProductVenueTests
                 Value(venue.VenuePorts.Fees) });
     }
 
-    private const double PinnedBase = 24605.939401949901;
-    private const double PinnedQuote = 51510133.793676078;
+    private const double PinnedBase = 24607.732302132634;
+    private const double PinnedQuote = 51538271.313744769;
 
     private const double PinnedFees = 211.69346031871746;
 }

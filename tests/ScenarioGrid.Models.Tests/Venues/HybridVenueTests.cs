@@ -207,8 +207,8 @@ public partial class HybridVenueTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        Assert.Equal([12452.133684715986, 5000499.374937458, 0.49956805769272705], After(new()));
-        Assert.Equal([12452.294131032162, 5002570.1552729541, 7.3879091075654628],
+        Assert.Equal([12451.982099721612, 5000499.374937457, 0.63714120235061955], After(new()));
+        Assert.Equal([12451.864639256924, 5000931.8926394079, 5.6673022367716044],
             After(new() { AmmQuoting = HybridVenue.Quoting.Orders, DepthPower = new(2) }));
 
         static double[] After(Parameters p)

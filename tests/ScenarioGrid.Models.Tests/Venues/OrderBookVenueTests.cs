@@ -80,7 +80,7 @@ public class OrderBookVenueTests
     [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
-        Assert.Equal([12436.824257785051, 24291995.219598286, 0.00055136154432298154], After(new()));
+        Assert.Equal([12436.824257785051, 24291995.219598286, 0.00055136154432298295], After(new()));
         Assert.Equal([12440.049960288619, 24257613.389189374, 0.00099021467267993292],
             After(new() { Mode = BookMode.Shape, DepthPower = new(1.7) }));
 

@@ -149,10 +149,10 @@ public class StableswapVenueTests
             new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote), Value(venue.Ema) });
     }
 
-    private const double PinnedBase = 85472587.112315074;
-    private const double PinnedQuote = 15101936.731952006;
+    private const double PinnedBase = 85492928.912928715;
+    private const double PinnedQuote = 15083023.772863185;
 
-    private const double PinnedEma = 0.97771468568697317;
+    private const double PinnedEma = 0.97753316881367813;
 
     private static (StableswapVenue Venue, Harness Harness) Make(
         Parameters parameters, double price = 1, double quote = 1, int paths = 8)

@@ -28,7 +28,7 @@ public class WeightedVenueTests
     {
         var (venue, harness) = Make(Quiet with { WeightBase = new(0.5) });
         harness.Set(venue.VenuePorts.MarketPrice, Price * move).Set(venue.VenuePorts.Sell, 100).Step();
-        var (other, second) = Open(new ConstantProductVenue(VenueParts.Quiet));
+        var (other, second) = Open(new ConstantProductVenue(VenueParts.Quiet), seconds: 600);
         second.Set(other.VenuePorts.MarketPrice, Price * move).Set(other.VenuePorts.Sell, 100).Step();
         Assert.Equal(Value(other.VenuePorts.ReserveQuote), Value(venue.VenuePorts.ReserveQuote), 1e-3);
         Assert.Equal(Value(other.LiquidityPool.LossVersusRebalancing),
@@ -79,8 +79,8 @@ public class WeightedVenueTests
             new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote) });
     }
 
-    private const double PinnedBase = 42663.275623883732;
-    private const double PinnedQuote = 22320392.948623266;
+    private const double PinnedBase = 42668.287093600869;
+    private const double PinnedQuote = 22332929.979001533;
 
     private static (WeightedVenue Venue, Harness Harness) Make(Parameters parameters, int paths = 8) =>
         Open(new WeightedVenue(parameters), paths, 600);

@@ -59,7 +59,8 @@ public readonly record struct Recovery(Vec LaterBlocks, Vec Share)
         var restored = RestoredAfter(blocks);
         var accumulation = restored / Share;
         var remaining = consumed * (1 - restored);
-        var slice = Vec.Where(exists, Vec.Min(wanted, Vec.Max(capacity - remaining, 0) / accumulation));
+        var maxSlice = Vec.Min(Vec.Max(capacity - remaining, 0) / accumulation, capacity);
+        var slice = Vec.Where(exists, Vec.Min(wanted, maxSlice));
         var steadyState = slice / Share;
         var mean = (1 - Share) * (steadyState + (consumed - steadyState) * accumulation / blocks);
         var consumedBefore = Vec.Where(exists, Vec.Clamp(mean, 0, Vec.Max(capacity - slice, 0)));

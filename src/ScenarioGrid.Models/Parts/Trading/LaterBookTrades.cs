@@ -67,11 +67,13 @@ internal readonly struct LaterBookTrades(
         side.Execute(ref execution, BookPool.None, i);
         if (isSell)
         {
-            book.Flows.AddQuote(added - execution.BookOut);
+            book.Flows.AddQuote(added);
+            book.Flows.QuoteOut += execution.BookOut;
         }
         else
         {
-            book.Flows.AddBase(added - execution.BookOut);
+            book.Flows.AddBase(added);
+            book.Flows.BaseOut += execution.BookOut;
         }
 
         if (OpeningPool.Exists)

@@ -41,11 +41,12 @@ public class CircuitBreakerTests
         });
     }
 
-    /// <summary>Each 12 s tick moves the spot price by 3 %, so two ticks exceed the threshold of 5 %.</summary>
+    /// <summary>Each 12 s tick moves the spot price by 3 %, so 20 s reach the threshold of 5 %.</summary>
     [Theory]
     [InlineData(12, false)]
     [InlineData(24, true)]
-    [InlineData(20, true)]
+    [InlineData(19, false)]
+    [InlineData(21, true)]
     public void The_breaker_looks_back_over_its_whole_window(double window, bool halts)
     {
         var (venue, harness) = Make(Quiet with
