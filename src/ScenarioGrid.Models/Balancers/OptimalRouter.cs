@@ -325,7 +325,7 @@ public sealed class OptimalRouter : QuotingComponent
     {
         var isUp = ChainIsUp[i];
         var retry = DrawRetriedShare(tick, i);
-        CancelUserOrders(tick, i);
+        CancelBeforeSending(tick, i);
         _blocksWaited = 0;
         _delayedValue = 0;
         var (sell, buy) = RoutedOrders.AmountsToSend(i, isUp, retry);
@@ -333,6 +333,7 @@ public sealed class OptimalRouter : QuotingComponent
         var sales = Send(split, tick, i, isSell: true, sell, userSell);
         var purchases = Send(split, tick, i, isSell: false, buy, userBuy);
         RecordSent(tick, i, sales, purchases);
+        CancelAfterSending(tick, i);
         LateLiquidations[i] += _delayedValue;
         Regret[i] = Vec.Max(sales.Regret, purchases.Regret);
         RegretLoss[i] = sales.Loss + purchases.Loss * MergedVenues.Spot[i];
@@ -362,22 +363,49 @@ public sealed class OptimalRouter : QuotingComponent
         return Vec.Where(tick.Uniform(RetryDraw, i) < anyRetry, Vec.Min(share / anyRetry, 1));
     }
 
-    /// <summary>Cancels a share of the waiting user orders.</summary>
-    private void CancelUserOrders(in Tick tick, int i)
+    /// <summary>Cancels a share of the user orders that wait for the first block of the tick.</summary>
+    private void CancelBeforeSending(in Tick tick, int i)
     {
-        var sales = User.BacklogBase[i];
-        var purchases = User.BacklogQuote[i];
-        if ((sales + purchases + UserCancelled[i] > 0).None)
+        if ((User.BacklogBase[i] + User.BacklogQuote[i] + UserCancelled[i] > 0).None)
         {
             return;
         }
 
-        var share = _p.UserPatience > 0 ? -LaneMath.Expm1(-tick.Seconds / _p.UserPatience) : 1;
-        UserCancelledBase[i] = share * sales;
-        UserCancelledQuote[i] = share * purchases;
+        UserCancelledBase[i] = 0;
+        UserCancelledQuote[i] = 0;
+        var seconds = Vec.Min(tick.Seconds, MergedVenues.RefillPorts.BlockInterval[i]);
+        var share = _p.UserPatience > 0 ? -LaneMath.Expm1(-seconds / _p.UserPatience) : 1;
+        Cancel(i, share * User.BacklogBase[i], share * User.BacklogQuote[i]);
+    }
+
+    /// <summary>
+    /// Cancels a share of the user orders that wait through the later blocks. New orders arrive evenly in these.
+    /// </summary>
+    private void CancelAfterSending(in Tick tick, int i)
+    {
+        var seconds = tick.Seconds - MergedVenues.RefillPorts.BlockInterval[i];
+        var waits = (seconds > 0) & (User.BacklogBase[i] + User.BacklogQuote[i] > 0);
+        if (waits.None || _p.UserPatience.IsNone)
+        {
+            return;
+        }
+
+        var patiences = Vec.Max(seconds, 0) / _p.UserPatience;
+        var oldShare = _p.UserPatience > 0 ? -LaneMath.Expm1(-patiences) : 1;
+        var newShare = (1 - oldShare / patiences) * (seconds / tick.Seconds);
+        Vec GetCancelled(Vec backlog, Vec arrived) =>
+            Vec.Where(waits, oldShare * backlog - (oldShare - newShare) * Vec.Clamp(arrived, 0, backlog));
+
+        Cancel(i, GetCancelled(User.BacklogBase[i], User.Sell[i]), GetCancelled(User.BacklogQuote[i], User.Buy[i]));
+    }
+
+    private void Cancel(int i, Vec sales, Vec purchases)
+    {
+        UserCancelledBase[i] += sales;
+        UserCancelledQuote[i] += purchases;
         UserCancelled[i] = UserCancelledBase[i] * MergedVenues.Spot[i] + UserCancelledQuote[i];
-        User.BacklogBase[i] = sales - UserCancelledBase[i];
-        User.BacklogQuote[i] = purchases - UserCancelledQuote[i];
+        User.BacklogBase[i] -= sales;
+        User.BacklogQuote[i] -= purchases;
     }
 
     /// <summary>Removes the sent amounts from the backlogs and updates the waiting-time measures.</summary>
@@ -398,7 +426,7 @@ public sealed class OptimalRouter : QuotingComponent
         LateLiquidations[i] = lateBase * MergedVenues.Spot[i] + Vec.Min(oldQuote, purchases.Sent);
         var carriedWait = Vec.Where(oldBase > 0, BacklogWaitProduct[i] * (1 - lateBase / oldBase));
         BacklogWaitProduct[i] = Vec.Where(backlog > 0, carriedWait + tick.Seconds * backlog);
-        Lateness[i] = Vec.Where(backlog > 0, BacklogWaitProduct[i] / backlog);
+        Lateness[i] = Vec.Where(backlog * MergedVenues.Spot[i] > 1, BacklogWaitProduct[i] / backlog);
     }
 
     /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
@@ -423,6 +451,7 @@ public sealed class OptimalRouter : QuotingComponent
         var userWeight = Vec.Where(userOrder > 0, userOrder / (order + userOrder));
         var jointDuration = pacing.Use.Duration + userWeight * (userPacing.Use.Duration - pacing.Use.Duration);
         var use = new DepthUse(jointDuration, RestoresEveryBlock: false);
+        RoutingPolicy.BlocksUsed = 1 + jointDuration * MergedVenues.RefillPorts.GetRecovery(tick, i).LaterBlocks;
         if ((order > 0).Any)
         {
             Venues.LoadInto(split, i, isSell, Venues.IsFresh, use);

@@ -9,10 +9,11 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <code>
 /// d(t)         = sqrt(1.165^2 * volatility^2 * t + gas cost / c)
 /// P(t)         = d(t) / (d(t) + 2 * fee)
-/// missing fees = min(profit, 9 * c * volatility^2 * tick) * (1 - P(block) / P(tick))
+/// missing fees = min(profit, 9 * c * tick * min(volatility^2, 2 * roughness)) * (1 - P(block) / P(tick))
 /// </code>
 /// <para>
-/// Profit beyond that of a move of three standard deviations is attributed to a jump, which one block takes at once.
+/// Profit beyond that of a move of three standard deviations is attributed to a jump or a trend, on which
+/// arbitrageurs pay the same fees however often they trade.
 /// </para>
 /// <para>
 /// Source: Milionis, Moallemi and Roughgarden, "Automated market making and arbitrage profits in the presence of fees"
@@ -29,10 +30,18 @@ internal readonly record struct ArbitrageFees(Vec Fee, Vec Volatility, Vec Conve
     private const double MovePerStdDev = 1.165;
     private const double MaxStdDevs = 3;
 
+    /// <summary>Allowance for the sampling error of the roughness, which rests on a few ticks.</summary>
+    private const double RoughnessMargin = 2;
+
     /// <summary>Returns the part of one trade's profit that a trade in every block would have paid as fees.</summary>
-    public Vec ComputeMissing(Vec profit, double tickSeconds, Vec blockSeconds)
+    /// <param name="profit">Profit of the trade before gas.</param>
+    /// <param name="roughness">Variance per second of the earlier ticks' moves around their trend.</param>
+    /// <param name="tickSeconds">Length of the tick.</param>
+    /// <param name="blockSeconds">Time between blocks.</param>
+    public Vec ComputeMissing(Vec profit, Vec roughness, double tickSeconds, Vec blockSeconds)
     {
-        var maxProfit = MaxStdDevs * MaxStdDevs * Convexity * GetVariance(tickSeconds);
+        var variance = Vec.Min(GetVariance(tickSeconds), RoughnessMargin * roughness * tickSeconds);
+        var maxProfit = MaxStdDevs * MaxStdDevs * Convexity * variance;
         return Vec.Min(profit, maxProfit) * (1 - GetProfitShare(blockSeconds) / GetProfitShare(tickSeconds));
     }
 

@@ -61,6 +61,9 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
     /// <summary>Number of orders routed so far, which selects the next venue under round robin.</summary>
     public Lane<Count> Turn { get; } = Lane.State<Count>();
 
+    /// <summary>Number of blocks in which the order that is being split trades. A leg pays for gas in each.</summary>
+    internal Vec BlocksUsed { get; set; } = 1;
+
     /// <summary>True if each order goes to a single venue regardless of its price.</summary>
     public bool IgnoresPrices => p.Policy is SplitRule.Single or SplitRule.RoundRobin;
 
@@ -115,8 +118,8 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
         return 0;
     }
 
-    /// <summary>Converts dollars to the output asset of the order.</summary>
-    private static Vec ToOutputUnits(Vec dollars, bool isSell, Vec spot) => isSell ? dollars : dollars / spot;
+    /// <summary>Converts a leg's gas cost per block to its total in the output asset of the order.</summary>
+    private Vec ToOutputUnits(Vec dollars, bool isSell, Vec spot) => BlocksUsed * (isSell ? dollars : dollars / spot);
 
     private void SampleVenues(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order)
     {

@@ -138,6 +138,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>Price impact of orders that arbitrageurs have not yet removed.</summary>
     public PoolImpact PoolImpact { get; } = new(p, ports);
 
+    /// <summary>Random part of the recent moves of the market price.</summary>
+    public PriceRoughness PriceRoughness { get; } = new();
+
     /// <summary>Noise traders who trade only at this pool.</summary>
     public NoiseTraders NoiseTraders { get; } = new(p.Users);
 
@@ -232,6 +235,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         if (p.Arbitrage)
         {
             AddFeesOfBlocks(tick, i, ref curve, Arbitrage(i, ref curve, canTrade & hasLeftQueue));
+            PriceRoughness.Observe(tick, i, ports.MarketPrice[i]);
         }
 
         Store(i, ref curve);
@@ -468,7 +472,8 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         var fee = 1 - curve.Gamma;
         var block = ports.RefillPorts.BlockInterval[i];
         var sigma = ports.MarketVolatility[i];
-        var applies = (profit > 0) & (fee > 0) & (sigma > 0) & (tick.Seconds > block);
+        var roughness = PriceRoughness.RoughnessVariance[i];
+        var applies = (profit > 0) & (fee > 0) & (sigma > 0) & (roughness > 0) & (tick.Seconds > block);
         if (applies.None)
         {
             return;
@@ -476,7 +481,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
 
         var convexity = curve.LossRate(1) * (curve.Base * curve.Spot + curve.Quote);
         var trading = new ArbitrageFees(fee, sigma, convexity, GasCost.Compute(i, p.ArbitrageGas));
-        var missing = trading.ComputeMissing(profit, tick.Seconds, block);
+        var missing = trading.ComputeMissing(profit, roughness, tick.Seconds, block);
         Cross(ref curve, Vec.Where(applies & (convexity > 0), missing / (2 * fee)));
     }
 

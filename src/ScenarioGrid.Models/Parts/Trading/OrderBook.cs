@@ -233,7 +233,7 @@ public sealed class OrderBook : Part
             var asks = Asks.Snipe(i, _bookUp, stalePrice * (1 + halfSpread), _fair, _shareAfterFee);
             (sniped, var loss) = Bids.Snipe(i, _bookUp, stalePrice * (1 - halfSpread), _fair, _shareAfterFee);
             Flows.BaseOut = asks.Taken;
-            MakerLoss[i] = (asks.Loss + loss) * (_seconds / _ports.RefillPorts.BlockInterval[i]);
+            MakerLoss[i] = (asks.Loss + loss) * Vec.Max(_seconds / _ports.RefillPorts.BlockInterval[i], 1);
         }
 
         ArePricesUnchanged[i] = MarketMakers.UpdateQuotes(i, _fair, sigma);
@@ -321,7 +321,7 @@ public sealed class OrderBook : Part
     {
         var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
         var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
-        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, _noiseBlocks);
+        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, _seconds / _ports.RefillPorts.BlockInterval[i]);
         BookSettlement.Settle(i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
         Publish(tick, i);
     }
