@@ -28,7 +28,7 @@ internal static class ConvergenceSetups
         // The defaults leave slow recovery, outflow limits and the circuit breaker unused.
         Setup("constant-product-venue"),
         Setup("constant-product-venue", ("refillTime", 300), ("outflowLimitPerBlock", 0.01)),
-        Setup("constant-product-venue", ("breakerThreshold", 0.1), ("arbitrage", 1)),
+        Setup("constant-product-venue", ("breakerThreshold", 0.05), ("arbitrage", 1)),
 
         // These attacks are attempted only if they are profitable.
         Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),

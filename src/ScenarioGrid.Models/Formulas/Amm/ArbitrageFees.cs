@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Formulas.Amm;
 /// <code>
 /// d(t)         = sqrt(1.165^2 * volatility^2 * t + gas cost / c)
 /// P(t)         = d(t) / (d(t) + 2 * fee)
-/// missing fees = min(profit, 9 * c * tick * min(volatility^2, 2 * roughness)) * (1 - P(block) / P(tick))
+/// missing fees = min(profit, 9 * c * tick * min(volatility^2, 4 * roughness)) * (1 - P(block) / P(tick))
 /// </code>
 /// <para>
 /// Profit beyond that of a move of three standard deviations is attributed to a jump or a trend, on which
@@ -31,7 +31,7 @@ internal readonly record struct ArbitrageFees(Vec Fee, Vec Volatility, Vec Conve
     private const double MaxStdDevs = 3;
 
     /// <summary>Allowance for the sampling error of the roughness, which rests on a few ticks.</summary>
-    private const double RoughnessMargin = 2;
+    private const double RoughnessMargin = 4;
 
     /// <summary>Returns the part of one trade's profit that a trade in every block would have paid as fees.</summary>
     /// <param name="profit">Profit of the trade before gas.</param>

@@ -313,7 +313,8 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
             var recovery = PoolImpact.GetRecovery(tick, i);
             var sales = ports.GetSchedule(i, isSell: true, canTrade, recovery);
             var purchases = ports.GetSchedule(i, isSell: false, canTrade, recovery);
-            var blockShare = Vec.Min(tick.Seconds / ports.RefillPorts.BlockInterval[i], 1);
+            var blocks = tick.Seconds / ports.RefillPorts.BlockInterval[i];
+            var blockShare = p.Arbitrage ? Vec.Min(blocks, 1) : blocks;
             sold = ExecuteFirstBlock(i, ref curve, isSell: true, sales.First, blockShare);
             spotBeforePurchases = curve.Spot;
             bought = ExecuteFirstBlock(i, ref curve, isSell: false, purchases.First, blockShare);
@@ -331,15 +332,20 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>
-    /// Executes one side's orders of the first block. A tick that lasts the share <paramref name="blockShare"/> of a
-    /// block has that share of the outflow limit.
+    /// Executes one side's orders of the first block. The outflow limit is multiplied by
+    /// <paramref name="blockShare"/>, which is below 1 in a part of a block and above 1 if all blocks trade as one.
     /// </summary>
     private Fill ExecuteFirstBlock<TCurve>(int i, ref TCurve curve, bool isSell, Vec order, Vec blockShare)
         where TCurve : struct, IPoolCurve
     {
         double share = p.OutflowLimitPerBlock;
-        var limit = isSell ? curve.SellLimit(share) : curve.BuyLimit(share);
-        var amountIn = Vec.Where(order > 0, Vec.Min(share < 1 ? limit * blockShare : limit, order));
+        var limit = isSell ? curve.SellLimit(1) : curve.BuyLimit(1);
+        if (share < 1)
+        {
+            limit = Vec.Min(limit, blockShare * (isSell ? curve.SellLimit(share) : curve.BuyLimit(share)));
+        }
+
+        var amountIn = Vec.Where(order > 0, Vec.Min(limit, order));
         var fill = new Fill(amountIn, isSell ? SellBase(ref curve, amountIn) : BuyBase(ref curve, amountIn));
         PoolImpact.Add(i, isSell, fill);
         return fill;

@@ -1,26 +1,32 @@
 namespace ScenarioGrid.Models.Parts.Trading;
 
-/// <summary>An estimate of the random part of recent price moves, which ignores a steady trend.</summary>
+/// <summary>An estimate of the random part of recent price moves, which ignores trends and isolated jumps.</summary>
 /// <remarks>
 /// <para>
 /// r is the return per second in a tick of h seconds, and r' and h' belong to the tick before. Each tick gives one
-/// sample, whose mean is the variance per second of a diffusion. A trend at a constant rate gives 0.
+/// sample, whose mean is the variance per second of a diffusion. A trend at a constant rate gives 0. A jump or a change
+/// of trend affects at most two consecutive samples, so each sample is limited by the one two ticks before. The smaller
+/// of two independent samples has the mean 1 - 2 / pi times the variance.
 /// </para>
 /// <code>
 /// sample   = (r - r')^2 / (1 / h + 1 / h')
-/// variance = 3/4 * previous variance + 1/4 * sample
+/// variance = 3/4 * previous variance + 1/4 * min(sample, sample two ticks before) / (1 - 2 / pi)
 /// </code>
 /// <para>Source: von Neumann, Kent, Bellinson and Hart, "The mean square successive difference" (1941).</para>
 /// </remarks>
 public sealed class PriceRoughness : Part
 {
     private const double SampleWeight = 0.25;
+    private const double MeanOfSmallerSample = 1 - 2 / Math.PI;
 
     /// <summary>Latest price that was observed, or 0 before the first.</summary>
     public Lane<UsdPerToken> RoughnessPrice { get; } = Lane.State<UsdPerToken>();
 
     /// <summary>Return per second in the latest tick.</summary>
     public Lane<Number> RoughnessTrend { get; } = Lane.State<Number>();
+
+    /// <summary>Samples of the latest tick (row 0) and of the tick before (row 1).</summary>
+    public Lane<Number> RoughnessSamples { get; } = Lane.State<Number>(rows: 2);
 
     /// <summary>Estimated variance of returns per second.</summary>
     public Lane<Number> RoughnessVariance { get; } = Lane.State<Number>();
@@ -33,7 +39,10 @@ public sealed class PriceRoughness : Part
         var change = trend - RoughnessTrend[i];
         var previousSeconds = tick.IsFirst ? tick.Seconds : tick.PreviousSeconds;
         var sample = change * change * (1 / (1 / tick.Seconds + 1 / previousSeconds));
-        RoughnessVariance[i] += SampleWeight * (sample - RoughnessVariance[i]);
+        var robustSample = Vec.Min(sample, RoughnessSamples[1, i]) * (1 / MeanOfSmallerSample);
+        RoughnessVariance[i] += SampleWeight * (robustSample - RoughnessVariance[i]);
+        RoughnessSamples[1, i] = RoughnessSamples[0, i];
+        RoughnessSamples[0, i] = sample;
         RoughnessTrend[i] = trend;
         RoughnessPrice[i] = price;
     }
