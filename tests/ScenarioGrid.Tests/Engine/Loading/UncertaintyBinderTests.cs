@@ -113,6 +113,9 @@ public class UncertaintyBinderTests
         Assert.Equal(DefaultCaseNames, names.OrderBy(name => Array.IndexOf(DefaultCaseNames, name)));
         var liquidity = cases.Axes.ToList().FindIndex(a => a.Name == "pool.liquidity");
         Assert.Equal(20e6 / 1.5, cases.All.Single(c => c.Name == "thinner pools").Settings![liquidity], 1e-6);
+        var refillTime = cases.Axes.ToList().FindIndex(axis => axis.Name == "pool.refillTime");
+        Assert.Equal(300, cases.All.Single(c => c.Name == "thinner pools").Settings![refillTime]);
+        Assert.Equal(60, cases.All.Single(c => c.Name == "moderate combined stress").Settings![refillTime]);
         Assert.Equal(20e6, cases.All.Single(c => c.Name == "more debt").Settings![liquidity]);
     }
 
