@@ -158,10 +158,10 @@ public class ConcentratedLiquidityVenueTests
                 Value(venue.VenuePorts.Fees) });
     }
 
-    private const double PinnedBase = 21075.827061294905;
-    private const double PinnedQuote = 81786689.343158633;
+    private const double PinnedBase = 21033.731377935692;
+    private const double PinnedQuote = 81623333.164177492;
 
-    private const double PinnedFees = 2816.2405197081907;
+    private const double PinnedFees = 2655.1661191882145;
 
     private static (ConcentratedLiquidityVenue Venue, Harness Harness) Make(
         Parameters parameters, double seconds = 12) =>

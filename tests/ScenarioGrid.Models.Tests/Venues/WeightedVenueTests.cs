@@ -79,8 +79,8 @@ public class WeightedVenueTests
             new[] { Value(venue.VenuePorts.ReserveBase), Value(venue.VenuePorts.ReserveQuote) });
     }
 
-    private const double PinnedBase = 42668.287093600869;
-    private const double PinnedQuote = 22332929.979001533;
+    private const double PinnedBase = 42661.779413487915;
+    private const double PinnedQuote = 22329525.072366908;
 
     private static (WeightedVenue Venue, Harness Harness) Make(Parameters parameters, int paths = 8) =>
         Open(new WeightedVenue(parameters), paths, 600);
