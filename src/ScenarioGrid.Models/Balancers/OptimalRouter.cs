@@ -244,7 +244,7 @@ public sealed class OptimalRouter : QuotingComponent
     {
         _blocksWaited = 0;
         PublishQuote(i, hasLadders: false);
-        Publish(tick, i, hasLadders: false);
+        Publish(tick, i);
 
         // Venues start after the router, at the price of their market.
         MergedVenues.Spot[i] = Venues.Market[0][i];
@@ -583,7 +583,7 @@ public sealed class OptimalRouter : QuotingComponent
 
     private void PublishQuote(int i, bool hasLadders) => IsUp[i] = !MergedVenues.Publish(i, hasLadders) & ChainIsUp[i];
 
-    private void Publish(in Tick tick, int i, bool hasLadders)
+    private void Publish(in Tick tick, int i)
     {
         var price = MergedVenues.Spot[i];
         RoutedOrders.PublishBacklog(i, price);
