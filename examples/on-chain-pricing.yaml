@@ -10,7 +10,7 @@ seed: 20251203
 paths: 96
 scenario:
   horizon: 3d
-  tick: 30m
+  tick: 10m
   instances:
     eth: {kind: bates-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
