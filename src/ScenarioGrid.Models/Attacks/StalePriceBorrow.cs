@@ -12,15 +12,19 @@ namespace ScenarioGrid.Models.Attacks;
 /// <code>
 /// edge        = L * O * (1 - phi) / s         the attacker buys while this exceeds 1 + margin
 /// limit price = min(s * (1 + buyImpact), L * O * (1 - phi) / (1 + margin))
-/// spent       = min(cash, speed * h, amount that lifts s to the limit price,
+/// spent       = min(cash, speed * h, amount that holds s at the limit price in every block,
 ///                   cost of the tokens that the lender has the cash and capacity to accept)
 /// posted      = tokens delivered by the venue, for a loan as in <see cref="StrategicDefault"/>
 /// profit      = cash + tokens at the fair price + collateral value in excess of the debt - budget
 /// </code>
 /// <para>
 /// Each loan funds the next purchase. The attack is therefore limited by the lender's cash, the token's liquidity and
-/// the speed, rather than by the budget. Gas is paid in each tick with a purchase, and a purchase is made only if it
-/// covers its gas. A venue that publishes its liquidity per price range (a
+/// the speed, rather than by the budget. The cash returns as a loan after three blocks. In a longer tick the attacker
+/// may spend what these rounds would provide, and the cash is negative until the loans arrive.
+/// </para>
+/// <para>
+/// A purchase is made only if it covers its gas. A slow attacker buys up to an hour's spending at once, so that gas
+/// takes at most 1 % of the gain, and then pauses. A venue that publishes its liquidity per price range (a
 /// <see cref="Formulas.Routing.LiquidityLadder"/>) is traded range by range, and any other venue as a constant product
 /// pool.
 /// </para>
@@ -36,6 +40,18 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Upper limit on the reported edge.</summary>
     private const double MaxEdge = 1e6;
 
+    /// <summary>Blocks from a purchase until the loan against the tokens arrives.</summary>
+    private const double BlocksPerRound = 1 + StrategicDefault.DelayTicks;
+
+    /// <summary>Share of the gain that a slow attacker is willing to spend on gas.</summary>
+    private const double MaxGasShare = 0.01;
+
+    /// <summary>Longest time in seconds whose spending a slow attacker combines in one purchase.</summary>
+    private const double MaxBatchSeconds = 3600;
+
+    /// <summary>Time from the onset for which ticks stay short. Shocks shorten later ticks themselves.</summary>
+    private const double ResolvedSeconds = 3600;
+
     public sealed record Parameters
     {
         /// <summary>Initial cash in the quote currency (assumed, not calibrated).</summary>
@@ -47,7 +63,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         /// <summary>Maximum spending per second (assumed, not calibrated).</summary>
         [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Speed { get; init; } = new(10_000);
 
-        /// <summary>Maximum price impact accepted per tick of buying (assumed, not calibrated).</summary>
+        /// <summary>Maximum price impact accepted per block of buying (assumed, not calibrated).</summary>
         [Bounds(0.0001, 1)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.05);
 
         /// <summary>
@@ -74,6 +90,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 
     /// <summary>Index of the tick of the first purchase order, or -1 before it.</summary>
     public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
+
+    /// <summary>Spending ahead of the speed limit, which the attacker must wait out.</summary>
+    public Lane<Usd> SpentAhead { get; } = Lane.State<Usd>();
 
     /// <summary>Available cash in the quote currency.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
@@ -111,6 +130,13 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Largest amount of the attacker's own capital in use.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => Math.Min(p.For, ResolvedSeconds);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [AttackWindow.GetTickLimit(GetResponseTime(blockSeconds), blockSeconds)];
+
     protected override void Start(in Tick tick, int i)
     {
         Funds[i] = p.Budget;
@@ -131,7 +157,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
         Settle(i);
         var collateralCapacity = Borrow(i, isActive);
-        Purchase(i, isActive, tick.Seconds, collateralCapacity);
+        Purchase(tick, i, isActive, collateralCapacity);
         var isFirstOrder = (FirstOrderTick[i] < 0) & (Purchases.Order[i] > 0);
         FirstOrderTick[i] = Vec.Select(isFirstOrder, tick.Index, FirstOrderTick[i]);
         UpdateMeasures(i);
@@ -172,8 +198,10 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     }
 
     /// <summary>Buys tokens that can be borrowed against, as fast as the venue and the speed limit allow.</summary>
-    private void Purchase(int i, bool isActive, double seconds, Vec collateralCapacity)
+    private void Purchase(in Tick tick, int i, bool isActive, Vec collateralCapacity)
     {
+        var allowance = p.Speed * tick.Seconds - SpentAhead[i];
+        SpentAhead[i] = Vec.Max(-allowance, 0);
         var loanPerToken = StrategicDefault.LoanPerToken(i);
         var afterFee = 1 - Purchases.Fee[i];
         var spot = Purchases.Spot[i];
@@ -182,7 +210,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var buys = (edge > 1 + p.Margin) & Purchases.IsUp[i] & (loanPerToken > 0);
         if (!isActive || buys.None)
         {
-            Purchases.Order[i] = 0;
+            Purchases.Send(i, 0);
             return;
         }
 
@@ -192,16 +220,41 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
         var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / loanPerToken;
         var tokens = Vec.Max(Vec.Min(usefulCollateral, collateralCapacity) - Inventory[i], 0);
-        var inputToLimitPrice = Purchases.InputToReach(i, limitPrice, Vec.Sqrt(Vec.Max(limitPrice / spot, 1)));
+        var depth = Purchases.DepthWithinTick(tick, i, limitPrice);
         var gas = GasCost.Compute(i, p.StepGas);
-        var liquidityLimit = Vec.Min(inputToLimitPrice, tokens * price - Purchases.Open[i]);
-        var wanted = Vec.Min(liquidityLimit, Vec.Min(p.Speed * seconds, Cash[i] - gas));
-        buys &= wanted * (loanPerToken / price - 1) > gas;
-        var spent = Purchases.Send(i, Vec.Where(buys, wanted));
+        var gain = loanPerToken / price - 1;
+        var batch = Vec.Min(gas / Vec.Max(MaxGasShare * gain, 1e-12), p.Speed * MaxBatchSeconds);
+        var rateLimit = Vec.Min(depth.Total, Vec.Where(allowance > 0, Vec.Max(allowance, batch)));
+        var wanted = Vec.Min(rateLimit, Vec.Min(tokens * price - Purchases.Open[i], Spendable(tick, i, gain) - gas));
+
+        // Each purchase is as large as one block allows, or as the speed requires.
+        var blocks = 1 + Purchases.GetRecovery(tick, i).LaterBlocks;
+        var slice = Vec.Min(depth.Total / Purchases.Refills(tick, i), Vec.Max(rateLimit / blocks, batch));
+        gas *= Vec.Clamp(wanted / Vec.Max(slice, 1e-12), 1, blocks);
+        buys &= wanted * gain > gas;
+        var seconds = tick.Seconds * Vec.Clamp(wanted / Vec.Max(rateLimit, 1e-12), 0, 1);
+        var spent = Purchases.SendOver(tick, i, Vec.Where(buys, wanted), seconds);
         gas = Vec.Where(spent > 0, gas);
+        SpentAhead[i] = Vec.Max(spent - allowance, 0);
         Cash[i] -= spent + gas;
         Paid[i] += gas;
         Cost[i] += gas;
+    }
+
+    /// <summary>Returns the cash that can be spent in this tick, if each round gains the given share.</summary>
+    private Vec Spendable(in Tick tick, int i, Vec gain)
+    {
+        var rounds = (1 + Purchases.GetRecovery(tick, i).LaterBlocks) / BlocksPerRound;
+        if ((rounds > 1).None)
+        {
+            return Cash[i];
+        }
+
+        var requested = StrategicDefault.PreviousRequest[i] + StrategicDefault.LenderPorts.AttackDebt[i];
+        var funds = Vec.Max(Cash[i] + Purchases.Open[i] + requested, 0);
+        var growth = Vec.Clamp(gain, 1e-9, MaxEdge);
+        var turnover = LaneMath.Expm1(Vec.Min(rounds * LaneMath.Log1p(growth), 100)) / growth;
+        return Vec.Select(rounds > 1, funds * turnover, Cash[i]);
     }
 
     private void UpdateMeasures(int i)
@@ -209,7 +262,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var equity = Vec.Max(StrategicDefault.LenderPorts.Posted[i] * FairPrice(i) - StrategicDefault.Owed[i], 0);
         Funds[i] = Cash[i] + Purchases.Open[i];
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
-        Capital[i] = Vec.Max(p.Budget - Cash[i], 0);
+        Capital[i] = Vec.Clamp(p.Budget - Cash[i], 0, p.Budget.Value);
         Borrowed[i] = StrategicDefault.Owed[i];
         Success[i] = Attempted[i] & (Profit[i] > 0);
         BlockedBy[i] = Vec.Where(!Attempted[i], (int)AttackBlocker.NoOpportunity);

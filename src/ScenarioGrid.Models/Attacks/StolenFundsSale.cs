@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>
 /// The equations apply from the onset, per path and tick of h seconds. P is the market price of the stolen token, and A
 /// that of the asset held by the bridge (P if the bridge has no market). Q is the number of tokens that lowers the
-/// venue's spot price by sellImpact, and phi is the venue's fee.
+/// venue's spot price by sellImpact in every block, and phi is the venue's fee.
 /// </para>
 /// <code>
 /// taken       = value stolen in the tick / A
@@ -33,6 +33,9 @@ namespace ScenarioGrid.Models.Attacks;
 [Component("stolen-funds-sale", Family.Attacks)]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 {
+    /// <summary>Time from the onset for which ticks stay short.</summary>
+    private const double ResolvedSeconds = 3600;
+
     private double _frozenShare;
 
     public sealed record Parameters
@@ -42,7 +45,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         /// </summary>
         [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Pace { get; init; } = new(1000);
 
-        /// <summary>Maximum price impact accepted per tick of selling (assumed, not calibrated).</summary>
+        /// <summary>Maximum price impact accepted per block of selling (assumed, not calibrated).</summary>
         [Bounds(0.0001, 0.9)] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
 
         /// <summary>
@@ -77,6 +80,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value stolen up to the last tick.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
+    /// <summary>Tokens stolen in the previous tick.</summary>
+    public Lane<Token> TakenBefore { get; } = Lane.State<Token>();
+
     /// <summary>Index of the tick of the first theft.</summary>
     public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
 
@@ -101,7 +107,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// </summary>
     public Lane<Usd> Shortfall { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Largest price impact of one tick's order.</summary>
+    /// <summary>Largest price impact of one block's sale.</summary>
     [Bounds(0, 1)] public Lane<Fraction> Impact { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
@@ -109,6 +115,13 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// attack.
     /// </summary>
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => ResolvedSeconds;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
     protected override void BeginTick(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
@@ -130,7 +143,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         if ((Held[i] > 0).None)
         {
             StrategicDefault.Post(i, 0, isActive: true);
-            Sales.Order[i] = 0;
+            Sales.Send(i, 0);
             Sold[i] = 0;
             Proceeds[i] = 0;
             Shortfall[i] = 0;
@@ -145,16 +158,23 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         Success[i] = Profit[i] > 0;
 
         // Orders that the venue has reported as unfilled count against the limit. Orders still in flight do not.
-        var priceRatio = 1 - p.SellImpact;
-        var inputToLimitPrice = Sales.InputToReach(i, Sales.Spot[i] * priceRatio, 1 / Math.Sqrt(priceRatio));
-        var wanted = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], inputToLimitPrice - Sales.Due(i));
-        var order = Sales.Send(i, Vec.Min(wanted, Available(i)));
-        Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
+        var depth = Sales.DepthWithinTick(tick, i, Sales.Spot[i] * (1 - p.SellImpact));
+        var limit = Vec.Min(p.Pace * tick.Seconds / MarketPrice[i], depth.Total - Sales.Due(i));
+        limit = Vec.Where(Sales.IsUp[i], Vec.Max(limit, 0));
 
+        // Only one block's sale, and the sales that keep up with a continuing theft, come before the loan.
+        var blocks = 1 + Sales.GetRecovery(tick, i).LaterBlocks;
+        var inflow = Vec.Min(Taken[i], TakenBefore[i] * (tick.Seconds / tick.PreviousSeconds));
+        var unsold = Vec.Max(Available(i) - Vec.Clamp(inflow, limit / blocks, limit), 0);
         var usefulCollateral = Vec.Max(StrategicDefault.Lendable(i), 0) / StrategicDefault.LoanPerToken(i);
-        var postable = Vec.Min(Available(i), Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), usefulCollateral));
+        var postable = Vec.Min(unsold, Vec.Min(StrategicDefault.RemainingSupplyCapacity(i), usefulCollateral));
         var pledged = Vec.Where(StrategicDefault.LoanPerToken(i) > 0, postable);
         Held[i] -= StrategicDefault.Post(i, pledged, isActive: true);
+
+        var wanted = Vec.Min(limit, Available(i));
+        var share = Vec.Select(TargetIsDraining[i] & (inflow > 0), 1, wanted / Vec.Max(limit, 1e-12));
+        var order = Sales.SendOver(tick, i, wanted, share * tick.Seconds);
+        Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
         var newlyFrozen = Vec.Where(!TargetIsDraining[i], Available(i) * _frozenShare);
         Held[i] -= newlyFrozen;
@@ -173,6 +193,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void CollectStolenTokens(in Tick tick, int i)
     {
         var price = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
+        TakenBefore[i] = Taken[i];
         Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
         Held[i] += Taken[i];
         StolenBefore[i] = TargetStolen[i];

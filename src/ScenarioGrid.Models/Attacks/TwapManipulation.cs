@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Parts.Credit;
@@ -49,6 +50,11 @@ namespace ScenarioGrid.Models.Attacks;
 /// does not extend the hold, so test a longer holdTime too. The rate limit of the lender's oracle bounds the loan.
 /// </para>
 /// <para>
+/// The plan, its cost and the decision do not depend on the tick. If the hold is not a whole number of ticks, the venue
+/// shows a smaller move for longer, which takes the oracle to the same T. The attacker then pays for m blocks of that
+/// smaller move, so a long tick can overstate the profit.
+/// </para>
+/// <para>
 /// The venue must leave the price in place until the next tick (arbitrageTiming next-tick). If arbitrage acts within
 /// the tick, the oracle never sees the manipulated price and the attacker loses the cost of the attack.
 /// </para>
@@ -67,9 +73,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Bound on the log of the move that a rate limit allows, which keeps it finite.</summary>
     private const double MaxLogMove = 100;
 
-    private int _onsetTick;
-    private int _holdTicks;
-    private bool _isWaiting;
+    /// <summary>Time in seconds within which two instants count as the same, despite rounding errors.</summary>
+    private const double TimeTolerance = 1e-6;
+
+    /// <summary>Blocks of the wait for an opportunity during which ticks stay short.</summary>
+    private const double MaxResolvedWait = 600;
 
     public sealed record Parameters : IConstrainedParameters
     {
@@ -149,8 +157,12 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Averaging method of the target oracle, as the numeric value of an <see cref="Averaging"/>.</summary>
     public Lane<Count> OracleAveraging { get; } = Lane.Input<Count>("target.averaging");
 
-    /// <summary>Maximum change per tick in the log price that the oracle records. 0 means no limit.</summary>
+    /// <summary>Maximum change per block in the log price that the oracle records. 0 means no limit.</summary>
     public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit");
+
+    /// <summary>Time between the blocks of the oracle's chain, or 12 s without a chain.</summary>
+    public Lane<Second> OracleBlockInterval { get; } =
+        Lane.Input<Second>("target/chain.blockInterval?", RefillPorts.DefaultBlockInterval);
 
     /// <summary>Rate limit of the target oracle, as a change of the log price per hour. 0 means no limit.</summary>
     public Lane<Number> OracleRateLimit { get; } = Lane.Input<Number>("target.hourlyLogLimit?", fallback: 0);
@@ -183,6 +195,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     /// <summary>Index of the tick in which the attack started, or -1 before it.</summary>
     public Lane<Count> StartTick { get; } = Lane.State<Count>(-1);
+
+    /// <summary>Index of the last tick of the hold, or -1 until that tick.</summary>
+    public Lane<Count> LastHoldTick { get; } = Lane.State<Count>(-1);
+
+    /// <summary>Time at which the planned hold ends.</summary>
+    public Lane<Second> PlannedEnd { get; } = Lane.State<Second>();
+
+    /// <summary>Time at which the simulated hold ends, after it was rounded up to whole ticks.</summary>
+    public Lane<Second> SimulatedEnd { get; } = Lane.State<Second>();
 
     /// <summary>Blocks to skip because they belong to a sequence of proposals that is too short.</summary>
     public Lane<Count> SkippedSlots { get; } = Lane.State<Count>();
@@ -241,20 +262,24 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
     }
 
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) =>
+        Math.Min(p.MaxWait, MaxResolvedWait * blockSeconds) + HoldSeconds(0)[0] + 4 * blockSeconds;
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
+    {
+        // On a fast chain, a long hold is simulated in steps of several blocks.
+        var step = AttackWindow.GetTickLimit(HoldSeconds(0)[0], blockSeconds).LongestTick;
+        var seconds = Math.Max(blockSeconds, Math.Min(step, RefillPorts.DefaultBlockInterval));
+        return [new(seconds, "the attacker pushes the price in every block") { AppliesOnlyUnderStress = true }];
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotManipulation.Trader.Sales.Spot[i]);
         Pledge[i] = p.Collateral / Fair[i];
         SpotManipulation.Start(i, Fair[i]);
-    }
-
-    protected override void BeginTick(in Tick tick)
-    {
-        _onsetTick = (int)Math.Ceiling(Onset / tick.Seconds);
-        _isWaiting = tick.Index <= _onsetTick + (int)Math.Ceiling(p.MaxWait / tick.Seconds);
-        var hold = p.Push.HoldTime > 0 ? p.Push.HoldTime : OracleWindow.Span[0];
-        var isSingleBlock = p.Push.Regime == ArbitrageRegime.SingleBlock;
-        _holdTicks = isSingleBlock ? 1 : Math.Max((int)Math.Ceiling(hold / tick.Seconds), 1);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -267,7 +292,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Limits a multiple to the move that an oracle's rate limit allows during the hold.</summary>
-    private Vec ApplyRateLimit(Vec multiple, Vec hourlyLogLimit, in Tick tick, int i)
+    private Vec ApplyRateLimit(Vec multiple, Vec hourlyLogLimit, int i)
     {
         var isLimited = hourlyLogLimit > 0;
         if (isLimited.None)
@@ -277,15 +302,16 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
         // A median starts to move only when half of its window is manipulated.
         var isMedian = Vec.Equal(OracleAveraging[i], (double)Averaging.Median);
-        var idleTicks = Vec.Where(isMedian, Vec.Floor(0.5 * OracleWindow[i] / tick.Seconds));
-        var movingHours = Vec.Max(_holdTicks - idleTicks, 1) * tick.Seconds / SecondsPerHour;
+        var block = SpotManipulation.BlockSeconds(i);
+        var idleBlocks = Vec.Where(isMedian, Vec.Floor(0.5 * OracleWindow[i] / block));
+        var movingHours = Vec.Max(HoldBlocks(i) - idleBlocks, 1) * block / SecondsPerHour;
         var maxMove = LaneMath.Exp(Vec.Min(hourlyLogLimit * movingHours, MaxLogMove));
         return Vec.Select(isLimited, Vec.Clamp(multiple, 1 / maxMove, maxMove), multiple);
     }
 
     private void Act(in Tick tick, int i)
     {
-        if (tick.Index < _onsetTick)
+        if (tick.Start < Onset - TimeTolerance)
         {
             return;
         }
@@ -293,7 +319,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var price = FairPrice(i);
         var hasLadder = SpotManipulation.Trader.Sales.HasLadder[i].Any;
         var venue = SpotManipulation.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
-        if (_isWaiting)
+        if (tick.PreviousStart < Onset + p.MaxWait - TimeTolerance)
         {
             Decide(i, price, venue, tick);
         }
@@ -304,22 +330,47 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
             return;
         }
 
-        var elapsed = tick.Index - StartTick[i];
-        SpotManipulation.Settle(tick, i, price, hasStarted & (elapsed > 0) & (elapsed <= _holdTicks), venue);
-        SpotManipulation.Trade(i, price, hasStarted, elapsed < _holdTicks, venue, tick);
-        var requestTick = p.Bundled ? _holdTicks - 1 : _holdTicks;
-        var requestsLoan = hasStarted & Vec.Equal(elapsed, requestTick);
-        Borrow(i, price, requestsLoan, isGranted: hasStarted & Vec.Equal(elapsed, requestTick + 2), tick);
-        SettleExternalPosition(i, price, hasStarted & Vec.Equal(elapsed, _holdTicks));
-        UpdateMeasures(i, price, hasStarted & (elapsed <= _holdTicks), tick);
+        var holds = hasStarted & (LastHoldTick[i] < 0);
+        var isLastPush = holds & (SimulatedEnd[i] <= tick.End + tick.NextSeconds + TimeTolerance);
+        LastHoldTick[i] = Vec.Select(isLastPush, tick.Index, LastHoldTick[i]);
+        var ticksAfterHold = Vec.Select(LastHoldTick[i] >= 0, tick.Index - LastHoldTick[i], -1);
+        var isVisible = hasStarted & (ticksAfterHold <= 1);
+        SpotManipulation.Settle(tick, i, price, isVisible & (StartTick[i] < tick.Index), venue);
+        var hold = new PriceHold(holds, Vec.Min(PlannedEnd[i] - tick.End, tick.NextSeconds));
+        SpotManipulation.Trade(i, price, hasStarted, hold, venue, tick);
+        var requestsLoan = Vec.Equal(ticksAfterHold, RequestDelay);
+        var isGranted = Vec.Equal(ticksAfterHold, RequestDelay + StrategicDefault.DelayTicks);
+        Borrow(i, price, requestsLoan, isGranted);
+        SettleExternalPosition(i, price, Vec.Equal(ticksAfterHold, 1));
+        UpdateMeasures(i, price, isVisible, tick);
     }
 
-    /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) => Attempted[i] & (StartTick[i] > GetLastStart(tick));
+    /// <summary>Ticks from the last push to the request for the loan.</summary>
+    private int RequestDelay => p.Bundled ? 0 : 1;
 
-    /// <summary>Returns the last tick in which a push can begin and still finish. The loan is requested in the last
-    /// tick of the hold or in the next one, and is read two ticks later.</summary>
-    private int GetLastStart(in Tick tick) => tick.Count - 1 - _holdTicks - (p.Bundled ? 1 : 2);
+    /// <summary>Returns the planned length of the hold, before it is rounded to blocks.</summary>
+    private Vec HoldSeconds(int i)
+    {
+        if (p.Push.Regime == ArbitrageRegime.SingleBlock)
+        {
+            return 0;
+        }
+
+        return p.Push.HoldTime > 0 ? p.Push.HoldTime.Value : OracleWindow[i];
+    }
+
+    private Vec HoldBlocks(int i) => CountSteps(HoldSeconds(i), SpotManipulation.BlockSeconds(i));
+
+    /// <summary>Returns the length of a hold that starts in this tick, rounded up to whole ticks.</summary>
+    private Vec SimulatedHold(in Tick tick, int i) =>
+        CountSteps(HoldBlocks(i) * SpotManipulation.BlockSeconds(i), tick.NextSeconds) * tick.NextSeconds;
+
+    /// <summary>Returns the number of steps that cover a time, at least 1.</summary>
+    private static Vec CountSteps(Vec seconds, Vec step) => Vec.Max(-Vec.Floor((TimeTolerance - seconds) / step), 1);
+
+    /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
+    private Mask IsUnfinished(in Tick tick, int i) => Attempted[i]
+        & ((LastHoldTick[i] < 0) | (LastHoldTick[i] + (RequestDelay + StrategicDefault.DelayTicks) >= tick.Count));
 
     /// <summary>Returns the market price, or the spot price before the attack if there is no market.</summary>
     private Vec FairPrice(int i)
@@ -343,11 +394,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
         // If arbitrage acts within the tick, the oracle never sees the manipulated price.
         var isArbitragedAtOnce = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
-        var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
-        var push = Estimate(i, price, p.TargetMultiple, venue, tick);
+        var blocks = HoldBlocks(i);
+        var push = Estimate(i, price, p.TargetMultiple, venue);
         foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
         {
-            push = push.OrMoreProfitable(Estimate(i, price, candidate, venue, tick));
+            push = push.OrMoreProfitable(Estimate(i, price, candidate, venue));
         }
 
         var (multiple, spotMultiple, cost, gain, reachable, isAffordable) = push;
@@ -359,48 +410,80 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var starts = p.Rational ? isWaiting & Vec.Equal(blocker, 0) : isWaiting;
         if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
-            var skippedSlots = SkippedSlots[i];
-            var canPropose = SpotManipulation.HasNoArbitrage(i) | ConsecutiveProposals.DrawRunStart(
-                p.Push.ProposerShare,
-                blocks + 1,
-                SpotManipulation.BlocksPerTick(i, tick),
-                tick.Uniform(ProposalDraw, i),
-                ref skippedSlots);
-            SkippedSlots[i] = Vec.Select(isWaiting, skippedSlots, SkippedSlots[i]);
+            var canPropose = DrawProposals(tick, i, isWaiting);
             blocker = Vec.Select(canPropose, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
             starts &= canPropose;
         }
 
         // It is too late to start. The horizon is reported as the blocker, unless there was enough time at the onset
         // and something else still deters the attacker.
-        var lastStart = GetLastStart(tick);
-        if (tick.Index > lastStart)
-        {
-            var isDeterred = blocker > (int)AttackBlocker.NoOpportunity;
-            var lateBlocker = Vec.Select(isDeterred, blocker, (int)AttackBlocker.Horizon);
-            blocker = _onsetTick > lastStart ? (int)AttackBlocker.Horizon : lateBlocker;
-        }
+        var lastStart = tick.Horizon + TimeTolerance - SimulatedHold(tick, i) - (RequestDelay + 1) * tick.NextSeconds;
+        var isDeterred = (blocker > (int)AttackBlocker.NoOpportunity) & (Onset + tick.Seconds <= lastStart);
+        blocker = Vec.Select((tick.End > lastStart) & !isDeterred, (int)AttackBlocker.Horizon, blocker);
 
         BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
         PublishEstimate(i, isWaiting, reachable, spotMultiple, blocks, cost, gain);
         ChosenMultiple[i] = Vec.Select(isWaiting, multiple, ChosenMultiple[i]);
         SpotManipulation.SpotMultiple[i] = Vec.Select(isWaiting, spotMultiple, SpotManipulation.SpotMultiple[i]);
+        if (starts.Any)
+        {
+            BeginHold(tick, i, price, starts);
+        }
+    }
+
+    /// <summary>Starts the attack. The oracle sees a push from the end of the tick in which it is sent.</summary>
+    private void BeginHold(in Tick tick, int i, Vec price, Mask starts)
+    {
+        var block = SpotManipulation.BlockSeconds(i);
+        var planned = HoldBlocks(i) * block;
+        var simulated = SimulatedHold(tick, i);
+        var isStretched = starts & (simulated > planned + TimeTolerance);
+        if (isStretched.Any)
+        {
+            var smaller = RequiredSpotMultiple(i, ChosenMultiple[i], simulated / block, out _);
+            SpotManipulation.SpotMultiple[i] = Vec.Select(isStretched, smaller, SpotManipulation.SpotMultiple[i]);
+        }
+
+        PlannedEnd[i] = Vec.Select(starts, tick.End + planned, PlannedEnd[i]);
+        SimulatedEnd[i] = Vec.Select(starts, tick.End + simulated, SimulatedEnd[i]);
         StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Attempted[i] |= starts;
     }
 
-    /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
-    private PushEstimate Estimate(int i, Vec price, double wantedMultiple, in VenueDepth venue, in Tick tick)
+    /// <summary>Returns the paths on which enough consecutive proposals of the attacker start in this tick.</summary>
+    private Mask DrawProposals(in Tick tick, int i, Mask isWaiting)
     {
-        var multiple = ApplyRateLimit(wantedMultiple, OracleRateLimit[i], tick, i);
-        var window = Vec.Max(OracleWindow[i], 1e-3) / tick.Seconds;
-        var spotMultiple = ManipulationPlan.RequiredSpotMultiple(
-            OracleAveraging[i], multiple, window, _holdTicks, OracleMoveLimit[i], out var isReachable);
-        var blocks = _holdTicks * SpotManipulation.BlocksPerTick(i, tick);
-        var holdYears = _holdTicks * tick.Years;
+        var block = SpotManipulation.BlockSeconds(i);
+        var slotsLeft = 1 + (Onset + p.MaxWait - tick.Start) / block;
+        var slots = Vec.Max(Vec.Min(tick.Seconds / block, slotsLeft), 1);
+        var hasSlot = Recovery.EndsBlock(tick, block) | (tick.PreviousStart < Onset - TimeTolerance);
+        var skippedSlots = SkippedSlots[i];
+        var startsRun = ConsecutiveProposals.DrawRunStart(
+            p.Push.ProposerShare, HoldBlocks(i) + 1, slots, tick.Uniform(ProposalDraw, i), ref skippedSlots);
+        SkippedSlots[i] = Vec.Select(isWaiting & hasSlot, skippedSlots, SkippedSlots[i]);
+        return SpotManipulation.HasNoArbitrage(i) | (hasSlot & startsRun);
+    }
+
+    /// <summary>Returns the spot multiple that takes the oracle to a multiple within a number of blocks.</summary>
+    private Vec RequiredSpotMultiple(int i, Vec multiple, Vec blocks, out Mask isReachable)
+    {
+        var block = SpotManipulation.BlockSeconds(i);
+        var window = Vec.Max(OracleWindow[i], 1e-3) / block;
+        var oracleBlocks = Vec.Select(OracleBlockInterval[i] > 0, block / OracleBlockInterval[i], 1);
+        return ManipulationPlan.RequiredSpotMultiple(
+            OracleAveraging[i], multiple, window, blocks, OracleMoveLimit[i] * oracleBlocks, out isReachable);
+    }
+
+    /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
+    private PushEstimate Estimate(int i, Vec price, double wantedMultiple, in VenueDepth venue)
+    {
+        var multiple = ApplyRateLimit(wantedMultiple, OracleRateLimit[i], i);
+        var blocks = HoldBlocks(i);
+        var spotMultiple = RequiredSpotMultiple(i, multiple, blocks, out var isReachable);
+        var holdYears = blocks * SpotManipulation.BlockSeconds(i) / Tick.SecondsPerYear;
         var (cost, capital) = SpotManipulation.EstimateCost(i, price, spotMultiple, blocks, venue, holdYears);
-        var (loan, posted) = LoanAt(i, price, multiple, tick);
+        var (loan, posted) = LoanAt(i, price, multiple);
         var move = Vec.Abs(multiple - 1);
         var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
             + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
@@ -409,9 +492,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
-    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple, in Tick tick)
+    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
     {
-        var lenderMultiple = ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], tick, i);
+        var lenderMultiple = ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], i);
         var posted = PostableTokens(i, price * lenderMultiple);
         var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
         return (loan, posted);
@@ -437,9 +520,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>
     /// Requests the loan against the inflated collateral, and collects the amount granted two ticks later.
     /// </summary>
-    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted, in Tick tick)
+    private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted)
     {
-        var (loan, posted) = LoanNow(i, price, tick);
+        var (loan, posted) = LoanNow(i, price);
         var abandons = requestsLoan & (loan > posted * price);
         LenderPorts.AttackCollateral[i] = Vec.Where(abandons, posted);
 
@@ -458,11 +541,11 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// Returns the loan available at the lender's current price, and the tokens to post for it. A bundled loan uses the
     /// expected next price.
     /// </summary>
-    private (Vec Loan, Vec Posted) LoanNow(int i, Vec price, in Tick tick)
+    private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
     {
         if (p.Bundled)
         {
-            return LoanAt(i, price, ChosenMultiple[i], tick);
+            return LoanAt(i, price, ChosenMultiple[i]);
         }
 
         var lenderPrice = LenderPrice[i];

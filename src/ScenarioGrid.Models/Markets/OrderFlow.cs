@@ -87,6 +87,12 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     /// <summary>Quote to spend in this tick.</summary>
     public Lane<Usd> Buy { get; } = Lane.Push<Usd>("router.userBuy");
 
+    /// <summary>Part of the sales that is spread over the tick, which is all of them.</summary>
+    public Lane<Token> SellSteady { get; } = Lane.Push<Token>("router.userSellSteady");
+
+    /// <summary>Part of the purchases that is spread over the tick, which is all of them.</summary>
+    public Lane<Usd> BuySteady { get; } = Lane.Push<Usd>("router.userBuySteady");
+
     /// <summary>Gas of the tick's trades.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
@@ -125,6 +131,8 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         GasUsed[i] = trades * p.TradeGas;
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];
+        BuySteady[i] = Buy[i];
+        SellSteady[i] = Sell[i];
         RequestedVolume[i] = bought + sold;
     }
 

@@ -186,6 +186,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Tokens that exiting holders sell in this tick.</summary>
     public Lane<Token> Sell { get; } = Lane.Push<Token>("venue.sell", Aggregation.Total);
 
+    /// <summary>Part of the sales that is spread over the tick, which is all of them.</summary>
+    public Lane<Token> SellSteady { get; } = Lane.Push<Token>("venue.sellSteady");
+
     /// <summary>Tokens whose holders have not requested redemption.</summary>
     [Balance("base")] public Lane<Token> Holders { get; } = Lane.State<Token>(p.Supply);
 
@@ -298,6 +301,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
             : 0;
         var sold = p.SellShare * exiting;
         Sell[i] = sold;
+        SellSteady[i] = sold;
         var requested = Queue[i] + (exiting - sold);
         var paid = Redeem(tick, i, Vec.Min(requested, p.RedemptionCapacity * _years * p.Supply), par);
         Redeemed[i] = paid;

@@ -189,7 +189,8 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     {
         var substeps = PoolObservations.Substeps;
         var path = PoolObservations.FollowMarket(tick, i);
-        var closing = LaneMath.Log(PoolObservations.VenueSpot[i] / (p.WholeTicks ? 1 : PoolObservations.InitialSpot[i]));
+        var origin = p.WholeTicks ? 1 : PoolObservations.InitialSpot[i];
+        var closing = LaneMath.Log(PoolObservations.VenueSpot[i] / origin);
         var start = tick.Start;
         for (var index = 0; index < substeps.Count; index++)
         {
@@ -270,7 +271,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         Cumulative[i] = Accumulate(i, Observed, Cumulative[i], sample, start, seconds);
     }
 
-    /// <summary>Stores an accumulator's value at each sampling time in a substep, and returns its final value.</summary>
+    /// <summary>Stores an accumulator at each sampling time in a substep, and returns its new value.</summary>
     private Vec Accumulate(int i, RingBuffer<Number> ring, Vec sum, Vec perSecond, double start, double seconds)
     {
         for (var age = 0; age < ring.OpenedCount; age++)

@@ -16,6 +16,9 @@ internal sealed class ScriptedSignals(Script script)
     public Signal? FindInput(PortInfo input, bool isOracle, bool isEarlier) => input.Route!.Port switch
     {
         "price" or "nextPrice" when isOracle => (in time, calm) => calm * script.GetOraclePriceRatio(time),
+        "spot" when input is { ReadsClosingValue: true, Name: "venueSpot" } =>
+            (in time, calm) => calm * script.GetPriceRatio(GetPrevious(time)),
+        "diffusionVariance" => (in _, _) => 0,
         "price" or "spot" or "nativePrice" when input.Unit == UsdPerToken.Info =>
             (in time, calm) => calm * script.GetPriceRatio(time),
         "error" => (in time, _) => Math.Log(script.GetOraclePriceRatio(time) / script.GetPriceRatio(time)),
@@ -78,6 +81,9 @@ internal sealed class ScriptedSignals(Script script)
         "outflowMultiple" or "exitMultiple" => Multiply(20),
         _ => input.Initial == 0 ? Add(0.4) : Multiply(2),
     };
+
+    private static TickTime GetPrevious(in TickTime time) =>
+        time with { Start = time.PreviousStart, End = time.Start, Seconds = time.PreviousSeconds };
 
     private Signal Multiply(double factor) => (in time, calm) => calm * (1 + (factor - 1) * script.GetStress(time));
 

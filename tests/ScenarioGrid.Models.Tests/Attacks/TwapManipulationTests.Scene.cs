@@ -18,12 +18,13 @@ public partial class TwapManipulationTests
         public Scene(
             Parameters parameters, TwapOracle.Average mean, double fee = 0, double onset = 0, double window = 1800,
             ArbitrageTiming timing = ArbitrageTiming.NextTick, double truncation = Quantity.None,
-            double seconds = 12)
+            double seconds = 12, double refillTime = 0)
         {
             Venue = new(new()
             {
                 Liquidity = new(2 * Quote), Fee = new(fee), Turnover = new(0),
                 Providers = new() { LiquiditySpeed = new(0) }, ArbitrageTiming = timing,
+                RefillTime = new(refillTime),
             });
             Oracle = new(new()
             {

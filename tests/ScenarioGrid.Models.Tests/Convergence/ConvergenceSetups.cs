@@ -30,6 +30,12 @@ internal static class ConvergenceSetups
         Setup("constant-product-venue", ("refillTime", 300), ("outflowLimitPerBlock", 0.01)),
         Setup("constant-product-venue", ("breakerThreshold", 0.05), ("arbitrage", 1)),
 
+        // The security module, slow nodes and a pool that is rarely touched delay the price by more than a block.
+        Setup("push-feed"),
+        Setup("push-feed", ("nodes", 3), ("nodeDelay", 120), ("osmDelay", 600)),
+        Setup("twap-oracle"),
+        Setup("twap-oracle", ("truncation", 20), ("touchInterval", 30), ("breakLimit", 0.5)),
+
         // These attacks are attempted only if they are profitable.
         Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),
 

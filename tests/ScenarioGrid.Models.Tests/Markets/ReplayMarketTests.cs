@@ -49,6 +49,18 @@ public class ReplayMarketTests
     }
 
     [Fact]
+    public void Ticks_may_start_and_end_anywhere_within_the_bars()
+    {
+        var (market, run) = Market(new() { Begin = new(100) }, seconds: 700);
+        foreach (var seconds in new double[] { 700, 13, 5000, 1, 5186 })
+        {
+            run.SetTickLength(seconds).Step(1, _ => BarRuns.Draw(market, run));
+        }
+
+        Assert.All(market.MarketPrice.Price.Span.ToArray(), x => Assert.Equal(2000 * Math.Exp(-0.14), x, 1e-8));
+    }
+
+    [Fact]
     public void A_tick_longer_than_a_bar_takes_all_of_its_bars()
     {
         var (market, run) = Market(new(), seconds: 7200);

@@ -53,7 +53,7 @@ internal static class ManipulationPlan
     /// <param name="moveLimit">Maximum change of the recorded log price per block, or 0 for no limit.</param>
     /// <param name="reachable">Receives the paths on which the target can be reached.</param>
     public static Vec RequiredSpotMultiple(
-        Vec averaging, Vec target, Vec window, double held, Vec moveLimit, out Mask reachable)
+        Vec averaging, Vec target, Vec window, Vec held, Vec moveLimit, out Mask reachable)
     {
         var blocks = Vec.Min(held, window);
         var logTarget = LaneMath.Log(target);
@@ -128,7 +128,7 @@ internal static class ManipulationPlan
     private static Mask Is(Vec averaging, Averaging kind) => Vec.Equal(averaging, (double)kind);
 
     private static Vec SolveWithLimit(
-        Vec averaging, Vec target, Vec window, double held, Vec moveLimit, ref Mask reachable)
+        Vec averaging, Vec target, Vec window, Vec held, Vec moveLimit, ref Mask reachable)
     {
         var logTarget = LaneMath.Log(target);
         var isMedian = Is(averaging, Averaging.Median);

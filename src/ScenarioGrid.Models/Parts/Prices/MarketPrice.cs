@@ -361,7 +361,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         Drawdown[i] = 1 - price / peak;
     }
 
-    /// <summary>Returns the change of the shocks' shift if it is a step, and 0 if it continues a gradual move.</summary>
+    /// <summary>Returns the change of the shocks' shift if it is a step, and 0 if it continues a trend.</summary>
     private Vec ShiftJump(in Tick tick, int i)
     {
         var change = LogShift[i] - PreviousShift[i];

@@ -59,8 +59,8 @@ public sealed record PoolObservationParameters : PartParameters
 /// <para>
 /// A pool is touched when a transaction updates its oracle, which requires that the chain is up. The recorded log price
 /// z changes only on a touch, and by no more than the limit that truncation sets. A tick is divided into substeps
-/// of h seconds (<see cref="Time.Substeps"/>). Within a tick, a venue with arbitrage moves with its market and keeps the
-/// distance from it that it had at the end of the previous tick.
+/// of h seconds (<see cref="Time.Substeps"/>). Within a tick, a venue with arbitrage moves with its market and keeps
+/// the distance from it that it had at the end of the previous tick.
 /// </para>
 /// <code>
 /// P(touch) = 1 - exp(-h / touchInterval)
@@ -162,7 +162,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     /// <summary>Computes the values that all paths share in this tick.</summary>
     public void Begin(in Tick tick) => Substeps.Begin(tick);
 
-    /// <summary>Returns the path of the market price in this tick, or no move where the venue does not follow it.</summary>
+    /// <summary>Returns the market's path in this tick, or no move where the venue does not follow it.</summary>
     public TickPath FollowMarket(in Tick tick, int i)
     {
         var hasMarket = (MarketPrice[i] > 0) & (InitialMarketPrice[i] > 0);
@@ -226,7 +226,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
         return Recorded[i] - move * 0.5 * blocksShortOfEnd / blocks;
     }
 
-    /// <summary>Returns the mean number of touched blocks in a time in which the pool is touched at least once.</summary>
+    /// <summary>Returns the mean number of touched blocks in a time with at least one touch.</summary>
     public Vec TouchedBlocks(int i, double seconds) => p.TouchInterval > 0
         ? TouchRate(i) * (seconds / Math.Max(TouchProbability(seconds), 1e-300))
         : seconds / BlockSeconds(i);

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Parts.Prices;
 
-/// <summary>The path of a market's log price within a tick, for oracles that react faster than the tick lasts.</summary>
+/// <summary>The path of a market's log price within a tick, for oracles that react within it.</summary>
 /// <remarks>
 /// <para>
 /// The path is a straight line plus at most one jump. The jump happens at a uniformly distributed time, which all

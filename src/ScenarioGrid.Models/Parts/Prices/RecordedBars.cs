@@ -108,7 +108,7 @@ public sealed class RecordedBars(double scale) : Part
     }
 
     /// <summary>
-    /// Returns the tick's log return and the way in which the price moved. Call it after starting the bars that are due.
+    /// Returns the tick's log return and the way in which the price moved. Start the bars that are due first.
     /// </summary>
     public (Vec LogReturn, PriceMotion Motion) Move(in Tick tick, int i, Vec volatilityMultiple, Vec normal)
     {

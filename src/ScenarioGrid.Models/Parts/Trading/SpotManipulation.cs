@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>The way in which a manipulated spot price is arbitraged back to the fair price.</summary>
@@ -31,7 +33,7 @@ public sealed record SpotManipulationParameters : PartParameters
     [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(5e7);
 
     /// <summary>
-    /// Time for which the manipulated price is held, in whole ticks. Use 0 for the oracle's whole window. That is the
+    /// Time for which the manipulated price is held, in whole blocks. Use 0 for the oracle's whole window. That is the
     /// cheapest choice under open arbitrage, because halving the time requires more than twice the price move.
     /// </summary>
     [Bounds(0, 604_800)] public Quantity<Second> HoldTime { get; init; } = new(600);
@@ -48,7 +50,7 @@ public sealed record SpotManipulationParameters : PartParameters
     /// <summary>Annual financing rate on the capital in use.</summary>
     [Bounds(0, 10)] public Quantity<PerYear> Financing { get; init; } = new(0.1);
 
-    /// <summary>Largest move of the spot price that the attacker accepts per tick while unwinding.</summary>
+    /// <summary>Largest move of the spot price that the attacker accepts per block while unwinding.</summary>
     [Bounds(0.0001, 0.5)] public Quantity<Fraction> UnwindImpact { get; init; } = new(0.01);
 }
 
@@ -59,8 +61,8 @@ public sealed record SpotManipulationParameters : PartParameters
 /// <remarks>
 /// <para>
 /// In every block, arbitrageurs move the spot price to the fair price, and the attacker pushes it back to q times the
-/// fair price. Afterwards, the attacker sells the tokens that it bought, within the accepted price impact per tick. For
-/// a constant-product pool with the quote reserve y, one upward push has the cost C:
+/// fair price. Afterwards, the attacker sells the tokens that it bought, within the accepted price impact per block.
+/// For a constant-product pool with the quote reserve y, one upward push has the cost C:
 /// </para>
 /// <code>
 /// quote paid = y * (sqrt(q) - 1)
@@ -68,15 +70,18 @@ public sealed record SpotManipulationParameters : PartParameters
 /// </code>
 /// <para>
 /// To push the price down, the attacker sells tokens and later buys them back, and C is the same. In the open market,
-/// other traders do the arbitrage and the attacker loses C in every block. A single-block attack lasts one tick, and
+/// other traders do the arbitrage and the attacker loses C in every block. A single-block attack lasts one block, and
 /// the attacker reverses its own push with probability proposerShare. An attacker that proposes every block reverses
 /// each push itself and pays only fees. With bribes, builders leave the reversal to the attacker and receive its
 /// profit.
 /// </para>
 /// <para>
-/// A tick contains as many blocks as the chain produces in it. Only the last push of a tick is sent to the venue. Each
-/// earlier push, together with the arbitrage that reverses it, leaves the venue unchanged and costs the attacker the
-/// cost of one block. If a tick is longer than a block, a single-block attack lasts the whole tick.
+/// If the venue's refillTime is longer than a block, arbitrageurs reverse only the share block time / refillTime of the
+/// push in each block. The attacker repeats that part, which makes the attack cheaper.
+/// </para>
+/// <para>
+/// Only one push per tick is sent to the venue. Each further push, together with the arbitrage that reverses it, leaves
+/// the venue unchanged and costs the attacker the cost of one block.
 /// </para>
 /// <para>Sources: M. Bentley, "Manipulating Uniswap v3 TWAP oracles" (Euler, 2021); Mackinga, Nadahalli and
 /// Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
@@ -86,9 +91,10 @@ public sealed record SpotManipulationParameters : PartParameters
 /// <param name="slot">Slot that names the venue.</param>
 public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward, string slot) : Part
 {
-    private const double BlockSeconds = 12;
-
     private const int ReverseDraw = 0;
+
+    /// <summary>Bound on the remaining impact as a multiple of a push, which keeps prices finite.</summary>
+    private const double MaxDisplacement = 1e6;
 
     /// <summary>
     /// The attacker's balances and orders at the venue. It sees the venue before arbitrageurs have reversed its push.
@@ -102,9 +108,6 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// Ticks until arbitrageurs respond to an order at the venue. It is negative if there is no arbitrage.
     /// </summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Input<Count>(slot + ".arbitrageLag");
-
-    /// <summary>Blocks that the chain produced in this tick, or 0 without a chain.</summary>
-    public Lane<Block> ChainBlocks { get; } = Lane.Input<Block>("chain.blocks", fallback: 0);
 
     /// <summary>Initial token balance, for a downward manipulation.</summary>
     public Lane<Token> InitialInventory { get; } = Lane.State<Token>();
@@ -168,14 +171,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         return interest;
     }
 
-    /// <summary>
-    /// Returns the number of blocks in this tick, each of which is arbitraged. Without a chain, a block takes 12 s.
-    /// </summary>
-    public Vec BlocksPerTick(int i, in Tick tick)
-    {
-        var produced = ChainBlocks[i];
-        return Vec.Max(Vec.Select(produced > 0, produced, tick.Seconds / BlockSeconds), 1);
-    }
+    /// <summary>Returns the time between the venue's blocks, each of which is arbitraged.</summary>
+    public Vec BlockSeconds(int i) =>
+        Vec.Select(Trader.Sales.BlockInterval[i] > 0, Trader.Sales.BlockInterval[i], RefillPorts.DefaultBlockInterval);
 
     /// <summary>
     /// Returns the expected cost of the whole attack and the capital that it ties up. The attack holds the spot price
@@ -183,22 +181,24 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// capital for <paramref name="years"/>.
     /// </summary>
     public (Vec Cost, Vec Capital) EstimateCost(
-        int i, Vec price, Vec spotMultiple, Vec blocks, in VenueDepth venue, double years)
+        int i, Vec price, Vec spotMultiple, Vec blocks, in VenueDepth venue, Vec years)
     {
         var fee = Trader.Sales.Fee[i];
         var hasNoArbitrage = HasNoArbitrage(i);
         var lostShare = Vec.Where(!hasNoArbitrage, ArbitragedShare);
         var isOpenMarket = p.Regime == ArbitrageRegime.OpenMarket;
         blocks = Vec.Select(hasNoArbitrage, 1, blocks);
-        var push = venue.ComputePush(price, spotMultiple);
+        var push = ComputeRepeatedPush(i, price, spotMultiple, venue, out var standing);
         var capitalPerBlock = push.In / (1 - fee);
+        var standingCapital = standing / (1 - fee);
 
         // The attacker pays the fee twice if it reverses the push itself.
         var fees = fee * capitalPerBlock * Vec.Select(hasNoArbitrage, 2, isOpenMarket ? 1 : 2);
         var inventoryValue = blocks * push.Out * lostShare;
-        var capital = capitalPerBlock * (isOpenMarket ? blocks : 1 + lostShare * (blocks - 1));
+        var capital = standingCapital + capitalPerBlock * (isOpenMarket ? blocks : 1 + lostShare * (blocks - 1));
         var cost = blocks * (lostShare * push.Loss + fees + GasCost.Compute(i, p.TradeGas))
             + inventoryValue * (fee + 0.5 * p.UnwindImpact)
+            + 2 * fee * standingCapital
             + capital * (p.Financing * years);
         return (cost, capital);
     }
@@ -224,7 +224,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     private void SellBack(int i, Vec price, Mask selfReverses, in VenueDepth venue)
     {
-        var (baseIn, quoteOut) = venue.SellTo(price);
+        var (baseIn, quoteOut) = venue.SellTo(GetArbitrageTarget(i, price, venue));
         selfReverses &= baseIn > 0;
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Inventory[i] / baseIn, 1));
         Vec amountIn = Vec.Min(Vec.Where(selfReverses, share * baseIn), Trader.Inventory[i]);
@@ -240,7 +240,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     private void BuyBack(int i, Vec price, Mask selfReverses, in VenueDepth venue)
     {
-        var (quoteIn, baseOut) = venue.BuyTo(price);
+        var (quoteIn, baseOut) = venue.BuyTo(GetArbitrageTarget(i, price, venue));
         selfReverses &= quoteIn > 0;
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Cash[i] / quoteIn, 1));
         var amountIn = Vec.Min(Vec.Where(selfReverses, share * quoteIn), Trader.Cash[i]);
@@ -256,26 +256,100 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     }
 
     /// <summary>Pushes the spot price during the holding period and unwinds the position afterwards.</summary>
-    public void Trade(int i, Vec price, Mask begun, Mask holds, in VenueDepth venue, in Tick tick)
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="price">The fair price.</param>
+    /// <param name="begun">Paths on which the attack has begun.</param>
+    /// <param name="hold">The pushes of this tick.</param>
+    /// <param name="venue">Depth of the venue.</param>
+    /// <param name="tick">The tick.</param>
+    public void Trade(int i, Vec price, Mask begun, in PriceHold hold, in VenueDepth venue, in Tick tick)
     {
         var acts = begun & Trader.Sales.IsUp[i];
         Vec spent = 0;
         Vec sold = 0;
-        if ((acts & holds).Any)
+        if ((acts & hold.IsActive).Any)
         {
-            var earlierBlocks = Vec.Where(!HasNoArbitrage(i), BlocksPerTick(i, tick) - 1);
-            AccountForEarlierBlocks(i, price, acts & holds, earlierBlocks, venue);
-            Push(i, price, acts & holds, venue, out spent, out sold);
+            // The push that is sent stands for the blocks whose arbitrage it undoes.
+            var recovery = Trader.Sales.GetRecovery(tick, i);
+            var blocksSent = recovery.RestoredAfter(recovery.LaterBlocks + 1) / recovery.Share;
+            var earlierBlocks = Vec.Where(!HasNoArbitrage(i), hold.Seconds / BlockSeconds(i) - blocksSent);
+            AccountForEarlierBlocks(i, price, acts & hold.IsActive, earlierBlocks, venue);
+            Push(i, price, acts & hold.IsActive, venue, out spent, out sold);
         }
 
-        if ((acts & !holds).Any)
-        {
-            Unwind(i, price, acts & !holds, venue, ref spent, ref sold);
-        }
-
-        var gas = Vec.Where((spent + sold) > 0, Vec.Min(GasCost.Compute(i, p.TradeGas), Trader.Cash[i] - spent));
+        var unwinds = acts & !hold.IsActive;
+        var depth = unwinds.Any ? GetUnwindDepth(tick, i, price, venue) : default;
+        var unwound = Vec.Where(unwinds, Vec.Min(depth.Total, AmountToUnwind(i, price, venue)));
+        spent += isUpward ? 0 : unwound;
+        sold += isUpward ? unwound : 0;
+        var trades = Vec.Select((unwound > depth.First) & (depth.First > 0), unwound / depth.First, 1);
+        trades = Vec.Min(trades, Vec.Max(tick.Seconds / BlockSeconds(i), 1));
+        var gas = Vec.Min(trades * GasCost.Compute(i, p.TradeGas), Trader.Cash[i] - spent);
+        gas = Vec.Where(spent + sold > 0, gas);
         Trader.Send(i, spent, sold, gas);
         TradingLoss[i] += gas;
+        if (isUpward)
+        {
+            Trader.Sales.SetLimit(tick, i, unwound, depth);
+        }
+        else
+        {
+            Trader.Purchases.SetLimit(tick, i, unwound, depth);
+        }
+    }
+
+    /// <summary>
+    /// Returns the part of a push that arbitrageurs reverse in one block. <paramref name="standing"/> receives the
+    /// input of the rest.
+    /// </summary>
+    private PricePush ComputeRepeatedPush(int i, Vec price, Vec multiple, in VenueDepth venue, out Vec standing)
+    {
+        var push = venue.ComputePush(price, multiple);
+        var share = Recovery.Create(0, Trader.Sales.BlockInterval[i], Trader.Sales.RefillTime[i]).Share;
+        var isPartial = (share < 1) & !HasNoArbitrage(i);
+        standing = Vec.Where(isPartial, (1 - share) * push.In);
+        if (isPartial.None)
+        {
+            return push;
+        }
+
+        var rest = venue.ComputePush(price, ScaleMultiple(multiple, 1 - share));
+        var reversed = share * push.In;
+        var amountOut = Vec.Max(push.Out - rest.Out, 0) * Vec.Min(reversed / Vec.Max(push.In - rest.In, 1e-9), 1);
+        var loss = Vec.Max(reversed - amountOut, 0);
+        return new PricePush(
+            Vec.Select(isPartial, reversed, push.In),
+            Vec.Select(isPartial, amountOut, push.Out),
+            Vec.Select(isPartial, loss, push.Loss));
+    }
+
+    /// <summary>Returns the price multiple that a share of a push's input reaches in a constant-product pool.</summary>
+    private static Vec ScaleMultiple(Vec multiple, Vec share)
+    {
+        var isUp = multiple >= 1;
+        var root = 1 + share * (Vec.Sqrt(Vec.Select(isUp, multiple, 1 / multiple)) - 1);
+        return Vec.Select(isUp, root * root, 1 / (root * root));
+    }
+
+    /// <summary>Returns the price to which arbitrageurs move the venue, given the impact that remains.</summary>
+    private Vec GetArbitrageTarget(int i, Vec price, in VenueDepth venue)
+    {
+        var bought = Trader.Purchases.Consumed[i];
+        var sold = Trader.Sales.Consumed[i] * price;
+        var isDisplaced = (bought + sold > 0) & !HasNoArbitrage(i);
+        if (isDisplaced.None)
+        {
+            return price;
+        }
+
+        // The depth is measured over the push on its own side, and over the accepted impact on the other.
+        Mask upwardPush = isUpward;
+        var isRaised = bought > sold;
+        var otherSide = isUpward ? 1 - p.UnwindImpact : 1 + p.UnwindImpact;
+        var reference = Vec.Select(isRaised ^ upwardPush, otherSide, SpotMultiple[i]);
+        var input = Vec.Abs(bought - sold) * (1 - Trader.Sales.Fee[i]);
+        var share = input / Vec.Max(venue.ComputePush(price, reference).In, 1e-9);
+        return Vec.Select(isDisplaced, price * ScaleMultiple(reference, Vec.Min(share, MaxDisplacement)), price);
     }
 
     /// <summary>
@@ -290,7 +364,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
             return;
         }
 
-        var push = venue.ComputePush(price, SpotMultiple[i]);
+        var push = ComputeRepeatedPush(i, price, SpotMultiple[i], venue, out _);
         var amountIn = push.In / (1 - Trader.Sales.Fee[i]);
         var paid = GasCost.Compute(i, p.TradeGas);
         Vec amountOut = 0;
@@ -334,43 +408,61 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     {
         spent = 0;
         sold = 0;
+        var target = GetArbitrageTarget(i, price, venue);
         if (isUpward)
         {
-            var requiredQuote = venue.QuoteToRaise(price, SpotMultiple[i]);
+            var requiredQuote = venue.QuoteToRaise(target, SpotMultiple[i] * (price / target));
             spent = Vec.Where(acts, Vec.Min(requiredQuote, CashAfterGas(i)));
             return;
         }
 
-        var fall = 1 - SpotMultiple[i] * price / venue.AfterArbitrage(price);
-        sold = Vec.Where(acts, Vec.Min(venue.BaseToLower(price, Vec.Max(fall, 0)), Trader.Inventory[i]));
+        var fall = 1 - SpotMultiple[i] * price / venue.AfterArbitrage(target);
+        sold = Vec.Where(acts, Vec.Min(venue.BaseToLower(target, Vec.Max(fall, 0)), Trader.Inventory[i]));
     }
 
     /// <summary>
-    /// Sells the tokens bought, or buys back the tokens sold, within the accepted price impact per tick. Without
-    /// arbitrage, the attacker trades all the way back to the fair price at once.
+    /// Returns the input with which the attacker can unwind in this tick, within the accepted price impact per block.
+    /// Without arbitrage, the attacker trades all the way back to the fair price at once.
     /// </summary>
-    private void Unwind(int i, Vec price, Mask acts, in VenueDepth venue, ref Vec spent, ref Vec sold)
+    private TickDepth GetUnwindDepth(in Tick tick, int i, Vec price, in VenueDepth venue)
     {
-        var spot = venue.AfterArbitrage(price);
-        Vec impact = p.UnwindImpact;
+        var target = GetArbitrageTarget(i, price, venue);
+        var laterRefills = Vec.Where(!HasNoArbitrage(i), Trader.Sales.Refills(tick, i) - 1);
         if (isUpward)
         {
-            var maxFall = Vec.Select(HasNoArbitrage(i), Vec.Max(impact, 1 - price / spot), impact);
-            var maxSale = venue.BaseToLower(price, maxFall);
-            sold += Vec.Where(acts, Vec.Min(Trader.Inventory[i], maxSale));
-            return;
+            var lowest = venue.AfterArbitrage(price) * (1 - p.UnwindImpact);
+            lowest = Vec.Select(HasNoArbitrage(i), Vec.Min(lowest, price), lowest);
+            var first = venue.BaseToLower(target, Vec.Max(1 - lowest / venue.AfterArbitrage(target), 0));
+            return new TickDepth(first, laterRefills * venue.BaseToLower(price, p.UnwindImpact.Value));
+        }
+
+        var highest = HighestUnwindPrice(i, price, venue);
+        return new TickDepth(
+            venue.QuoteToRaise(target, highest / target), laterRefills * venue.QuoteToRaise(price, highest / price));
+    }
+
+    /// <summary>Returns the tokens to sell, or the quote that buys back the tokens sold.</summary>
+    private Vec AmountToUnwind(int i, Vec price, in VenueDepth venue)
+    {
+        if (isUpward)
+        {
+            return Trader.Inventory[i];
         }
 
         // Size the order at the highest price of the tick, so that no remainder is left to buy.
-        var highest = spot * (1 + p.UnwindImpact);
-        highest = Vec.Select(HasNoArbitrage(i), Vec.Max(highest, price), highest);
         var tokensToBuy = Vec.Max(TokenShortfall(i) - Trader.Sales.Open[i] - Trader.Purchases.Open[i] / price, 0);
-        var requiredQuote = tokensToBuy * highest / (1 - Trader.Sales.Fee[i]);
-        var maxSpend = Vec.Min(venue.QuoteToRaise(price, highest / price), CashAfterGas(i));
-        spent += Vec.Where(acts, Vec.Min(requiredQuote, maxSpend));
+        var requiredQuote = tokensToBuy * HighestUnwindPrice(i, price, venue) / (1 - Trader.Sales.Fee[i]);
+        return Vec.Min(requiredQuote, CashAfterGas(i));
+    }
+
+    private Vec HighestUnwindPrice(int i, Vec price, in VenueDepth venue)
+    {
+        var highest = venue.AfterArbitrage(price) * (1 + p.UnwindImpact);
+        return Vec.Select(HasNoArbitrage(i), Vec.Max(highest, price), highest);
     }
 
     private Vec CashAfterGas(int i) => Vec.Max(Trader.Cash[i] - GasCost.Compute(i, p.TradeGas), 0);
+
     /// <summary>Returns the number of initial tokens that the attacker no longer holds.</summary>
     private Vec TokenShortfall(int i) => Vec.Max(InitialInventory[i] - Trader.Inventory[i], 0);
 
@@ -382,3 +474,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         _ => 1,
     };
 }
+
+/// <summary>The pushes of one tick.</summary>
+/// <param name="IsActive">Paths on which the attacker holds the price.</param>
+/// <param name="Seconds">Time for which the attacker pays to hold it.</param>
+public readonly record struct PriceHold(Mask IsActive, Vec Seconds);
