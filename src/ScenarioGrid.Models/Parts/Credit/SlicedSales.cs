@@ -15,6 +15,9 @@ public struct SlicedSales
     /// <summary>Smallest share of the total in the first slice. It applies if all trades wait for a refill.</summary>
     private const double MinFirstShare = 1e-9;
 
+    /// <summary>The total up to which an order has no slices. A smaller one would underflow in the division.</summary>
+    private const double MinTotal = 1e-100;
+
     /// <summary>Tokens of earlier ticks that the venue had not replaced at the start of this tick.</summary>
     public Vec Consumed;
 
@@ -28,7 +31,7 @@ public struct SlicedSales
 
     /// <summary>The total divided by the first slice. It is at least 1, or 0 without a trade.</summary>
     public readonly Vec Slices =>
-        Vec.Where(Total > 0, Vec.Max(Total / Vec.Max(_impact / Total, MinFirstShare * Total), 1));
+        Vec.Where(Total > MinTotal, Vec.Max(Total / Vec.Max(_impact / Total, MinFirstShare * Total), 1));
 
     /// <summary>Records a trade that is spread over a number of slices.</summary>
     public void Add(Vec tokens, Vec slices)
