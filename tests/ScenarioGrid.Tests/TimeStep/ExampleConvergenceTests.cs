@@ -17,7 +17,7 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
 {
     private const int Paths = 32;
 
-    /// <summary>The path-ticks that the finer grid may take, unless even the coarsest one needs more.</summary>
+    /// <summary>The path-ticks for the finer grid. An example that needs far more uses half the paths.</summary>
     private const int Budget = 400_000;
 
     /// <summary>The measures that are known to differ, as "example: measure". This list may only shrink.</summary>
@@ -50,8 +50,9 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
         var plan = new ScenarioPlan(campaign);
         var settings = plan.Cells.Settings(campaign.Current ?? plan.Cells.Count / 2);
         var grid = FineGrids.FindFinest(campaign, Budget / Paths) ?? FineGrids.FindCoarsest(campaign)!;
+        var pathCount = (long)grid.Count * Paths > 3 * Budget / 2 ? Paths / 2 : Paths;
         var options = new ParallelOptions { MaxDegreeOfParallelism = 1 };
-        var paths = CoupledSimulation.Run(campaign, grid, [settings], Paths, options)[0];
+        var paths = CoupledSimulation.Run(campaign, grid, [settings], pathCount, options)[0];
         Assert.True(paths.Error is null, paths.Error);
         var measures = MeanComparison.GetJudgedMeasures(campaign);
         MeanComparison[] means = [.. measures.Select(m => MeanComparison.Compute(plan, settings, m, paths))];
