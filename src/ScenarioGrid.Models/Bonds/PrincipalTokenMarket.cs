@@ -89,6 +89,13 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
     /// <summary>Price of the underlying, or one dollar if none is connected.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
 
+    /// <summary>Jump of the underlying's log price in this tick.</summary>
+    public Lane<Number> UnderlyingJump { get; } = Lane.Input<Number>("underlying.logJump?", fallback: 0);
+
+    /// <summary>Annualised variance of the underlying's price, excluding jumps.</summary>
+    public Lane<PerYear> UnderlyingVariance { get; } =
+        Lane.Input<PerYear>("underlying.diffusionVariance?", fallback: 0);
+
     /// <summary>Initial price of the underlying.</summary>
     public Lane<UsdPerToken> InitialUnderlyingPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -164,8 +171,8 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         var (logPrice, volatilityMultiple, z) = MarketPrice.BeginStep(tick, i);
         var rate = p.Yield + (Rate[i] - p.Yield) * _yieldPersistence + volatilityMultiple * _yieldStdDev * z;
         var expectedJumps = p.JumpIntensity * tick.Years * volatilityMultiple * volatilityMultiple;
-        rate += p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), expectedJumps) : 0;
-        Rate[i] = Vec.Max(rate, 0);
+        var rateJump = p.JumpIntensity > 0 ? _jumps.Sum(tick.Words(JumpDraw, i), expectedJumps) : 0;
+        Rate[i] = Vec.Max(rate + rateJump, 0);
         Yield[i] = Vec.Max(Rate[i] + RateShift[i], 0);
 
         var slashed = Vec.Where(tick.Uniform(SlashDraw, i) < _slashProbability, p.SlashShare);
@@ -173,7 +180,11 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         IndexPeak[i] = Vec.Max(IndexPeak[i], Index[i]);
         var logValue = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i])
             + Vec.Min(-Yield[i] * (_timeLeft / Tick.SecondsPerYear), LaneMath.Log(Index[i] / IndexPeak[i]));
-        MarketPrice.Publish(tick, i, logValue + (logPrice - LogFairValue[i]) * _deviationDecay, z);
+        var yearsLeft = _timeLeft / Tick.SecondsPerYear;
+        var volatility = volatilityMultiple * (p.YieldVolatility * yearsLeft);
+        var jump = Vec.Select((slashed > 0) | !Vec.Equal(rateJump, 0), logValue - LogFairValue[i], UnderlyingJump[i]);
+        var motion = new PriceMotion(volatility * volatility + Vec.Max(UnderlyingVariance[i], 0), jump);
+        MarketPrice.Publish(tick, i, logValue + (logPrice - LogFairValue[i]) * _deviationDecay, z, motion);
         LogFairValue[i] = logValue;
         TimeLeft[i] = _timeLeft;
 

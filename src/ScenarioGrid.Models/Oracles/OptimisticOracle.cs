@@ -85,7 +85,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);
 
     /// <summary>Path of the market price within a tick.</summary>
-    public PricePath PricePath { get; } = new("market");
+    public IntratickPath IntratickPath { get; } = new("market");
 
     /// <summary>Initial market price.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
@@ -160,7 +160,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         var status = new OracleStatus { Updates = settles, IsFresh = up & (OracleAnswer.Age[i] <= p.StaleAge) };
 
         // Assertions settle within the tick, and a tick longer than the window contains several.
-        var path = PricePath.Advance(tick, i, LaneMath.Log(MarketPrice[i] / InitialPrice[i]));
+        var path = IntratickPath.Advance(tick, i, LaneMath.Log(MarketPrice[i] / InitialPrice[i]));
         var window = Math.Max(p.Disputes.Window, 1e-3);
         var windows = Vec.Where(settles & !falseClaimSettles, Vec.Floor(AssertionAge[i] / window));
         var sinceSettled = Vec.Where(windows > 0, Vec.Max(AssertionAge[i] - windows * window, 0));

@@ -44,7 +44,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// Reports are sent and included in substeps of a tick (<see cref="Substeps"/>). The nodes vote at the end of the tick.
 /// Earlier reports follow a Brownian bridge from the previous vote, with the market's jump kept as a jump
-/// (<see cref="PricePath"/>). A substep of d seconds that is longer than a block of b seconds narrows the deviation
+/// (<see cref="IntratickPath"/>). A substep of d seconds that is longer than a block of b seconds narrows the deviation
 /// threshold by 0.5826 * volatility * (sqrt(d) - sqrt(b)), which corrects for the checks that it skips (Broadie,
 /// Glasserman and Kou, 1997). If several reports would fit into it, all of them are counted and paid for.
 /// </para>
@@ -208,7 +208,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval?", Substeps.BaseSeconds);
 
     /// <summary>Path of the market price within a tick.</summary>
-    public PricePath PricePath { get; } = new("market");
+    public IntratickPath IntratickPath { get; } = new("market");
 
     /// <summary>Log of the previous tick's report relative to the initial price.</summary>
     public Lane<Number> PreviousLogReport { get; } = Lane.State<Number>();
@@ -312,7 +312,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var logPrice = LaneMath.Log(MarketPrice[i] / InitialPrice[i]);
-        var market = PricePath.Advance(tick, i, logPrice);
+        var market = IntratickPath.Advance(tick, i, logPrice);
         var report = Report(tick, i, logPrice, market, out var voters);
         Hosting.Pay(i);
         report = Hosting.GetReportedPrice(i, report);

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Testing.Convergence;
 /// <summary>The value of a port in a tick, given its calm value.</summary>
 internal delegate double Signal(in TickTime time, double calm);
 
-/// <summary>The course of each input, inbox and stress input under a <see cref="Script"/>, by the port's name.</summary>
+/// <summary>The course of each input, inbox and stress input under a <see cref="Script"/>, by port name.</summary>
 /// <remarks>The magnitudes are arbitrary. They suit the default parameters, such as a pool of 100M USD.</remarks>
 internal sealed class ScriptedSignals(Script script)
 {
@@ -19,6 +19,7 @@ internal sealed class ScriptedSignals(Script script)
         "spot" when input is { ReadsClosingValue: true, Name: "venueSpot" } =>
             (in time, calm) => calm * script.GetPriceRatio(GetPrevious(time)),
         "diffusionVariance" => (in _, _) => 0,
+        "logJump" => (in time, _) => GetLogJump(time),
         "price" or "spot" or "nativePrice" when input.Unit == UsdPerToken.Info =>
             (in time, calm) => calm * script.GetPriceRatio(time),
         "error" => (in time, _) => Math.Log(script.GetOraclePriceRatio(time) / script.GetPriceRatio(time)),
@@ -81,6 +82,14 @@ internal sealed class ScriptedSignals(Script script)
         "outflowMultiple" or "exitMultiple" => Multiply(20),
         _ => input.Initial == 0 ? Add(0.4) : Multiply(2),
     };
+
+    /// <summary>Returns the change of the log price if a pulse starts or ends in the tick, and 0 otherwise.</summary>
+    private double GetLogJump(in TickTime time)
+    {
+        var previous = GetPrevious(time);
+        var isStep = Math.Abs(script.GetStress(time) - script.GetStress(previous)) >= 1;
+        return isStep ? Math.Log(script.GetPriceRatio(time) / script.GetPriceRatio(previous)) : 0;
+    }
 
     private static TickTime GetPrevious(in TickTime time) =>
         time with { Start = time.PreviousStart, End = time.Start, Seconds = time.PreviousSeconds };

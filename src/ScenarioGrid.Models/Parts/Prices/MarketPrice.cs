@@ -365,7 +365,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private Vec ShiftJump(in Tick tick, int i)
     {
         var change = LogShift[i] - PreviousShift[i];
-        var isStep = !PricePath.ContinuesTrend(change, ShiftRate[i] * tick.Seconds, tolerance: 0);
+        var isStep = !IntratickPath.ContinuesTrend(change, ShiftRate[i] * tick.Seconds, tolerance: 0);
         PreviousShift[i] = LogShift[i];
         ShiftRate[i] = change * (1 / tick.Seconds);
         return Vec.Where(isStep, change);

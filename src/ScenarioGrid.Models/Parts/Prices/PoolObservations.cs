@@ -100,7 +100,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     public Lane<Count> ArbitrageLag { get; } = Lane.Input<Count>("venue.arbitrageLag?", fallback: 0);
 
     /// <summary>Path of the market price within a tick.</summary>
-    public PricePath PricePath { get; } = new("venue/market");
+    public IntratickPath IntratickPath { get; } = new("venue/market");
 
     /// <summary>Initial price of the venue's market.</summary>
     public Lane<UsdPerToken> InitialMarketPrice { get; } = Lane.State<UsdPerToken>();
@@ -167,7 +167,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     {
         var hasMarket = (MarketPrice[i] > 0) & (InitialMarketPrice[i] > 0);
         var logPrice = LaneMath.Log(Vec.Select(hasMarket, MarketPrice[i] / InitialMarketPrice[i], 1));
-        var path = PricePath.Advance(tick, i, logPrice);
+        var path = IntratickPath.Advance(tick, i, logPrice);
         var follows = VenueIsUp[i] & (ArbitrageLag[i] >= 0);
         return path with { Rate = Vec.Where(follows, path.Rate), Jump = Vec.Where(follows, path.Jump) };
     }

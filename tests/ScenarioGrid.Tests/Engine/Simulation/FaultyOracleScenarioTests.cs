@@ -50,10 +50,10 @@ public class FaultyOracleScenarioTests
 
         foreach (var staleAge in new[] { 4 * 3600, 30 * 86_400 })
         {
-            // The attacker takes all the cash. The collateral left behind covers a part of it.
+            // The attacker takes all the cash. The collateral left behind covers about three quarters of it.
             var mean = CampaignRuns.RunMeans(campaign, ("feed.staleAge", staleAge));
             Assert.InRange(mean("thief.borrowed"), 42e6, 44e6);
-            Assert.InRange(mean("aave.attackBadDebt"), 5e6, 9e6);
+            Assert.InRange(mean("aave.attackBadDebt"), 8e6, 12e6);
         }
     }
 

@@ -17,7 +17,7 @@ namespace ScenarioGrid.Models.Parts.Prices;
 /// coefficient and jumps", Scandinavian Journal of Statistics 36 (2009).</para>
 /// </remarks>
 /// <param name="slot">Route to the market.</param>
-public sealed class PricePath(string slot) : Part
+public sealed class IntratickPath(string slot) : Part
 {
     // The markets use the shared random streams 8001 to 8009.
     private const int JumpTimeDraw = 8010;

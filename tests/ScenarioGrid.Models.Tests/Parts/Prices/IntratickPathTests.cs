@@ -3,7 +3,7 @@ using ScenarioGrid.Models.Oracles;
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
 /// <summary>Tests of the path within a tick, through the oracles that follow it.</summary>
-public class PricePathTests
+public class IntratickPathTests
 {
     private const double Price = 2000;
 
@@ -13,7 +13,8 @@ public class PricePathTests
     public void A_jump_in_a_long_tick_causes_one_push_and_no_price_in_between(double reportedShare)
     {
         var (feed, harness) = CreateFeed(seconds: 600, paths: 512);
-        harness.Set(feed.MarketPrice, 0.7 * Price).Set(feed.PricePath.MarketJump, reportedShare * Math.Log(0.7)).Step();
+        harness.Set(feed.MarketPrice, 0.7 * Price);
+        harness.Set(feed.IntratickPath.MarketJump, reportedShare * Math.Log(0.7)).Step();
 
         var prices = feed.OracleAnswer.Price.Span.ToArray().Select(price => Math.Round(price, 6)).ToArray();
         Assert.Equal([1400, Price], prices.Distinct().Order());
@@ -61,7 +62,7 @@ public class PricePathTests
     private static (double Pushes, double Lag) Follow(double seconds, double fall, double volatility)
     {
         var (feed, harness) = CreateFeed(seconds, paths: 128);
-        harness.Set(feed.PricePath.MarketVariance, volatility * volatility);
+        harness.Set(feed.IntratickPath.MarketVariance, volatility * volatility);
         var ticks = 14_400 / seconds;
         var pushes = 0.0;
         var lag = 0.0;
