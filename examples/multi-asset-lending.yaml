@@ -7,7 +7,6 @@ description: >-
   the crash, when their bonus of 1 % no longer pays for the price impact. A cut of 6 points meets the limit in the
   base case, but no cut does with half the depth and a depeg of 15 %. The book is SYNTHETIC: 1,000 generated accounts,
   shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against history.
-  Ticks of 1 minute give a similar mean bad debt, but up to 50 % more liquidations.
 seed: 202206
 paths: 384
 scenario:

@@ -686,7 +686,11 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         var value = isSale
             ? ladder.AmountOut(feeFactor * total) - ladder.AmountOut(feeFactor * displacement)
             : (ladder.AmountIn(total) - ladder.AmountIn(displacement)) / feeFactor;
-        return value / tokens;
+
+        // The ladder gives no price for a slice that is too small to represent or too large for the venue.
+        var worstPrice = Sales.Spot[i] * (isSale ? MinLimitRatio : 1 / MinLimitRatio);
+        var price = value / tokens;
+        return Vec.Select((price > 0) & (price < double.PositiveInfinity), price, worstPrice);
     }
 
     /// <summary>

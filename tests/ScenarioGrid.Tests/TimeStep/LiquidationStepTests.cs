@@ -56,6 +56,15 @@ public class LiquidationStepTests
         Assert.Equal(expected, Liquidated("30m"), 0.15 * expected);
     }
 
+    /// <summary>Each round closes a tenth of a bankrupt position, so its rest soon is too small to represent.</summary>
+    [Fact]
+    public void The_rest_of_a_bankrupt_short_position_causes_no_fault()
+    {
+        var mean = Run("2h", Exchange, "12s", "size: 60 %, fall: 0s", horizon: "4d");
+
+        Assert.True(mean("badDebt") > 1e6);
+    }
+
     private static Func<string, double> Run(
         string tick, string protocol, string refillTime, string fall, string horizon = "6h",
         string liquidity = "20M USD")

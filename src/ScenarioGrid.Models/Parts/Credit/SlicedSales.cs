@@ -30,8 +30,14 @@ public struct SlicedSales
     private Vec _impact;
 
     /// <summary>The total divided by the first slice. It is at least 1, or 0 without a trade.</summary>
-    public readonly Vec Slices =>
-        Vec.Where(Total > MinTotal, Vec.Max(Total / Vec.Max(_impact / Total, MinFirstShare * Total), 1));
+    public readonly Vec Slices
+    {
+        get
+        {
+            var firstShare = _impact / Total / Total;
+            return Vec.Where(Total > 0, 1 / Vec.Clamp(Vec.Where(firstShare > 0, firstShare), MinFirstShare, 1));
+        }
+    }
 
     /// <summary>Records a trade that is spread over a number of slices.</summary>
     public void Add(Vec tokens, Vec slices)
