@@ -361,7 +361,7 @@ public sealed class CdpLending : Component
     /// <summary>
     /// Liquidates as much of a position as the protocol's rules, profitability, capital and block space allow.
     /// </summary>
-    /// <returns>The paths on which keepers took all that the rules allow, and the position is still unhealthy.</returns>
+    /// <returns>The paths on which keepers took all that the rules allow, and the position stays unhealthy.</returns>
     private Mask Liquidate(
         ref LiquidationContext context, ref Position position, ref KeeperBudget budget, Mask isOpen, int i)
     {

@@ -653,7 +653,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
         return (Vec.Where(remaining > NegligibleShare * held, remaining), equity);
     }
 
-    /// <summary>Records the orders of a pass, and the effect that their fills will have on equity and the fund.</summary>
+    /// <summary>Records the orders of a pass, and the effect of their fills on equity and the fund.</summary>
     private void RecordOrders(bool isLong, scoped ReadOnlySpan<Vec> sizes, Vec fillPrice, ref Pass pass, int i)
     {
         for (var k = 0; k < sizes.Length; k++)

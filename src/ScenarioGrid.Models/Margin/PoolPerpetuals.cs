@@ -292,7 +292,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
         }
 
         var arbitrageMargin = Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee;
-        var arbitrageVolume = Vec.Min(p.InformedVolume, MaxOpenInterest(i) / Keepers.DefaultBlockSeconds) * tick.Seconds;
+        var arbitrageRate = Vec.Min(p.InformedVolume, MaxOpenInterest(i) / Keepers.DefaultBlockSeconds);
+        var arbitrageVolume = arbitrageRate * tick.Seconds;
         var arbitrageProfit = Vec.Where(isOpen, arbitrageVolume * Vec.Max(arbitrageMargin, 0));
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
         Settle(i, traderProfit, arbitrageProfit);

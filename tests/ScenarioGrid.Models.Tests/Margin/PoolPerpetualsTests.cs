@@ -9,7 +9,8 @@ public class PoolPerpetualsTests
     /// <summary>Traders open one million per side per hour and practically never close.</summary>
     private static readonly PoolPerpetuals.Parameters SteadyDemand = new()
     {
-        Pool = new(100e6), Volume = new(2e6 / Hour), MinuteBurst = new(0), Momentum = new(0), HoldingTime = new(31_536_000),
+        Pool = new(100e6), Volume = new(2e6 / Hour), MinuteBurst = new(0), Momentum = new(0),
+        HoldingTime = new(31_536_000),
         TradeFee = new(0), BorrowFee = new(0), OpenInterestCap = new(10e6),
     };
 

@@ -169,7 +169,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// <summary>Market price before that change, divided by the price after it.</summary>
         public Vec EarlierPriceRatio;
 
-        /// <summary>Market value of the tokens bought when they were resold, less their value at the tick's end.</summary>
+        /// <summary>Market value of the tokens when keepers bought them, less their value now.</summary>
         public Vec EarlierValue;
 
         /// <summary>Tokens that keepers bought in the auctions.</summary>

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Parts.Credit;
 
-/// <summary>The division of a tick's rounds of liquidation into a bounded number of passes over the positions.</summary>
+/// <summary>The division of a tick's rounds of liquidation into a bounded number of passes.</summary>
 /// <remarks>
 /// The first rounds have a pass each, because most of a cascade happens in them. The other passes share the rest.
 /// </remarks>
