@@ -35,7 +35,7 @@ public struct SlicedSales
         get
         {
             var firstShare = _impact / Total / Total;
-            return Vec.Where(Total > 0, 1 / Vec.Clamp(Vec.Where(firstShare > 0, firstShare), MinFirstShare, 1));
+            return Vec.Where(Total > MinTotal, 1 / Vec.Clamp(firstShare, MinFirstShare, 1));
         }
     }
 
