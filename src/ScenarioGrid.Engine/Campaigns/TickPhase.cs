@@ -15,7 +15,7 @@ public enum PhaseAction
     QuoteClose,
 }
 
-/// <summary>A part of a tick. Its instances do not read each other's new values, so their order is irrelevant.</summary>
+/// <summary>A part of a tick. Its instances do not read each other's new values, so they have no order.</summary>
 /// <param name="Action">What the instances do.</param>
 /// <param name="Instances">The indices of the instances, in ascending order.</param>
 public sealed record TickPhase(PhaseAction Action, ImmutableArray<int> Instances);
