@@ -232,7 +232,8 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
     private StressCaseSet CreateDefaults()
     {
         var uncertainties = GetDefaultUncertainties()
-            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && (c.BaseValue != 0 || c.SevereValue != 0)).ToList();
+            .Where(c => sweep.Axes.All(s => s.Name != c.Axis.Name) && (c.BaseValue != 0 || c.SevereValue != 0))
+            .ToList();
         if (uncertainties.Count == 0)
         {
             return StressCaseSet.None;

@@ -12,8 +12,8 @@ namespace ScenarioGrid.Models.Venues;
 /// <remarks>
 /// <para>
 /// Without a table, the value of the orders within the distance d of the market price is D(d) on each side. E is the
-/// depth that orders have consumed on one side, m is the liquidity multiplier of shocks and regimes, and a block lasts h
-/// seconds. rate(x) is the marginal price after x dollars, relative to the market price.
+/// depth that orders have consumed on one side, m is the liquidity multiplier of shocks and regimes, and a block lasts
+/// h seconds. rate(x) is the marginal price after x dollars, relative to the market price.
 /// </para>
 /// <code>
 /// D(d)     = depthAt2Percent * (d / 2 %)^depthPower       for d up to 2 %

@@ -167,7 +167,8 @@ public class OptimalRouterTests
     [Fact]
     public void Lateness_is_the_time_that_the_backlog_has_waited()
     {
-        var (router, harness) = Make(NoSlippageLimit with { CapacityPerBlock = new(20_000), Policy = SplitRule.Single });
+        var limited = NoSlippageLimit with { CapacityPerBlock = new(20_000), Policy = SplitRule.Single };
+        var (router, harness) = Make(limited);
         harness.Set(router.Venues.Spot[0], 2000).Set(router.Venues.Inclusion[0], 1).Set(router.RoutedOrders.Sell, 30)
             .Step();
         Assert.Equal((10, 20), (Value(router.RoutedOrders.InFlightBase), Value(router.RoutedOrders.BacklogBase)));

@@ -83,7 +83,7 @@ public interface IPoolCurve
     /// <summary>Writes the pool's value and the measures that are specific to the curve.</summary>
     void Publish(int i, Vec market);
 
-    /// <summary>Writes the amounts that can be traded before the price has moved by each of a set of distances.</summary>
+    /// <summary>Writes the amounts that can be traded before the price reaches each point of the ladder.</summary>
     void PublishLadder(int i);
 }
 

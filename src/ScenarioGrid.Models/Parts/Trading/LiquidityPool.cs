@@ -217,7 +217,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         CircuitBreaker.Begin(tick);
     }
 
-    /// <summary>Moves the pool to this tick's market price, as far as arbitrageurs do, and publishes its depth.</summary>
+    /// <summary>Lets arbitrageurs move the pool to this tick's market price, and publishes its depth.</summary>
     public void Quote<TCurve>(in Tick tick, int i, TCurve curve)
         where TCurve : struct, IPoolCurve
     {

@@ -321,7 +321,8 @@ public sealed class OrderBook : Part
     {
         var asks = new TouchChange(_bestAskSize, Asks.SizeAtTouch(i), Asks.TopPrice);
         var bids = new TouchChange(_bestBidSize, Bids.SizeAtTouch(i), Bids.TopPrice);
-        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, _seconds / _ports.RefillPorts.BlockInterval[i]);
+        var blocks = _seconds / _ports.RefillPorts.BlockInterval[i];
+        TrackedOrders.Update(i, _fair, ArePricesUnchanged[i], asks, bids, blocks);
         BookSettlement.Settle(i, _chainUp, Matched, _noiseBlocks, _ports.RefillPorts.BlockInterval[i]);
         Publish(tick, i);
     }

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </remarks>
 public sealed class OrderTiming : Part
 {
-    /// <summary>Part of the sales that follows the first block as fast as the senders' limit prices allow.</summary>
+    /// <summary>Part of the sales that follows the first block as fast as limit prices allow.</summary>
     public Lane<Token> SellPaced { get; } = Lane.Inbox<Token>();
 
     /// <summary>Amount that the paced sales would reach if they lasted until the end of the tick.</summary>
@@ -18,7 +18,7 @@ public sealed class OrderTiming : Part
     /// <summary>Part of the sales that is spread evenly over the blocks after the first.</summary>
     public Lane<Token> SellSteady { get; } = Lane.Inbox<Token>();
 
-    /// <summary>Part of the purchases that follows the first block as fast as the senders' limit prices allow.</summary>
+    /// <summary>Part of the purchases that follows the first block as fast as limit prices allow.</summary>
     public Lane<Usd> BuyPaced { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Amount that the paced purchases would reach if they lasted until the end of the tick.</summary>

@@ -70,7 +70,8 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
 
         var consumed = GetConsumed(i, isSell);
         var capacity = GetLimit(edge, isSell, 1);
-        var (paced, rest) = schedule.Divide(recovery, consumed, capacity, GetLimit(edge, isSell, p.OutflowLimitPerBlock));
+        var maxSlice = GetLimit(edge, isSell, p.OutflowLimitPerBlock);
+        var (paced, rest) = schedule.Divide(recovery, consumed, capacity, maxSlice);
         var input = Vec.Min(paced.Input + rest.Input, schedule.Later);
         var output = GetOutput(edge, isSell, paced) + GetOutput(edge, isSell, rest);
         var averageRate = Vec.Where(input > 0, output / input);
