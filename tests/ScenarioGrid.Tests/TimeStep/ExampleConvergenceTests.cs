@@ -23,10 +23,6 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
     /// <summary>The measures that are known to differ, as "example: measure". This list may only shrink.</summary>
     private static readonly string[] KnownDifferences =
     [
-        // A tick of 1m overstates both losses by 22 to 25 %, compared with one block.
-        "pool-perpetuals: perpetuals.manipulated",
-        "pool-perpetuals: perpetuals.providerLoss",
-
         // The tracking error is 0.47 %/yr at the example's tick and 0.54 %/yr at a tenth of it. Its limit is 3 %/yr.
         "rebalancing-tools: fund.trackingError",
     ];
