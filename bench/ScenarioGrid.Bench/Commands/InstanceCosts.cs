@@ -28,11 +28,14 @@ public static class InstanceCosts
             {
                 var begin = Stopwatch.GetTimestamp();
                 block.BeginTick(tick);
-                for (var i = 0; i < instances.Length; i++)
+                foreach (var phase in block.Phases)
                 {
-                    var start = Stopwatch.GetTimestamp();
-                    block.StepInstance(i, tick);
-                    times[index, tick, i] = (float)Stopwatch.GetElapsedTime(start).TotalNanoseconds;
+                    foreach (var instance in phase.Instances)
+                    {
+                        var start = Stopwatch.GetTimestamp();
+                        block.Advance(phase.Action, instance, tick);
+                        times[index, tick, instance] += (float)Stopwatch.GetElapsedTime(start).TotalNanoseconds;
+                    }
                 }
 
                 times[index, tick, instances.Length] = (float)Stopwatch.GetElapsedTime(begin).TotalNanoseconds;
