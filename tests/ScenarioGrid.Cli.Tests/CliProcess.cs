@@ -102,6 +102,9 @@ internal sealed class CliProcess : IDisposable
             RedirectStandardError = true,
             WorkingDirectory = folder,
         };
+
+        // As in the test processes, profile-guided optimisation costs more time than it saves in a short run.
+        start.Environment["DOTNET_TieredPGO"] = "0";
         foreach (var (name, value) in environment)
         {
             start.Environment[name] = value;

@@ -16,13 +16,13 @@ public class ComponentStructureTests
 
     /// <summary>The base classes that declare the ports which all components of a family have.</summary>
     private static IEnumerable<Type> BaseClasses =>
-        Components.Select(type => type.BaseType!).Distinct().Where(type => type != typeof(Component));
+        Components.Select(type => type.BaseType!).Distinct().Where(type => !IsKernelBase(type));
 
     [Fact]
     public void A_base_class_declares_ports_but_no_equations() => Violations.AssertNone(
         from type in BaseClasses
         let hasMethods = type.GetMethods(DeclaredMembers).Any(method => !method.IsSpecialName || method.IsVirtual)
-        where hasMethods || type.BaseType != typeof(Component)
+        where hasMethods || !IsKernelBase(type.BaseType!)
         select $"{type.Name}: move the shared behaviour into a part");
 
     /// <summary>A component that held the part itself could give its ports a prefix, and no slot would accept
@@ -49,6 +49,8 @@ public class ComponentStructureTests
         var kinds = Catalog.Components.Values.Concat(Catalog.Shocks.Values);
         Violations.AssertNone(kinds.Select(kind => $"{kind.Type.Name}Tests.cs").Except(testFiles));
     }
+
+    private static bool IsKernelBase(Type type) => type == typeof(Component) || type == typeof(QuotingComponent);
 
     private static IEnumerable<Type> GetParts(Type owner) => owner.GetProperties(DeclaredMembers)
         .Select(property => property.PropertyType).Where(type => type.IsSubclassOf(typeof(Part)));

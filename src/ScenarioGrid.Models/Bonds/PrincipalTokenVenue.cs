@@ -32,7 +32,7 @@ namespace ScenarioGrid.Models.Bonds;
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
 [Component("principal-token-venue", Family.Venues)]
-public sealed class PrincipalTokenVenue : PoolVenue
+public sealed class PrincipalTokenVenue : Venue
 {
     private const double YearsPerDay = 86_400 / Tick.SecondsPerYear;
 
@@ -74,7 +74,7 @@ public sealed class PrincipalTokenVenue : PoolVenue
     }
 
     /// <summary>Trading and liquidity provision on the curve.</summary>
-    public override LiquidityPool LiquidityPool { get; }
+    public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of liquidity providers' returns and of unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
@@ -110,6 +110,9 @@ public sealed class PrincipalTokenVenue : PoolVenue
 
     /// <summary>Fees that the pool paid to the protocol in this tick.</summary>
     public Lane<Usd> ProtocolFees { get; } = Lane.State<Usd>();
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidityPool.GetResponseTime();
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>

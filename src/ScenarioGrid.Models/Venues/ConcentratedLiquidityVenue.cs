@@ -48,7 +48,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// </remarks>
 [Component("concentrated-liquidity-venue", Family.Venues)]
-public sealed class ConcentratedLiquidityVenue : PoolVenue
+public sealed class ConcentratedLiquidityVenue : Venue
 {
     /// <summary>
     /// Log price at which the full-range liquidity ends, about a million times above and below the anchor.
@@ -151,7 +151,7 @@ public sealed class ConcentratedLiquidityVenue : PoolVenue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public override LiquidityPool LiquidityPool { get; }
+    public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
@@ -213,6 +213,9 @@ public sealed class ConcentratedLiquidityVenue : PoolVenue
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidityPool.GetResponseTime();
+
+    /// <inheritdoc/>
     public override IEnumerable<string> CheckStart()
     {
         // A wrong base token or quote price gives a wrong value, which matters unless the campaign sets the liquidity.
@@ -232,7 +235,7 @@ public sealed class ConcentratedLiquidityVenue : PoolVenue
     {
         if (_p.RecentreAt.IsNone)
         {
-            return base.GetTickLimits(blockSeconds);
+            return LiquidityPool.GetTickLimits(blockSeconds);
         }
 
         // The price overshoots the threshold by 0.58 standard deviations of a tick, which makes recentring rarer by
@@ -240,7 +243,7 @@ public sealed class ConcentratedLiquidityVenue : PoolVenue
         var stdDevs = 0.1 * _p.RecentreAt / _p.Users.CalmVolatility;
         var longest = Math.Max(stdDevs * stdDevs * Tick.SecondsPerYear, blockSeconds);
         var limit = new TickLimit(longest, "providers check once per tick whether the price has passed recentreAt");
-        return [.. base.GetTickLimits(blockSeconds), limit];
+        return [.. LiquidityPool.GetTickLimits(blockSeconds), limit];
     }
 
     protected override void Start(in Tick tick, int i)

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
 [Component("constant-product-venue", Family.Venues)]
-public sealed class ConstantProductVenue : PoolVenue
+public sealed class ConstantProductVenue : Venue
 {
     private readonly double _initialQuote;
 
@@ -33,13 +33,20 @@ public sealed class ConstantProductVenue : PoolVenue
     public sealed record Parameters : PoolParameters;
 
     /// <summary>Trading logic of the pool.</summary>
-    public override LiquidityPool LiquidityPool { get; }
+    public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Quote that sellers can receive before the spot price falls by 100 bps, minimum over time.</summary>
     [Reserve] public Lane<Usd> Depth { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Initial spot price.</summary>
     public Lane<UsdPerToken> InitialSpot { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        LiquidityPool.GetTickLimits(blockSeconds);
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidityPool.GetResponseTime();
 
     protected override void Start(in Tick tick, int i)
     {

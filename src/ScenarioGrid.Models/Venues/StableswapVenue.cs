@@ -46,7 +46,7 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// </remarks>
 [Component("stableswap-venue", Family.Venues)]
-public sealed class StableswapVenue : PoolVenue
+public sealed class StableswapVenue : Venue
 {
     private readonly double _scaledAmplification;
     private readonly double _peg;
@@ -103,7 +103,7 @@ public sealed class StableswapVenue : PoolVenue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public override LiquidityPool LiquidityPool { get; }
+    public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
@@ -154,6 +154,13 @@ public sealed class StableswapVenue : PoolVenue
 
     /// <summary>Initial quote reserve, divided by the invariant.</summary>
     public Lane<Number> InitialQuoteShare { get; } = Lane.State<Number>(0.5);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        LiquidityPool.GetTickLimits(blockSeconds);
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidityPool.GetResponseTime();
 
     protected override void Start(in Tick tick, int i)
     {

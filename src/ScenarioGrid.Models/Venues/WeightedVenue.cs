@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>Source: Martinelli and Mushegian, "Balancer" (2019); Evans (2020).</para>
 /// </remarks>
 [Component("weighted-venue", Family.Venues)]
-public sealed class WeightedVenue : PoolVenue
+public sealed class WeightedVenue : Venue
 {
     private readonly double _weight;
     private readonly double _weightRatio;
@@ -62,13 +62,20 @@ public sealed class WeightedVenue : PoolVenue
     }
 
     /// <summary>Trading logic of the pool.</summary>
-    public override LiquidityPool LiquidityPool { get; }
+    public LiquidityPool LiquidityPool { get; }
 
     /// <summary>Measures of depth, the providers' return and unfilled orders.</summary>
     public PoolReport PoolReport { get; } = new();
 
     /// <summary>Initial spot price.</summary>
     public Lane<UsdPerToken> InitialSpot { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
+        LiquidityPool.GetTickLimits(blockSeconds);
+
+    /// <inheritdoc/>
+    public override double GetResponseTime(double blockSeconds) => LiquidityPool.GetResponseTime();
 
     protected override void Start(in Tick tick, int i)
     {

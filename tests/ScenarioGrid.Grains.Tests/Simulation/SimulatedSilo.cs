@@ -31,7 +31,9 @@ public sealed class SimulatedSilo
         var store = new StoreLink(simulation.Loop, Node, simulation.Store, () => simulation.Links);
         var limits = new AdmissionLimits(VerifiedShare: simulation.Options.VerifiedShare);
         var campaigns = new CampaignRepository(store, limits);
-        var plans = new PlanCache(campaigns, TestCluster.Catalog);
+
+        // The simulated cells have no real estimates that a check of the time step could use.
+        var plans = new PlanCache(campaigns, TestCluster.Catalog, audit: new AuditOptions(ChecksTimeStep: false));
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
         Heartbeat = new HeartbeatService(

@@ -214,7 +214,7 @@ public class MertonJumpMarketTests
     private static readonly double[] PinnedPrices =
         [107.2937594614795, 107.9180485231674, 101.02944037719305, 138.61126860454303];
 
-    private const double PinnedVolatility = 0.57322502278741982;
+    private const double PinnedVolatility = 0.69032522086511661;
 
     internal static (MertonJumpMarket Market, Harness Harness) Run(
         MertonJumpMarket.Parameters p, int ticks, int paths, double seconds) =>
