@@ -51,6 +51,7 @@ public enum FindingCode
     PauseOutlastsHorizon,
     DecisionOutlastsHorizon,
     PriceRecovers,
+    InstantRefill,
     NoChainHalt,
     NoLiquidityFlight,
     OptimumAtLowestValue,

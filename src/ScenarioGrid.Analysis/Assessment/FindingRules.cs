@@ -22,6 +22,7 @@ internal static class FindingRules
         new FixedPushSizeRule(),
         new HorizonTooShortRule(),
         new PriceRecoveryRule(),
+        new InstantRefillRule(),
         new MissingStressRule(),
         new BoundaryOptimumRule(),
     ];

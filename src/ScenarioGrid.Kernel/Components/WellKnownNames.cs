@@ -84,6 +84,9 @@ public static class WellKnownNames
     /// <summary>Names of parameters.</summary>
     public static class Parameters
     {
+        /// <summary>Whether arbitrageurs trade at a pool.</summary>
+        public const string Arbitrage = "arbitrage";
+
         /// <summary>Budget of an attack.</summary>
         public const string Budget = "budget";
 
@@ -95,6 +98,9 @@ public static class WellKnownNames
 
         /// <summary>Half-life with which a shock fades.</summary>
         public const string Recovery = "recovery";
+
+        /// <summary>Time in which a pool recovers the depth that orders have consumed.</summary>
+        public const string RefillTime = "refillTime";
 
         /// <summary>Rule by which an attack chooses its size.</summary>
         public const string Sizing = "sizing";

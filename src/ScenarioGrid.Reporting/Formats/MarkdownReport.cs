@@ -31,6 +31,7 @@ internal sealed class MarkdownReport : ReportFormat
         writer.Write(outcome.Service is { } service ? $"{Escape(ServiceText.Describe(service))}\n\n" : "");
         WriteFeedback(data, writer);
         WriteChoice(data, writer);
+        writer.WriteLine($"{Escape(string.Join(' ', TimeStepText.DescribeGrid(data.Campaign)))}\n");
 
         var run = outcome.Provenance;
         writer.WriteLine(string.Create(CultureInfo.InvariantCulture,

@@ -22,7 +22,7 @@ public sealed class ReportView : IDocumentView
             new FrontierView(data, Charts), new RecommendationView(data), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
             new WorstResultsView(data), new InputDataView(data), new ParametersView(data),
-            new StressScheduleView(data),
+            new StressScheduleView(data), CreateTimeStepSection(data),
             new DefinitionsView(data), new AssumptionsView(data), new ProvenanceView(data), new AllResultsView(data),
         ];
         Sections = [.. sections.Where(section => section.HasContent)];
@@ -51,6 +51,24 @@ public sealed class ReportView : IDocumentView
             return $"{count:N0} {noun} \u00d7 {campaign.PathsText} paths over {horizon}, seed {campaign.Seed}, "
                 + $"run {_data.Outcome.Provenance.Run}";
         }
+    }
+
+    private static FiguresView CreateTimeStepSection(ReportData data)
+    {
+        List<FormattedTable> tables = [.. TimeStepText.GetTables(data.Campaign, data.Assessment)];
+        return new FiguresView("time-step", "Time step", "Time step")
+        {
+            Sentences =
+            [
+                .. TimeStepText.DescribeGrid(data.Campaign), .. TimeStepText.GetNotes(data.Campaign, data.Assessment),
+            ],
+            Note = tables.Count == 0
+                ? null
+                : "Both grids use the same market prices. These are a separate sample, so the means differ from the "
+                    + "results above. A difference is material if it exceeds the tolerance, which is the largest of "
+                    + "10 % of the mean on the finer grid, 0.1 % of the exposure and three paired standard errors.",
+            Tables = tables,
+        };
     }
 
     private static FiguresView CreatePassiveSection(ReportData data) =>

@@ -21,7 +21,7 @@ internal static class FindingText
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
         FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
-        FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers => finding.Code,
+        FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers or FindingCode.InstantRefill => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
         FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
@@ -48,6 +48,7 @@ internal static class FindingText
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.PriceRecovers => DescribeRecovery(findings),
+            FindingCode.InstantRefill => DescribeRefill(findings),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
@@ -106,6 +107,11 @@ internal static class FindingText
     private static string DescribeRecovery(IReadOnlyList<Finding> findings) =>
         $"Prices recover after {FormatNames([.. findings.Select(finding => finding.Subject!)])}, which can hide the "
         + "bad debt of accounts that were not liquidated in time. Also run the campaign with recovery: 0s.";
+
+    private static string DescribeRefill(IReadOnlyList<Finding> findings) =>
+        $"The pass assumes that the liquidity of {FormatNames([.. findings.Select(finding => finding.Subject!)])} "
+        + "recovers in one block, which is optimistic. Set refillTime, or list "
+        + $"{findings[0].Subject}.refillTime: [1m, 5m] under 'uncertainties'.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
     {

@@ -62,6 +62,18 @@ public static class TimeStepText
         }
     }
 
+    /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
+    internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings
+        .Where(warning => warning.Code is "TICK" or "TICK_BUDGET" or "BREAKPOINTS")
+        .Select(warning => $"Warning: {warning.Message}.")
+        .Prepend($"Each path has {campaign.Grid.Describe()}.");
+
+    /// <summary>Returns a table of the means on both grids for every case that was compared.</summary>
+    internal static IEnumerable<FormattedTable> GetTables(Campaign campaign, RunAssessment assessment) =>
+        (assessment.TimeStep?.Cases ?? [])
+        .Where(result => result.Means.Count > 0)
+        .Select(result => CreateTable(campaign, Prose.Capitalise(DescribeCase(result)), result.Means));
+
     /// <summary>Returns a table of the means on both grids.</summary>
     public static FormattedTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
     {
@@ -137,8 +149,11 @@ public static class TimeStepText
     private static string GetAdvice(Campaign campaign, TimeStepCheck check)
     {
         var advice = $"scenario.tick: {FormatSetting(check.Tick)}";
+
+        // A campaign with stress only has a uniform grid if it sets stressTick, which must not exceed the new tick.
+        var hasStress = campaign.Shocks.Count > 0 || campaign.Instances.Any(instance => instance.Kind.IsAttack);
         var hasLongStressTick = !FineGrids.IsOneBlock(campaign, campaign.Grid.ShortestTick)
-            && campaign.Grid.ShortestTick < campaign.Grid.BaseTick;
+            && (hasStress || campaign.Grid.ShortestTick < campaign.Grid.BaseTick);
         return hasLongStressTick ? $"{advice} and scenario.stressTick: {FormatSetting(check.StressTick)}" : advice;
     }
 
