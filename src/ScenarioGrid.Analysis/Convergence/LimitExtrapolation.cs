@@ -16,6 +16,10 @@ namespace ScenarioGrid.Analysis.Convergence;
 /// A change on only a few paths is never significant in a paired test. Two further rules therefore protect a pass. The
 /// paths on the finer grid can fail the limit on their own, and they can lie far outside the run's distribution.
 /// </para>
+/// <para>
+/// The pairs do not show the error of the markets, which use the finer grid in both simulations. A mean or a
+/// probability on the finer grid is therefore also compared with the run's own estimate.
+/// </para>
 /// </remarks>
 internal sealed class LimitExtrapolation
 {
@@ -73,9 +77,26 @@ internal sealed class LimitExtrapolation
         var change = direct.Value - coarseValue;
         var moved = Move(GetSignificantChange(change), coarseValue);
         var fineVerdict = Evaluate(moved).Verdict;
+        if (verdict == Verdict.Pass && fineVerdict == Verdict.Pass && IsWorseThanRun(direct))
+        {
+            var directVerdict = Evaluate(direct).Verdict;
+            return new LimitComparison(_run.Value, verdict, direct.Value, directVerdict, IsUnresolved: false);
+        }
+
         var isUnresolved = verdict == Verdict.Pass && fineVerdict == Verdict.Pass
             && Evaluate(Move(change, coarseValue)).Margin < 0;
         return new LimitComparison(_run.Value, verdict, moved.Value, fineVerdict, isUnresolved);
+    }
+
+    /// <summary>Returns true if a mean or a probability is worse than the run's beyond sampling error.</summary>
+    private bool IsWorseThanRun(Estimate fine)
+    {
+        // The spread of a few paths can be far too small, so the spread that the run predicts is a lower bound.
+        var runVariance = _run.StandardError * _run.StandardError;
+        var fineVariance = Math.Max(fine.StandardError * fine.StandardError, runVariance * _run.Paths / fine.Paths);
+        return _limit.Statistic is "mean" or "prob" && fine.Paths >= PairedValues.MinPaths
+            && AdverseSign * (fine.Value - _run.Value)
+            > PairedMeans.CriticalValue * Math.Sqrt(runVariance + fineVariance);
     }
 
     /// <summary>Returns the change of the statistic that the paths show beyond sampling error, or 0.</summary>

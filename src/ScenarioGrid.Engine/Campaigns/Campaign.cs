@@ -49,6 +49,9 @@ public sealed record Campaign
     /// <summary>The shortest time between the blocks of any chain in seconds, or 12 if there is no chain.</summary>
     public double BlockSeconds { get; init; } = 12;
 
+    /// <summary>The <c>stressTick</c> that the campaign sets, in seconds, or null.</summary>
+    public double? StressTick { get; init; }
+
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
 

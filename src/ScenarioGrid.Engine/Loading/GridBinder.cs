@@ -80,7 +80,12 @@ internal sealed class GridBinder
                 $"short shocks with a wide range of onsets add {added:N0} ticks; narrow the range to save time"));
         }
 
-        return campaign with { Grid = scheduled.Grid, BlockSeconds = scheduler.Needs.BlockSeconds };
+        return campaign with
+        {
+            Grid = scheduled.Grid,
+            BlockSeconds = scheduler.Needs.BlockSeconds,
+            StressTick = _stressTick,
+        };
     }
 
     private TimeGrid CreateUniformGrid(double horizon)

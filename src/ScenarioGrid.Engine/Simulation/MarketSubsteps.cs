@@ -10,7 +10,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <remarks>
 /// <para>
 /// Shocks act on the markets in every substep. The flow that venues have sent to a market has its price impact once, in
-/// the first substep. The jumps of the substeps add up to the jump that the market publishes for the tick.
+/// the first substep. The jumps of the substeps add up to the jump that the market publishes for the tick. Its
+/// peak includes only the prices at the ends of the block's ticks, so that its drawdown is that of the block's grid.
 /// </para>
 /// <para>
 /// Only markets that read no other instance and publish no amount per tick are stepped in this way. Any other instance
@@ -28,6 +29,7 @@ internal sealed class MarketSubsteps
     private readonly (Lane Lane, double[] Saved)[] _inboxes;
     private readonly (Lane Lane, double[] Sum)[] _otherFactors;
     private readonly (Lane Lane, double[] Sum)[] _jumps;
+    private readonly (Lane Lane, double[] Saved)[] _peaks;
 
     /// <param name="plan">The plan of the block.</param>
     /// <param name="grid">A refinement of the plan's grid.</param>
@@ -42,6 +44,7 @@ internal sealed class MarketSubsteps
         Instance[] markets = [.. _markets.Select(market => instances[market])];
         _inboxes = CreateBuffers(markets, port => port.Kind == LaneKind.Inbox);
         _jumps = CreateBuffers(markets, port => port.Name == WellKnownNames.Ports.LogJump);
+        _peaks = CreateBuffers(markets, port => port is { Kind: LaneKind.State, Name: WellKnownNames.Ports.Peak });
         _otherFactors = CreateBuffers(instances.Except(markets), port => port.Kind == LaneKind.Factor);
     }
 
@@ -62,6 +65,7 @@ internal sealed class MarketSubsteps
 
         // An inbox can share the memory of its sender, so its content is restored after the last substep.
         Array.ForEach(_inboxes, inbox => inbox.Lane.AllRows.CopyTo(inbox.Saved));
+        Array.ForEach(_peaks, peak => peak.Lane.AllRows.CopyTo(peak.Saved));
         var end = tick.IsLast ? _grid.Count : _grid.IndexAt(tick.End);
         for (var index = _grid.IndexAt(tick.Start); index < end; index++)
         {
@@ -70,6 +74,7 @@ internal sealed class MarketSubsteps
             shocks.Apply(clock);
             SumInboxes(inboxes, areStressInputs: true);
             factors.Draw(clock);
+            Array.ForEach(_peaks, peak => peak.Saved.CopyTo(peak.Lane.AllRows));
             foreach (var market in _markets)
             {
                 _instances[market].Component.Step(CreateTick(market, time, tick.FirstPath));

@@ -56,6 +56,9 @@ public static class WellKnownNames
         /// <summary>Part of a tick's change of a market's log price that happened in a single instant.</summary>
         public const string LogJump = "logJump";
 
+        /// <summary>Highest price of a market so far, from which its drawdown is measured.</summary>
+        public const string Peak = "peak";
+
         /// <summary>Service level of each monitored instance.</summary>
         public const string PartLevel = "partLevel";
 

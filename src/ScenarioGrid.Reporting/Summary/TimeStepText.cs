@@ -149,11 +149,9 @@ public static class TimeStepText
     private static string GetAdvice(Campaign campaign, TimeStepCheck check)
     {
         var advice = $"scenario.tick: {FormatSetting(check.Tick)}";
-
-        // A campaign with stress only has a uniform grid if it sets stressTick, which must not exceed the new tick.
-        var hasStress = campaign.Shocks.Count > 0 || campaign.Instances.Any(instance => instance.Kind.IsAttack);
-        var hasLongStressTick = !FineGrids.IsOneBlock(campaign, campaign.Grid.ShortestTick)
-            && (hasStress || campaign.Grid.ShortestTick < campaign.Grid.BaseTick);
+        var shortest = campaign.Grid.ShortestTick;
+        var hasLongStressTick = campaign.StressTick > check.Tick
+            || (!FineGrids.IsOneBlock(campaign, shortest) && shortest < campaign.Grid.BaseTick);
         return hasLongStressTick ? $"{advice} and scenario.stressTick: {FormatSetting(check.StressTick)}" : advice;
     }
 

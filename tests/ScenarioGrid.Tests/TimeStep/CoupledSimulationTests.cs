@@ -40,6 +40,19 @@ public class CoupledSimulationTests
     }
 
     [Fact]
+    public void A_drawdown_ignores_the_peaks_between_the_ticks_of_its_own_grid()
+    {
+        var campaign = Read("eth: {kind: gbm-market}") with { Grid = TimeGrid.Uniform(43_200, 1) };
+
+        var paths = Simulate(campaign, campaign.Grid.Refine(300), workers: 1);
+
+        var prices = paths.Coarse[campaign.IndexOfMeasure("eth.price")];
+        var drawdowns = paths.Coarse[campaign.IndexOfMeasure("eth.drawdown")];
+        var starts = prices.Zip(drawdowns, (price, drawdown) => price / (1 - drawdown)).ToArray();
+        Assert.All(starts, start => Assert.Equal(starts[0], start, 6));
+    }
+
+    [Fact]
     public void Dividing_every_tick_refines_the_short_ticks_too()
     {
         var grid = TimeGrid.Create(1800, baseTicks: 4, finestTick: 60, (start, _) => start < 1800 ? 60 : 1800);

@@ -70,6 +70,20 @@ public class LimitExtrapolationTests
         Assert.Equal((Verdict.Fail, Verdict.Pass), (comparison.Verdict, comparison.FineVerdict));
     }
 
+    [Theory]
+    [InlineData(1.6, Verdict.Undecided)]
+    [InlineData(3, Verdict.Pass)]
+    public void An_error_that_both_coupled_simulations_avoid_is_found_by_comparing_with_the_run(
+        double limit, Verdict expected)
+    {
+        var run = DrawLosses(new Random(3), RunPaths);
+        double[] fine = [.. Enumerable.Range(0, 64).Select(path => 0.6 + 2 * (path % 2))];
+
+        var comparison = Compare("mean", limit, run, new PairedValues(fine, fine));
+
+        Assert.Equal((Verdict.Pass, expected), (comparison.Verdict, comparison.FineVerdict));
+    }
+
     [Fact]
     public void The_standard_error_without_missing_values_is_that_of_the_paired_differences()
     {

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.TimeStep;
 
@@ -42,6 +43,19 @@ public class TimeStepCheckTests
         Assert.Equal((RunStatus.Undecided, Verdict.Undecided), (assessment.Status, assessment.Current));
         Assert.All(assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepChangesVerdict),
             finding => Assert.Contains("200", finding.Parent, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData(", stressTick: 1h", true)]
+    public async Task The_advice_shortens_a_stress_tick_that_would_exceed_the_new_tick(string setting, bool isNamed)
+    {
+        var campaign = Read("limits: [eth.drawdown.mean < 50 %]", $"horizon: 1h, tick: 1h{setting}");
+
+        var assessment = (await CampaignRunner.RunAsync(campaign)).Assessment;
+
+        var warning = Assert.Single(TimeStepText.GetWarnings(campaign, assessment));
+        Assert.Equal(isNamed, warning.Contains("scenario.stressTick: 12s", StringComparison.Ordinal));
     }
 
     [Fact]
