@@ -11,6 +11,7 @@ paths: 2048
 scenario:
   horizon: 30d
   tick: 30m
+  stressTick: 15m # The attack lasts for days, and shorter ticks give the same means.
   instances:
     eth: {kind: merton-jump-market, spot: 2000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}

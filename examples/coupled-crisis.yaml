@@ -10,7 +10,7 @@ seed: 20221108
 paths: 512
 scenario:
   horizon: 5d
-  tick: 2m
+  tick: 4m
   instances:
     eth: {kind: merton-jump-market, spot: 1570 USD, systemicIntensity: 12 /yr}
     btc: {kind: merton-jump-market, spot: 21000 USD, volatility: 55 %/yr, systemicIntensity: 12 /yr,

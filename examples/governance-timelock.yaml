@@ -10,7 +10,7 @@ seed: 20240729
 paths: 512
 scenario:
   horizon: 14d
-  tick: 10m
+  tick: 12m
   instances:
     gov: {kind: gbm-market, spot: 48.1 USD, volatility: 80 %/yr}
     luna: {kind: gbm-market, spot: 80 USD, volatility: 60 %/yr}

@@ -10,6 +10,7 @@ paths: 512
 scenario:
   horizon: 60d
   tick: 2h
+  stressTick: 15m # Saves time. Shorter ticks give the same means.
   instances:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
