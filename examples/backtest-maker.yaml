@@ -4,9 +4,9 @@ campaign: backtest-maker
 description: >-
   How much debt do Maker's ETH-B vaults lose to liquidation when ETH falls? The borrowers are calibrated to 14 falls in
   2021. 'scenariogrid backtest' replaces the book, the prices and the horizon by those of recorded events. Run by
-  itself, the campaign replays 19 May 2021 with synthetic vaults. Only the liquidated debt is validated, not
-  the bad debt. Ticks of 1 hour suit the hourly records of the backtest, but cause a warning. In the replay of 19 May they
-  give 30 % more liquidations than ticks of 1 minute, and twice the borrowers' loss.
+  itself, the campaign replays 19 May 2021 with synthetic vaults. Only the liquidated debt is validated, not the bad
+  debt. Ticks of 1 hour suit the hourly records of the backtest, but cause a warning. In the replay of 19 May they give
+  30 % more liquidations than ticks of 1 minute, and twice the borrowers' loss.
 seed: 1
 paths: 4096
 scenario:

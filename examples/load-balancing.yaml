@@ -3,9 +3,9 @@ version: 1
 campaign: load-balancing
 description: >-
   How should liquidation orders be routed over three pools on two chains when the deepest pool drains during a crash,
-  and should liquidity be moved to follow the orders? Sending everything to one pool at a time causes bad debt, which
-  moving liquidity reduces. Splitting orders by depth or price needs no such moves, and is harmed by them because
-  liquidity in transit is unavailable.
+  and should liquidity be moved to follow the orders? Sending everything to a single pool gives poor prices, which
+  moving liquidity improves. Splitting orders by price gives the best prices and gains little from such moves. The pools
+  refill in every block, so bad debt arises in the stress cases, such as thinner pools, rather than in the base case.
 seed: 20211204
 paths: 384
 scenario:

@@ -4,8 +4,8 @@ campaign: multi-asset-lending
 description: >-
   How far should a lender cut the liquidation threshold of wstETH before a crash in which stETH loses its peg? A cut
   liquidates the riskiest wstETH/WETH loops at once, while liquidity is still good. Without it, they are liquidated in
-  the crash, when their bonus of 1 % no longer pays for the price impact. A cut of 6 points meets the limit in the
-  base case, but no cut does with half the depth and a depeg of 15 %. The book is SYNTHETIC: 1,000 generated accounts,
+  the crash, when their bonus of 1 % no longer pays for the price impact. Only a cut of 8 points meets the limit in
+  every stress case, including half the depth with a depeg of 15 %. The book is SYNTHETIC: 1,000 generated accounts,
   shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against history.
 seed: 202206
 paths: 384
