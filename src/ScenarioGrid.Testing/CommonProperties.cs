@@ -54,7 +54,7 @@ public static class CommonProperties
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
     /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
-    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> with its own setup.</param>
+    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> separately.</param>
     /// <exception cref="ComponentAssertionException">A property is violated. The message lists them all.</exception>
     public static void Verify(
         ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1, bool checksConvergence = true)
@@ -70,7 +70,7 @@ public static class CommonProperties
     /// <param name="kind">The kind under test.</param>
     /// <param name="catalog">The kinds that it may be coupled to.</param>
     /// <param name="firstScenario">The number of the first random scenario. Change it to draw other scenarios.</param>
-    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> with its own setup.</param>
+    /// <param name="checksConvergence">False if the test calls <see cref="ConvergenceCheck"/> separately.</param>
     public static IReadOnlyList<PropertyViolation> FindViolations(
         ComponentKind kind, ComponentCatalog catalog, int firstScenario = 1, bool checksConvergence = true)
     {

@@ -67,7 +67,9 @@ public sealed class Harness
     public Tick Tick => new(GetTime(), _firstPath, Paths, _key, _sharedKey);
 
     /// <summary>Changes the length of the next tick and all later ticks, as the engine does around a shock.</summary>
-    /// <remarks>The tick before the change is not informed of it, so its <c>NextSeconds</c> is its own length.</remarks>
+    /// <remarks>
+    /// The tick before the change is not informed of it, so its <c>NextSeconds</c> is its own length.
+    /// </remarks>
     public Harness SetTickLength(double seconds)
     {
         _changeTime = GetTime().Start;

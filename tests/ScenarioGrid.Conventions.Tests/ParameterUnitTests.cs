@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
@@ -7,16 +8,21 @@ namespace ScenarioGrid.Conventions.Tests;
 /// <summary>The tick is a numerical setting, so no parameter may be measured in it.</summary>
 public partial class ParameterUnitTests
 {
+    private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;
+
     [Fact]
     public void No_quantity_is_defined_per_tick() => Violations.AssertNone(
-        from kind in BuiltInComponents.Catalog.Components.Values.Concat(BuiltInComponents.Catalog.Shocks.Values)
+        from kind in Catalog.Components.Values.Concat(Catalog.Shocks.Values)
         from parameter in kind.Parameters
         where parameter.Unit is not null
-        let suffixes = string.Join(' ', parameter.Unit!.Suffixes.Select(suffix => suffix.Suffix))
-        let text = $"{parameter.Name} {parameter.Unit.Name} {suffixes} {XmlDocs.Summary(parameter.Property)}"
-        let match = PerTick().Match(text)
-        where match.Success
-        select $"{kind.Name}.{parameter.Name}: replace '{match.Value}' with a rate, a block or an interval");
+        where PerTick().IsMatch(Describe(parameter))
+        select $"{kind.Name}.{parameter.Name}: define it as a rate, per block or per interval");
+
+    private static string Describe(ParameterInfo parameter)
+    {
+        var suffixes = string.Join(' ', parameter.Unit!.Suffixes.Select(suffix => suffix.Suffix));
+        return $"{parameter.Name} {parameter.Unit.Name} {suffixes} {XmlDocs.Summary(parameter.Property)}";
+    }
 
     [Theory]
     [InlineData("Maximum price impact accepted per tick of buying.", true)]

@@ -17,8 +17,8 @@ namespace ScenarioGrid.Analysis.Convergence;
 /// paths on the finer grid can fail the limit on their own, and they can lie far outside the run's distribution.
 /// </para>
 /// <para>
-/// The pairs do not show the error of the markets, which use the finer grid in both simulations. A mean or a
-/// probability on the finer grid is therefore also compared with the run's own estimate.
+/// The pairs show only a large error of the markets (see <see cref="PairedValues.Create"/>). A mean or a probability on
+/// the finer grid is therefore also compared with the run's own estimate.
 /// </para>
 /// </remarks>
 internal sealed class LimitExtrapolation

@@ -25,11 +25,25 @@ internal sealed record PairedValues(double[] Coarse, double[] Fine)
     /// <summary>The number of values on each grid below which the standard error is not estimated.</summary>
     public const int MinPaths = 8;
 
+    /// <summary>
+    /// The number of standard errors by which the markets' grid must change a mean to count. It is above the usual
+    /// value, because uncoupled paths of a skewed loss often differ by chance.
+    /// </summary>
+    private const double UncoupledCriticalValue = 4;
+
     /// <summary>Selects the values of a measure. A censored duration counts as the whole horizon.</summary>
+    /// <remarks>
+    /// The coupled paths normally stand for the run's grid, because they have far less sampling error. If the markets'
+    /// own grid changes the mean significantly, the coupled paths hide a real error, and the uncoupled ones are used.
+    /// </remarks>
     public static PairedValues Create(Campaign campaign, int measure, CoupledPaths paths)
     {
         double Limit(double value) => double.IsInfinity(value) ? Math.CopySign(campaign.Grid.Horizon, value) : value;
-        return new PairedValues([.. paths.Coarse[measure].Select(Limit)], [.. paths.Fine[measure].Select(Limit)]);
+        double[] coupled = [.. paths.Coarse[measure].Select(Limit)];
+        double[] uncoupled = [.. paths.Uncoupled[measure].Select(Limit)];
+        var markets = new PairedValues(uncoupled, coupled).CompareMeans(value => value);
+        var hidesError = Math.Abs(markets.Difference) > UncoupledCriticalValue * markets.StandardError;
+        return new PairedValues(hidesError ? uncoupled : coupled, [.. paths.Fine[measure].Select(Limit)]);
     }
 
     /// <summary>Compares the means of a function of the values, each over the paths that have a value.</summary>

@@ -119,8 +119,12 @@ public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
     }
 
     /// <summary>Returns the first objective of a cell, with the sign that makes smaller values better.</summary>
-    private double GetCost(EvaluatedCell cell) =>
-        campaign.Objectives is [var first, ..] ? cell.Objectives[0].Value * (first.Maximise ? -1 : 1) : 0;
+    private double GetCost(EvaluatedCell cell) => campaign.Objectives switch
+    {
+        [] => 0,
+        [{ Maximise: true }, ..] => -cell.Objectives[0].Value,
+        _ => cell.Objectives[0].Value,
+    };
 
     private IEnumerable<Candidate> SelectCells()
     {

@@ -33,7 +33,9 @@ public abstract class Component
     /// <summary>Mean time between blocks in seconds, or null if the component produces no blocks.</summary>
     public virtual double? BlockSeconds => null;
 
-    /// <summary>Returns the limits on the length of a tick. By default, the component is accurate at any tick.</summary>
+    /// <summary>
+    /// Returns the limits on the length of a tick. By default, the component is accurate at any tick.
+    /// </summary>
     /// <param name="blockSeconds">The scenario's time between blocks, in seconds.</param>
     /// <remarks>
     /// The engine calls this method after <see cref="Start(in Tick)"/>, so it may read the first path's inputs.

@@ -124,15 +124,20 @@ public sealed class PathTimeline
         return entries;
     }
 
-    /// <summary>Merges the events of instances that enter the same state at the same time and for equally long.</summary>
+    /// <summary>
+    /// Merges the events of instances that enter the same state at the same time and for equally long.
+    /// </summary>
     private List<PathEvent> MergeStates(IEnumerable<PathEvent> all)
     {
         var merged = new List<PathEvent>();
         foreach (var next in all)
         {
-            var sameIndex = merged.FindIndex(e => next.Rank == Rank.State && e.State == next.State
-                && Math.Abs(e.Seconds - next.Seconds) <= GetResolution(Math.Min(e.Seconds, next.Seconds))
-                && Math.Abs(e.Weight - next.Weight) <= GetResolution(e.Seconds + Math.Min(e.Weight, next.Weight)));
+            bool StartsTogether(PathEvent e) =>
+                Math.Abs(e.Seconds - next.Seconds) <= GetResolution(Math.Min(e.Seconds, next.Seconds));
+            bool LastsAsLong(PathEvent e) =>
+                Math.Abs(e.Weight - next.Weight) <= GetResolution(e.Seconds + Math.Min(e.Weight, next.Weight));
+            var sameIndex = merged.FindIndex(
+                e => next.Rank == Rank.State && e.State == next.State && StartsTogether(e) && LastsAsLong(e));
             if (sameIndex < 0)
             {
                 merged.Add(next);

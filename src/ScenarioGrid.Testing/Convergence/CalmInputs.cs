@@ -47,8 +47,8 @@ internal sealed class CalmInputs(ComponentCatalog catalog)
         var slots = input.Route!.Slots;
         var ports = kind.Ports.Where(port => port.Route?.Slots.SequenceEqual(slots) == true).ToArray();
         var isOracle = slots[^1] is "oracle" or "feed" or "sources";
-        return catalog.Components.Values
-            .Where(source => ports.Any(port => HasPort(source, port)))
+        var sources = catalog.Components.Values.Where(source => ports.Any(port => HasPort(source, port)));
+        return sources
             .OrderByDescending(source => ports.Count(port => HasPort(source, port)))
             .ThenByDescending(source => isOracle && source.Family == Family.Oracles)
             .ThenBy(source => (uint)Array.IndexOf(PreferredKinds, source.Name))

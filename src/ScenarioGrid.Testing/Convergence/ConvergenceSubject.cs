@@ -70,11 +70,12 @@ internal sealed class ConvergenceSubject
     /// <summary>Lists the parameter values that differ from the defaults.</summary>
     public string Describe(double[] values)
     {
-        var changed = Kind.Parameters.Index()
-            .Where(p => values[p.Index] != p.Item.Default)
-            .Select(p => p.Item.Choices is { } choices
-                ? $"{p.Item.Name} = {choices[(int)values[p.Index]]}"
-                : FormattableString.Invariant($"{p.Item.Name} = {values[p.Index]}"));
+        static string Format(ParameterInfo parameter, double value) => parameter.Choices is { } choices
+            ? $"{parameter.Name} = {choices[(int)value]}"
+            : FormattableString.Invariant($"{parameter.Name} = {value}");
+        var changed = Kind.Parameters.Zip(values)
+            .Where(p => p.Second != p.First.Default)
+            .Select(p => Format(p.First, p.Second));
         return string.Join(", ", changed.DefaultIfEmpty("default parameters"));
     }
 

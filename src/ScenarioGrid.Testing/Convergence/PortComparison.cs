@@ -12,8 +12,8 @@ internal sealed class PortComparison(PortRecord first, PortRecord second, double
     private const double RelativeTolerance = 0.05;
 
     /// <summary>
-    /// Share of a port's range that is tolerated near zero. Each change of level that is seen one tick late moves a mean
-    /// over 80 ticks by 1.25 % of the range, and a pulse has several.
+    /// Share of a port's range that is tolerated near zero. Each change of level that is seen one tick late moves a
+    /// mean over 80 ticks by 1.25 % of the range, and a pulse has several.
     /// </summary>
     private const double RangeTolerance = 0.04;
 

@@ -2,7 +2,9 @@ using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Testing.Convergence;
 
-/// <summary>An input that reports the result of the order or request that the component sent in the last tick.</summary>
+/// <summary>
+/// An input that reports the result of the order or request that the component sent in the last tick.
+/// </summary>
 /// <param name="input">The input.</param>
 /// <param name="order">The push that holds the order.</param>
 /// <param name="getResult">Computes the result from the order and the price ratio of the tick that executed it.</param>

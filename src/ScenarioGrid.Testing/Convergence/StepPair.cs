@@ -2,7 +2,9 @@ using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Testing.Convergence;
 
-/// <summary>Two tick lengths in seconds whose results must agree, and the number of long ticks in the horizon.</summary>
+/// <summary>
+/// Two tick lengths in seconds whose results must agree, and the number of long ticks in the horizon.
+/// </summary>
 /// <remarks>
 /// The horizon grows with the tick, so that every pair is cheap and dynamics that take days are tested at hours.
 /// </remarks>

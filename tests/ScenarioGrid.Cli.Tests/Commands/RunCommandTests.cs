@@ -8,7 +8,10 @@ public class RunCommandTests(SmallRun run)
 {
     [Fact]
     public void A_run_leaves_results_checks_and_every_report() => Assert.Equal(
-        ["campaign.yaml", "cells.csv", "checks.json", "manifest.json", "report.html", "report.json", "summary.md"],
+        [
+            "campaign.yaml", "cells.csv", "checks.json", "manifest.json", "report.html", "report.json", "summary.md",
+            "time-step.bin",
+        ],
         Directory.GetFiles(run.Run).Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal));
 
     [Fact]

@@ -1,7 +1,9 @@
 namespace ScenarioGrid.Models.Tests.Convergence;
 
 /// <summary>The ports that are known to depend on the tick. The list may only shrink.</summary>
-/// <remarks>The folder KnownFailures has a file for each such kind, with lines of the form "port, port: reason".</remarks>
+/// <remarks>
+/// The folder KnownFailures has a file for each such kind, with lines of the form "port, port: reason".
+/// </remarks>
 internal static class KnownFailures
 {
     private static readonly string Folder = FindFolder();

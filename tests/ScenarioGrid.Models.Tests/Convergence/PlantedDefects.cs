@@ -13,7 +13,9 @@ public enum Defect
     OnlyAtHours,
 }
 
-/// <summary>A component with one output for each kind of dynamics, and a parameter that plants a defect in one.</summary>
+/// <summary>
+/// A component with one output for each kind of dynamics, and a parameter that plants a defect in one.
+/// </summary>
 [Component("planted-defects", Family.Portfolios)]
 public sealed class PlantedDefects(PlantedDefects.Parameters p) : Component
 {

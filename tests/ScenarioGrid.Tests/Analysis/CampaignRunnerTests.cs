@@ -122,11 +122,11 @@ public class CampaignRunnerTests
         var ample = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 2, runRound);
         var scarce = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 0, runRound);
 
-        // In a tick, 36 % of the value in transit settles, so 20M USD pays out at most 20M * 0.36 / 1.36 per hour.
-        // That is about 1,470 USD/s. The outflow is 300 USD/s at distance 0, and rises by 500 USD/s per unit of
-        // distance.
+        // Transfers settle after two hours and the chain's finality, about 8,000 s, so 20M USD pays out at most
+        // 2,500 USD/s. Bursts of demand form a queue somewhat below that. The outflow is 300 USD/s at distance 0, and
+        // rises by 500 USD/s per unit of distance.
         Assert.Equal(RunStatus.Pass, ample!.Status);
-        Assert.InRange(300 + 500 * ample.Nearest!.Evaluation.Distance, 1200, 1700);
+        Assert.InRange(300 + 500 * ample.Nearest!.Evaluation.Distance, 2000, 2500);
         Assert.Equal(RunStatus.Fail, scarce!.Status);
         Assert.Empty(scarce.BreakingPoints);
     }

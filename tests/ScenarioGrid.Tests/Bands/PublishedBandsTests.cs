@@ -100,10 +100,10 @@ public class PublishedBandsTests
         var thin = CampaignRuns.RecordSeries(campaign, ports, ("flight.severity", 1));
         for (var path = 0; path < campaign.Paths; path++)
         {
-            var worstTick = Enumerable.Range(0, campaign.Ticks)
+            var ticksWithEqualSales = Enumerable.Range(0, campaign.Ticks)
                 .Where(t => normal[Sold][t][path] > 0)
-                .Where(t => Math.Abs(thin[Sold][t][path] / normal[Sold][t][path] - 1) < 1e-9)
-                .MinBy(t => thin[Depth][t][path] / normal[Depth][t][path]);
+                .Where(t => Math.Abs(thin[Sold][t][path] / normal[Sold][t][path] - 1) < 1e-9);
+            var worstTick = ticksWithEqualSales.MinBy(t => thin[Depth][t][path] / normal[Depth][t][path]);
             Assert.True(thin[Slippage][worstTick][path] > 20 * normal[Slippage][worstTick][path]);
         }
     }
