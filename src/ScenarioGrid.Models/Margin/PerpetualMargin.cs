@@ -78,6 +78,12 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
     /// <summary>Share of a position below which the part that the venue did not absorb is a rounding error.</summary>
     private const double NegligibleShare = 1e-9;
 
+    /// <summary>
+    /// The size below which a cohort is left alone. Repeated partial liquidations would otherwise shrink it to
+    /// subnormal numbers, on which arithmetic is many times slower.
+    /// </summary>
+    private const double NegligibleTokens = 1e-15;
+
     private readonly OpeningBook _book = new(p);
     private readonly double _maintenanceRate = p.InitialMargin * p.MaintenanceFraction;
 
@@ -595,7 +601,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
             var row = Accounts.FirstRow(isLong) + k;
             var (held, equity) = GetRemainingPosition(pass, row, i);
             var maintenance = held * price * _maintenanceRate;
-            var isLiquidatable = pass.IsActive & (equity < maintenance) & (held > 0);
+            var isLiquidatable = pass.IsActive & (equity < maintenance) & (held > NegligibleTokens);
             if (isLiquidatable.None)
             {
                 continue;

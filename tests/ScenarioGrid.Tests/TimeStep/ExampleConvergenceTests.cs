@@ -41,6 +41,21 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
         Assert.Equal(expected.Order(StringComparer.Ordinal), actual.Order(StringComparer.Ordinal));
     }
 
+    /// <summary>The coupled paths of this example agree exactly, because its error comes from the market.</summary>
+    [Fact]
+    public void An_error_that_the_coupling_hides_is_found_on_uncoupled_paths()
+    {
+        var file = Path.Combine(Corpus.Root, "examples", "backtest-maker.yaml");
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
+        var plan = new ScenarioPlan(campaign);
+        var settings = plan.Cells.Settings(0);
+
+        var paths = CoupledSimulation.Run(campaign, campaign.Grid.Refine(300), [settings], 128, new ParallelOptions());
+
+        var liquidated = MeanComparison.Compute(plan, settings, campaign.IndexOfMeasure("vaults.liquidated"), paths[0]);
+        Assert.True(liquidated.IsMaterial, liquidated.ToString());
+    }
+
     private MeanComparison[] Compare(Campaign campaign)
     {
         var plan = new ScenarioPlan(campaign);
