@@ -21,7 +21,7 @@ public sealed class MakerBacktestTests
         var events = FindEvents();
         using var runs = new TempFolder();
 
-        var json = await RunJsonAsync("backtest", Example, events, "--runs", runs.Path);
+        var json = await RunJsonAsync("backtest", Example, events, "--paths", "1024", "--runs", runs.Path);
 
         AssertPassiveTotals(json.Column("passive"));
         foreach (var scores in new[] { json, json.GetProperty("leaveOneOut") })
