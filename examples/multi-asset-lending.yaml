@@ -7,6 +7,8 @@ description: >-
   the crash, when their bonus of 1 % no longer pays for the price impact. Only a cut of 8 points meets the limit in
   every stress case, including half the depth with a depeg of 15 %. The book is SYNTHETIC: 1,000 generated accounts,
   shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against history.
+  The pass also rests on the assumption that sold depth returns with a half-life of 10 minutes. With a refillHalfLife
+  of 1 hour for stETH, even the cut of 8 points fails.
 seed: 202206
 paths: 384
 scenario:
