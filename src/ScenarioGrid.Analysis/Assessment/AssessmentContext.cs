@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -58,6 +59,9 @@ public sealed class AssessmentContext
 
     /// <summary>The check of the time step, or null if it has not been made.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>The simulations after the sweep on which the decision rests.</summary>
+    public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 
     /// <summary>The current configuration and then the reported one, each once.</summary>
     public IEnumerable<EvaluatedCell> CurrentAndReported =>

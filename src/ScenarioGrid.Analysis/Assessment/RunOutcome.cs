@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -33,6 +34,9 @@ public sealed record RunOutcome(
 
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>The simulations after the sweep on which the decision rests.</summary>
+    public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];

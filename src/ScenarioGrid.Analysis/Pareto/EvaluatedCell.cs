@@ -32,6 +32,9 @@ public sealed record EvaluatedCell(
     /// </summary>
     public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
 
+    /// <summary>The results of the tactics that searches found, as far as they were evaluated in this cell.</summary>
+    public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
+
     /// <summary>
     /// True if every limit passes at 95 % confidence in the base case and in as many
     /// user-defined stress cases as the campaign requires. It is also true if there are no limits.

@@ -42,9 +42,11 @@ public sealed record Frontier(
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">Its cells.</param>
     /// <param name="results">Results, one per cell, in any order.</param>
-    public static Frontier Compute(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    /// <param name="attacks">The results of the tactics that searches found, or null for none.</param>
+    public static Frontier Compute(
+        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, IEnumerable<AttackCaseResult>? attacks = null)
     {
-        var frontier = Recommend(campaign, grid, results);
+        var frontier = Recommend(campaign, grid, results, attacks);
         var cells = frontier.Cells;
         var objectives = frontier.Objectives;
         if (frontier.Recommendation is null)
@@ -79,12 +81,16 @@ public sealed record Frontier(
     }
 
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
-    public static Frontier Recommend(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results)
+    public static Frontier Recommend(
+        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, IEnumerable<AttackCaseResult>? attacks = null)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
-        var cells = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r)).ToList();
+        var attacksByCell = (attacks ?? []).ToLookup(attack => attack.Cell);
+        var cells = sorted.Where(r => r.Error is null)
+            .Select(r => EvaluateCell(campaign, grid, r) with { AttackCases = [.. attacksByCell[r.Cell]] })
+            .ToList();
         return Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
     }
 

@@ -63,6 +63,9 @@ public sealed record Recommendation(
     /// <summary>True if the recommended cell passes every limit.</summary>
     public bool Passes => Rule != ChoiceRule.LeastViolation;
 
+    /// <summary>The recommended action.</summary>
+    public RecommendedAction Action { get; init; }
+
     /// <summary>The number of cells that were evaluated.</summary>
     public int CellCount { get; init; }
 

@@ -30,4 +30,15 @@ public abstract class Attack : Component
     /// calls <see cref="Component.Start(in Tick)"/>.
     /// </summary>
     public double Onset { get; set; }
+
+    /// <summary>
+    /// Returns the range of every parameter that has a <see cref="TacticAttribute"/> and has an effect in this
+    /// configuration. A parameter may have several ranges, such as one on each side of 1.
+    /// </summary>
+    /// <param name="blockSeconds">The scenario's time between blocks, in seconds.</param>
+    /// <remarks>
+    /// The engine calls this method after <see cref="Component.Start(in Tick)"/>, so it may read the first path's
+    /// inputs. The onset is always a tactic and needs no range.
+    /// </remarks>
+    public virtual IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) => [];
 }

@@ -29,6 +29,7 @@ public sealed class ReportData
         {
             Passive = outcome.Passive,
             TimeStep = outcome.TimeStep,
+            Evidence = outcome.Evidence,
         };
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
             Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];

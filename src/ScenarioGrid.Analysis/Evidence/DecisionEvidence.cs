@@ -1,0 +1,35 @@
+using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Evidence;
+
+/// <summary>Everything that is simulated after the sweep in order to reach and check the decision.</summary>
+/// <remarks>It depends only on the campaign and the results of the sweep, so every process obtains the same bits.
+/// </remarks>
+public sealed record DecisionEvidence
+{
+    /// <summary>The evidence of a run whose sweep is unfinished.</summary>
+    public static DecisionEvidence None { get; } = new();
+
+    /// <summary>The settings of added configurations. They are numbered after the cells of the campaign.</summary>
+    public IReadOnlyList<double[]> ExtraCells { get; init; } = [];
+
+    /// <summary>The results of the added cells and of the cells that received more paths, in cell order.</summary>
+    public IReadOnlyList<CellResult> Results { get; init; } = [];
+
+    /// <summary>The results of the tactics that searches found, in every cell in which they were evaluated.</summary>
+    public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
+
+    /// <summary>The searches of attackers' tactics, in the order in which they were made.</summary>
+    public IReadOnlyList<TacticSearchResult> TacticSearches { get; init; } = [];
+
+    /// <summary>The costs of moving to the recommended configuration, the next step and the options.</summary>
+    public IReadOnlyList<ChangeCost> ChangeCosts { get; init; } = [];
+
+    /// <summary>The screening of default inputs, or null if the run has nothing to judge.</summary>
+    public AssumptionScreening? Assumptions { get; init; }
+
+    /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
+    public TimeStepCheck? TimeStep { get; init; }
+}

@@ -1,0 +1,58 @@
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Evidence;
+
+/// <summary>The results of a sweep combined with the evidence gathered afterwards. It is immutable.</summary>
+public sealed class DecisionState
+{
+    private readonly Campaign _sweptCampaign;
+    private readonly IReadOnlyList<CellResult> _sweptResults;
+
+    /// <summary>Combines the results of a sweep with evidence.</summary>
+    /// <param name="campaign">The campaign as it was loaded.</param>
+    /// <param name="results">The results of the sweep, at most one per cell.</param>
+    /// <param name="evidence">The evidence.</param>
+    public DecisionState(Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence)
+    {
+        _sweptCampaign = campaign;
+        _sweptResults = results;
+        Evidence = evidence;
+        Campaign = AddCells(campaign, evidence.ExtraCells);
+        Grid = new CellGrid(Campaign.Sweep, Campaign.Seed);
+        Results = [.. evidence.Results.Concat(results).DistinctBy(result => result.Cell).OrderBy(r => r.Cell)];
+    }
+
+    /// <summary>The campaign, including the added cells.</summary>
+    public Campaign Campaign { get; }
+
+    /// <summary>The cells of <see cref="Campaign"/>.</summary>
+    public CellGrid Grid { get; }
+
+    /// <summary>The best available result of each cell, in cell order.</summary>
+    public IReadOnlyList<CellResult> Results { get; }
+
+    /// <summary>The evidence gathered so far.</summary>
+    public DecisionEvidence Evidence { get; }
+
+    /// <summary>The evaluated cells and the recommendation, without frontier membership or sensitivities.</summary>
+    public Frontier Frontier => field ??= Frontier.Recommend(Campaign, Grid, Results, Evidence.AttackCases);
+
+    /// <summary>Returns the state with other evidence.</summary>
+    public DecisionState With(DecisionEvidence evidence) => new(_sweptCampaign, _sweptResults, evidence);
+
+    /// <summary>Returns the campaign with cells added after all its own.</summary>
+    public static Campaign AddCells(Campaign campaign, IReadOnlyList<double[]> cells)
+    {
+        if (cells.Count == 0)
+        {
+            return campaign;
+        }
+
+        var sweep = campaign.Sweep;
+        var numbers = cells.Select((_, index) => sweep.Cells + sweep.ExtraCells.Count + index);
+        var only = sweep.Only?.Concat(numbers).ToArray();
+        return campaign with { Sweep = sweep with { ExtraCells = [.. sweep.ExtraCells, .. cells], Only = only } };
+    }
+}

@@ -1,0 +1,28 @@
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>A replacement for one input of a campaign.</summary>
+/// <param name="Owner">The name of the instance, attack or shock.</param>
+/// <param name="Name">The name of the parameter, or of a field of the schedule such as <c>at</c>.</param>
+/// <param name="Value">The value in base units. An attack's severity still multiplies its resources.</param>
+public sealed record InputOverride(string Owner, string Name, double Value)
+{
+    /// <summary>The name that campaign files and <c>--set</c> use, such as "vaults.debt".</summary>
+    public string Key => $"{Owner}.{Name}";
+}
+
+/// <summary>A request to simulate one configuration in one case, outside the sweep.</summary>
+/// <param name="Settings">
+/// The values of the swept axes in base units. For a stress case, the values of the uncertainties follow.
+/// </param>
+/// <param name="Paths">The number of paths, at least 1.</param>
+public sealed record CaseRequest(double[] Settings, int Paths)
+{
+    /// <summary>The inputs to replace. They take precedence over <see cref="Settings"/>.</summary>
+    public IReadOnlyList<InputOverride> Overrides { get; init; } = [];
+
+    /// <summary>
+    /// The number that is added to the campaign's seed. With 0, the case has the same random numbers as the sweep. Any
+    /// other value gives independent paths.
+    /// </summary>
+    public uint SeedOffset { get; init; }
+}

@@ -1,0 +1,73 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The simulation of a single case, as a campaign with one cell and no stress cases.</summary>
+public static class CaseSimulator
+{
+    /// <summary>Simulates a case on the calling thread.</summary>
+    /// <returns>
+    /// Every statistic of every measure and the residuals of the objectives and limits, or the error. The cell number
+    /// is 0.
+    /// </returns>
+    public static CellResult Run(Campaign campaign, CaseRequest request, CancellationToken cancellationToken = default)
+    {
+        var plan = new ScenarioPlan(CreateCampaign(campaign, request));
+        return CellRunner.Run(plan, cancellationToken: cancellationToken)[0];
+    }
+
+    /// <summary>Returns the campaign whose only cell is the requested case.</summary>
+    /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
+    public static Campaign CreateCampaign(Campaign campaign, CaseRequest request)
+    {
+        Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
+        double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
+            request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
+        var paths = RoundPaths(campaign, request.Paths);
+        return request.Overrides.Aggregate(campaign, Apply) with
+        {
+            Sweep = new Sweep(axes, Design.LatinHypercube, Points: 1) { ExtraCells = [settings], Only = [1] },
+            Current = null,
+            StressCases = StressCaseSet.None,
+            Seed = unchecked(campaign.Seed + request.SeedOffset),
+            Paths = paths,
+            InitialPaths = paths,
+        };
+    }
+
+    /// <summary>Returns the number of paths that is simulated. Importance splitting needs whole groups.</summary>
+    public static int RoundPaths(Campaign campaign, int paths)
+    {
+        var groups = (paths + RareEventSpec.GroupSize - 1) / RareEventSpec.GroupSize;
+        return campaign.RareEvent is null ? paths : Math.Max(groups, RareEventSpec.MinGroups) * RareEventSpec.GroupSize;
+    }
+
+    private static Campaign Apply(Campaign campaign, InputOverride input)
+    {
+        var field = StressTime.Fields.ToList().IndexOf(input.Name);
+        double[] Replace(double[] values, int parameter) =>
+            [.. values.Select((value, index) => index == parameter ? input.Value : value)];
+        ArgumentException Unknown() => new($"The campaign has no input {input.Key}.", nameof(input));
+
+        if (campaign.Instances.FirstOrDefault(spec => spec.Name == input.Owner) is { } instance)
+        {
+            var changed = instance.Kind.IndexOf(input.Name) switch
+            {
+                >= 0 and var parameter => instance with { Values = Replace(instance.Values, parameter) },
+                _ when field >= 0 && instance.Time is { } time => instance with { Time = time.With(field, input.Value) },
+                _ => throw Unknown(),
+            };
+            return campaign with { Instances = [.. campaign.Instances.Select(i => i == instance ? changed : i)] };
+        }
+
+        var shock = campaign.Shocks.FirstOrDefault(spec => spec.Name == input.Owner) ?? throw Unknown();
+        var changedShock = shock.Kind.IndexOf(input.Name) switch
+        {
+            >= 0 and var parameter => shock with { Values = Replace(shock.Values, parameter) },
+            _ when field >= 0 => shock with { Time = shock.Time.With(field, input.Value) },
+            _ => throw Unknown(),
+        };
+        return campaign with { Shocks = [.. campaign.Shocks.Select(s => s == shock ? changedShock : s)] };
+    }
+}
