@@ -184,6 +184,12 @@ public sealed record InstanceSpec(
     /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
     public bool HasDefaultBudget { get; init; }
 
+    /// <summary>
+    /// The tactics of an attack that a run does not search, in the order of <see cref="ComponentKind.Tactics"/>: those
+    /// under <c>fixed</c>, those that the campaign varies itself, and all tactics of an attack in a library crisis.
+    /// </summary>
+    public IReadOnlyList<string> PinnedTactics { get; init; } = [];
+
     /// <summary>Historical prices. Null if the instance uses the default series or reads no series.</summary>
     public PriceSeries? Series { get; init; }
 

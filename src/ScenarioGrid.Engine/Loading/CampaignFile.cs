@@ -113,7 +113,7 @@ public static class CampaignFile
             Paths = paths,
             InitialPaths = initialPaths,
             Grid = clock.ProvisionalGrid,
-            Instances = system.Instances,
+            Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
             Shocks = system.Shocks,
             Crises = system.Crises,
             Correlations = system.Correlations,

@@ -147,7 +147,8 @@ internal sealed class StressBinder(
             return null;
         }
 
-        var numbers = kinds.ReadValues(map, kind, ["attack", .. CommonKeys, .. StressTime.GetFields(kind)]);
+        string[] otherKeys = ["attack", TacticPins.Key, .. CommonKeys, .. StressTime.GetFields(kind)];
+        var numbers = kinds.ReadValues(map, kind, otherKeys);
         var slots = (IReadOnlyDictionary<string, IReadOnlyList<string>>)kinds.ReadSlots(map, kind);
         if (_crisis is { } crisis)
         {
@@ -169,6 +170,7 @@ internal sealed class StressBinder(
         instances.Add(new InstanceSpec(name, kind, numbers, slots, time)
         {
             HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
+            PinnedTactics = _crisis is null ? TacticPins.Read(map, kind, keys) : kind.Tactics,
         });
         return name;
     }

@@ -82,6 +82,12 @@ public sealed partial class CampaignSchema
         }
     }
 
+    private static JsonObject PinnedTactics(ComponentKind kind) => new()
+    {
+        ["anyOf"] = new JsonArray(Choice([TacticPins.All, .. kind.Tactics]), List(Choice(kind.Tactics))),
+        ["description"] = "Tactics that keep their values and are not searched. Use all to replay an incident.",
+    };
+
     private static JsonObject OneOrMore() =>
         new() { ["anyOf"] = new JsonArray(Identifier(NameOrSlot), List(Identifier(NameOrSlot))) };
 }

@@ -153,6 +153,11 @@ public sealed partial class CampaignSchema
             AddTimes(properties, StressTime.GetFields(kind));
         }
 
+        if (kind.IsAttack)
+        {
+            properties[TacticPins.Key] = PinnedTactics(kind);
+        }
+
         if (kind.ReadsSeries)
         {
             properties[ScenarioBinder.SeriesKey] = SeriesSchema.Create();

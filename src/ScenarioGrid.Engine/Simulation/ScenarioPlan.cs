@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -156,8 +157,10 @@ public sealed class ScenarioPlan
         var spec = Campaign.Instances[instance];
         var timing = times.Of(spec.Name);
         var values = GetParameterValues(instance, settings);
-        var scaledValues = values.Zip(
-            spec.Kind.Parameters, (v, p) => p.IsAttackResource ? Math.Min(v * timing.Severity, p.High) : v);
+        var scaledValues = values.Zip(spec.Kind.Parameters, (value, parameter) =>
+            parameter is { Role: ParameterRole.Resource, Unit: not null } && value is not Quantity.None
+                ? Math.Min(value * timing.Severity, parameter.High)
+                : value);
         return ([.. scaledValues], timing.Severity > 0 ? timing.Onset : double.PositiveInfinity);
     }
 

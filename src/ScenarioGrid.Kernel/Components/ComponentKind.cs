@@ -103,6 +103,14 @@ public sealed class ComponentKind
     /// <summary>True if the kind derives from <see cref="Attack"/>.</summary>
     public bool IsAttack => typeof(Attack).IsAssignableFrom(Type);
 
+    /// <summary>
+    /// Names of the tactics of an attack: the onset <c>at</c>, followed by its parameters with that role. Empty for
+    /// other kinds.
+    /// </summary>
+    public IReadOnlyList<string> Tactics => IsAttack
+        ? [WellKnownNames.Onset, .. Parameters.Where(p => p.Role == ParameterRole.Tactic).Select(p => p.Name)]
+        : [];
+
     /// <summary>Returns the port with the given name, or null if there is none.</summary>
     public PortInfo? FindPort(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
 

@@ -37,9 +37,9 @@ public sealed record ParameterInfo(
     public string? ExclusionReason { get; init; }
 
     /// <summary>
-    /// True if the severity of the attack multiplies the parameter. See <see cref="AttackResourceAttribute"/>.
+    /// The role of a parameter of an attack. The severity of the attack multiplies its resources.
     /// </summary>
-    public bool IsAttackResource { get; init; }
+    public ParameterRole Role { get; init; }
 
     /// <summary>
     /// Default stress case of a parameter that the operator of the market does not control, or null for other

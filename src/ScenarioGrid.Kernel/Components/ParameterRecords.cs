@@ -149,7 +149,21 @@ internal sealed class ParameterRecords
     private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>
         SettableProperties(defaults.GetType()).Where(p => !IsData(p) && !IsAdded(p)).SelectMany(p => IsGroup(p)
             ? ReadParameters(owner, p.GetValue(defaults)!)
-            : [ReadParameter(owner, p, p.GetValue(defaults)!)]);
+            : [ReadParameter(owner, p, p.GetValue(defaults)!) with { Role = ReadRole(owner, p) }]);
+
+    private static ParameterRole ReadRole(Type owner, PropertyInfo property)
+    {
+        var roles = property.GetCustomAttributes().Select(attribute => attribute switch
+        {
+            AttackResourceAttribute => ParameterRole.Resource,
+            TacticAttribute => ParameterRole.Tactic,
+            AttackFactAttribute => ParameterRole.Fact,
+            _ => ParameterRole.None,
+        }).Where(role => role != ParameterRole.None).ToList();
+        return roles.Count <= 1
+            ? roles.SingleOrDefault()
+            : throw new InvalidOperationException($"{owner.Name}.{property.Name} has several roles; keep one");
+    }
 
     private static ParameterInfo ReadParameter(Type owner, PropertyInfo property, object value)
     {
@@ -183,7 +197,6 @@ internal sealed class ParameterRecords
         {
             AllowsNone = bounds.AllowsNone,
             DefaultSource = property.GetCustomAttribute<DefaultsToBaseValueAttribute>()?.Parameter,
-            IsAttackResource = property.IsDefined(typeof(AttackResourceAttribute)),
             Uncertainty = property.GetCustomAttribute<UncertainAttribute>(),
         };
     }

@@ -7,6 +7,9 @@ namespace ScenarioGrid.Kernel.Components;
 /// </remarks>
 public static class WellKnownNames
 {
+    /// <summary>The key that sets the onset of an attack. The onset is a tactic of every attack.</summary>
+    public const string Onset = "at";
+
     /// <summary>Names of kinds.</summary>
     public static class Kinds
     {
@@ -37,6 +40,9 @@ public static class WellKnownNames
 
         /// <summary>Buy orders that a venue receives.</summary>
         public const string Buy = "buy";
+
+        /// <summary>Largest amount of money that an attacker has committed at one time.</summary>
+        public const string Capital = "capital";
 
         /// <summary>Time that governance needs for a decision.</summary>
         public const string DecisionTime = "decisionTime";
@@ -82,6 +88,9 @@ public static class WellKnownNames
 
         /// <summary>Indicator that an attack succeeded.</summary>
         public const string Success = "success";
+
+        /// <summary>Loss that an attack causes to its victims.</summary>
+        public const string VictimLoss = "victimLoss";
     }
 
     /// <summary>Names of parameters.</summary>
@@ -98,6 +107,12 @@ public static class WellKnownNames
 
         /// <summary>Time for which an attack holds a manipulated price.</summary>
         public const string HoldTime = "holdTime";
+
+        /// <summary>Largest loss that an attacker accepts.</summary>
+        public const string MaxLoss = "maxLoss";
+
+        /// <summary>Whether an attacker acts only if the expected loss is acceptable.</summary>
+        public const string Rational = "rational";
 
         /// <summary>Half-life with which a shock fades.</summary>
         public const string Recovery = "recovery";

@@ -104,7 +104,8 @@ internal static class KindPages
 
         if (kind.IsAttack)
         {
-            var resources = string.Join(", ", kind.Parameters.Where(p => p.IsAttackResource).Select(p => p.Name));
+            var resources = string.Join(
+                ", ", kind.Parameters.Where(p => p.Role == ParameterRole.Resource).Select(p => p.Name));
             facts.Add(Fact.FromText(
                 "schedule",
                 $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}), {RelativeTiming}"));
