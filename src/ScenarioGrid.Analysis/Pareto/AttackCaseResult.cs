@@ -12,7 +12,8 @@ namespace ScenarioGrid.Analysis.Pareto;
 /// <param name="Profit">The attacker's mean profit in USD.</param>
 /// <param name="Verdict">
 /// <see cref="Verdict.Fail"/> if the tactic breaks the configuration: a limit fails, and the attacker's loss does not
-/// significantly exceed the loss that the attacker accepts.
+/// significantly exceed the loss that the attacker accepts. <see cref="Verdict.Undecided"/> if such a tactic leaves a
+/// limit undecided or could not be simulated.
 /// </param>
 public sealed record AttackCaseResult(
     long Cell, string Attack, string? StressCase, IReadOnlyList<InputOverride> Tactic, Estimate[] Criteria,
@@ -23,4 +24,21 @@ public sealed record AttackCaseResult(
 
     /// <summary>The mean loss that the attack causes to its victims, in USD.</summary>
     public double VictimLoss { get; init; }
+
+    /// <summary>The share of paths on which the attack is attempted.</summary>
+    public double AttemptProbability { get; init; }
+
+    /// <summary>The reason why the tactic was evaluated in this cell.</summary>
+    public AttackCaseOrigin Origin { get; init; }
+
+    /// <summary>The values of the uncertainties in the stress case. Empty for the base case.</summary>
+    public IReadOnlyList<double> StressSettings { get; init; } = [];
+
+    /// <summary>
+    /// The position of each tactic within its range, from 0 to 1, which carries over to other configurations.
+    /// </summary>
+    public IReadOnlyList<TacticPosition> Positions { get; init; } = [];
+
+    /// <summary>The error that prevented the simulation, or null. With an error, there are no estimates.</summary>
+    public string? Error { get; init; }
 }

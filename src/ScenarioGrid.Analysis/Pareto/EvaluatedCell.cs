@@ -33,13 +33,26 @@ public sealed record EvaluatedCell(
     public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
 
     /// <summary>The results of the tactics that searches found, as far as they were evaluated in this cell.</summary>
+    /// <remarks>
+    /// A result in the base case affects <see cref="Verdict"/> directly. One in a stress case affects that entry of
+    /// <see cref="StressCases"/> (see <see cref="AttackConstraints"/>).
+    /// </remarks>
     public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
+
+    /// <summary>True if the tactic searches reached their limit of rounds without a search against this cell.</summary>
+    public bool LacksTacticSearch { get; init; }
+
+    /// <summary>The verdict of the tactics in the base case. More paths of the sweep cannot change it.</summary>
+    public Verdict AttackVerdict => AttackConstraints.FindWorst(AttackCases, stressCase: null)?.Verdict
+        ?? (LacksTacticSearch ? Verdict.Undecided : Verdict.Pass);
 
     /// <summary>
     /// True if every limit passes at 95 % confidence in the base case and in as many
-    /// user-defined stress cases as the campaign requires. It is also true if there are no limits.
+    /// user-defined stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
+    /// there are no limits.
     /// </summary>
-    public bool Passes => PassesRequiredCases && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
+    public bool Passes => PassesRequiredCases && AttackVerdict == Verdict.Pass
+        && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a
     /// horizon that ends before the attack does. Attacks that the configuration itself deters are not listed.</summary>
@@ -66,7 +79,8 @@ public sealed record EvaluatedCell(
                 return Verdict.Pass;
             }
 
-            var fails = FailsRequiredCases || Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
+            var fails = FailsRequiredCases || AttackVerdict == Verdict.Fail
+                || Array.Exists(Limits, limit => limit.Verdict == Verdict.Fail);
             return fails ? Verdict.Fail : Verdict.Undecided;
         }
     }
@@ -163,6 +177,9 @@ public sealed record EvaluatedCell(
 /// </param>
 public sealed record StressCaseResult(string Name, Estimate[] Objectives, LimitVerdict[] Limits, bool IsAccepted)
 {
+    /// <summary>The tactic whose results <see cref="Limits"/> judges, or null for the tactics in the file.</summary>
+    public AttackCaseResult? Attack { get; init; }
+
     /// <summary>
     /// True if the result is inconclusive. Either the case is accepted although a point estimate violates its limit, or
     /// it is not accepted although no limit fails significantly.

@@ -87,10 +87,8 @@ public sealed record Frontier(
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);
         var sorted = results.OrderBy(r => r.Cell).ToList();
-        var attacksByCell = (attacks ?? []).ToLookup(attack => attack.Cell);
-        var cells = sorted.Where(r => r.Error is null)
-            .Select(r => EvaluateCell(campaign, grid, r) with { AttackCases = [.. attacksByCell[r.Cell]] })
-            .ToList();
+        var evaluated = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r));
+        var cells = AttackConstraints.Apply(campaign, evaluated, attacks ?? []).ToList();
         return Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
     }
 

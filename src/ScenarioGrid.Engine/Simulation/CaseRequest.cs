@@ -25,4 +25,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// other value gives independent paths.
     /// </summary>
     public uint SeedOffset { get; init; }
+
+    /// <summary>True to use crude Monte Carlo, on any number of paths, even if the campaign has a rare event.</summary>
+    public bool SkipsSplitting { get; init; }
 }

@@ -24,11 +24,12 @@ public static class CaseSimulator
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
-        var paths = RoundPaths(campaign, request.Paths);
+        var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths);
         return request.Overrides.Aggregate(campaign, Apply) with
         {
             Sweep = new Sweep(axes, Design.LatinHypercube, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,
+            RareEvent = request.SkipsSplitting ? null : campaign.RareEvent,
             StressCases = StressCaseSet.None,
             Seed = unchecked(campaign.Seed + request.SeedOffset),
             Paths = paths,
