@@ -178,8 +178,11 @@ public sealed record InstanceSpec(
         init;
     }
 
-    /// <summary>The names of the parameters that the campaign file sets for a component. Empty for an attack.</summary>
+    /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
+
+    /// <summary>The name of the library crisis that contains this attack, or null.</summary>
+    public string? Crisis { get; init; }
 
     /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
     public bool HasDefaultBudget { get; init; }
@@ -206,7 +209,14 @@ public sealed record InstanceSpec(
 /// <param name="Values">Parameter values in the order of the kind.</param>
 /// <param name="Target">The name of the target instance, or a reference to a slot, such as "vaults.oracle".</param>
 /// <param name="Time">The onset and severity.</param>
-public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time);
+public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values, string Target, StressTime Time)
+{
+    /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
+    public IReadOnlyList<string> WrittenParameters { get; init; } = [];
+
+    /// <summary>The name of the library crisis that contains this shock, or null.</summary>
+    public string? Crisis { get; init; }
+}
 
 /// <summary>A library crisis in the stress schedule. Its shocks and attacks are timed relative to it.</summary>
 /// <param name="Name">The name used in sweeps.</param>

@@ -74,6 +74,14 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         return numbers;
     }
 
+    /// <summary>Returns the names of the parameters that a map sets.</summary>
+    public static string[] FindWritten(SpecMap map, ComponentKind kind) =>
+        [.. kind.Parameters.Select(parameter => parameter.Name).Where(name => IsWritten(map, name))];
+
+    private static bool IsWritten(SpecMap map, string name) => map.Entries.Any(entry => entry.Key == name
+        || (entry.Value is SpecMap inner && name.StartsWith(entry.Key + ".", StringComparison.Ordinal)
+            && IsWritten(inner, name[(entry.Key.Length + 1)..])));
+
     private void CheckDefaultFromData(SpecMap map, ParameterInfo parameter)
     {
         var value = parameter.Default;

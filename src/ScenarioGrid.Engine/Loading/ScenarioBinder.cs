@@ -116,7 +116,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         {
             Series = series?.Series,
             SeriesStart = series?.Start,
-            WrittenParameters = [.. kind.Parameters.Select(p => p.Name).Where(key => map.TryGet(key, out _))],
+            WrittenParameters = KindReader.FindWritten(map, kind),
             Inputs = [.. _data.Describe(name, map, kind), .. SeriesBinder.Describe(name, map, series)],
         });
         _unbound.Remove(name);

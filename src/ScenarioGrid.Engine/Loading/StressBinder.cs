@@ -117,12 +117,19 @@ internal sealed class StressBinder(
             var name = AddToSchedule(map, kind.Name, time);
             first ??= name;
             CheckTarget(kind, slot, targetName, _crisis is null ? target : _crisis.Map);
-            _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time));
+            _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time)
+            {
+                WrittenParameters = KindReader.FindWritten(map, kind),
+                Crisis = FindLibraryName(),
+            });
             _entries[name] = _crisis?.Map ?? map;
         }
 
         return first;
     }
+
+    /// <summary>Returns the library's name of the crisis whose events are being read, or null.</summary>
+    private string? FindLibraryName() => _crisis is null ? null : _crises[^1].Crisis;
 
     private void CheckTarget(ComponentKind kind, string slot, string name, SpecNode at)
     {
@@ -169,6 +176,8 @@ internal sealed class StressBinder(
         locations[name] = _entries[name];
         instances.Add(new InstanceSpec(name, kind, numbers, slots, time)
         {
+            WrittenParameters = KindReader.FindWritten(map, kind),
+            Crisis = FindLibraryName(),
             HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
             PinnedTactics = _crisis is null ? TacticPins.Read(map, kind, keys) : kind.Tactics,
         });

@@ -33,6 +33,15 @@ public sealed record ParameterInfo(
     /// <summary>True if <see cref="Default"/> was read from the instance's data.</summary>
     public bool IsDefaultFromData { get; init; }
 
+    /// <summary>The source of the declared default, or null if that default is assumed.</summary>
+    public SourcedAttribute? Sourced => Property?.GetCustomAttribute<SourcedAttribute>();
+
+    /// <summary>The declared range of plausible values, or null if it follows from the unit.</summary>
+    public PlausibleAttribute? Plausible => Property?.GetCustomAttribute<PlausibleAttribute>();
+
+    /// <summary>True if the parameter has a <see cref="NumericalSettingAttribute"/>.</summary>
+    public bool IsNumericalSetting => Property?.IsDefined(typeof(NumericalSettingAttribute)) == true;
+
     /// <summary>The reason why the parameter has no effect with the instance's data, or null if it has one.</summary>
     public string? ExclusionReason { get; init; }
 

@@ -1,0 +1,82 @@
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Campaigns;
+
+/// <summary>The inputs of a campaign with their origins.</summary>
+/// <remarks>
+/// Two groups of parameters are not inputs: those that an instance's data replaces, and numerical settings that the
+/// campaign leaves at their defaults.
+/// </remarks>
+public sealed class CampaignInputs
+{
+    private readonly HashSet<string> _sweptKeys;
+    private readonly Dictionary<string, CampaignInput> _byKey;
+
+    /// <summary>Finds the inputs of a campaign.</summary>
+    public CampaignInputs(Campaign campaign)
+    {
+        _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign, axis))];
+        var instances = campaign.Instances
+            .Select(i => new Owner(i.Name, i.Kind, i.Values, i.WrittenParameters, i.Crisis));
+        var shocks = campaign.Shocks.Select(s => new Owner(s.Name, s.Kind, s.Values, s.WrittenParameters, s.Crisis));
+        All = [.. instances.Concat(shocks).SelectMany(Describe)];
+        _byKey = All.ToDictionary(input => input.Key, StringComparer.Ordinal);
+    }
+
+    /// <summary>The inputs of the instances and attacks in tick order, followed by those of the shocks.</summary>
+    public IReadOnlyList<CampaignInput> All { get; }
+
+    /// <summary>Returns the number of inputs that have an origin.</summary>
+    public int Count(InputOrigin origin) => All.Count(input => input.Origin == origin);
+
+    /// <summary>Returns an input, or null if the parameter is not an input of the campaign.</summary>
+    public CampaignInput? Find(string owner, string parameter) => _byKey.GetValueOrDefault($"{owner}.{parameter}");
+
+    /// <summary>Returns the keys of the parameters that an axis can set.</summary>
+    private static IEnumerable<string> GetKeys(Campaign campaign, Axis axis)
+    {
+        if (axis.Target != AxisTarget.SlotParameter)
+        {
+            return [axis.Name];
+        }
+
+        var candidates = campaign.Sweep.Axes
+            .Where(slot => slot.Target == AxisTarget.Slot && slot.Name == axis.Owner)
+            .SelectMany(slot => (slot.LevelLabels ?? []).Concat(slot.ExtraLabels.Values));
+        return candidates.Append(SlotNames.Find(campaign.Instances, axis.Owner)?.Name)
+            .Select(name => $"{name}.{axis.Field}");
+    }
+
+    private IEnumerable<CampaignInput> Describe(Owner owner)
+    {
+        foreach (var (index, parameter) in owner.Kind.Parameters.Index())
+        {
+            var (origin, source) = FindOrigin(owner, parameter);
+            if (parameter.ExclusionReason is null && (origin == InputOrigin.File || !parameter.IsNumericalSetting))
+            {
+                yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source);
+            }
+        }
+    }
+
+    private (InputOrigin Origin, string? Source) FindOrigin(Owner owner, ParameterInfo parameter)
+    {
+        var isWritten = owner.Written.Contains(parameter.Name);
+        if (_sweptKeys.Contains($"{owner.Name}.{parameter.Name}") || (isWritten && owner.Crisis is null))
+        {
+            return (InputOrigin.File, null);
+        }
+
+        return parameter switch
+        {
+            _ when isWritten => (InputOrigin.SourcedDefault, $"crisis {owner.Crisis}"),
+            { IsDefaultFromData: true } => (InputOrigin.Data, null),
+            { DefaultSource: { } name } => FindOrigin(owner, owner.Kind.Parameters[owner.Kind.IndexOf(name)]),
+            { Sourced: { } sourced } => (InputOrigin.SourcedDefault, sourced.Source),
+            _ => (InputOrigin.AssumedDefault, null),
+        };
+    }
+
+    private sealed record Owner(
+        string Name, ComponentKind Kind, double[] Values, IReadOnlyList<string> Written, string? Crisis);
+}

@@ -1,0 +1,17 @@
+namespace ScenarioGrid.Kernel.Units;
+
+/// <summary>
+/// Declares the values that the screening of assumptions tries in place of a default. Use it where the rule for the
+/// unit does not fit, as for a default of zero. An end that equals the default is not tried.
+/// </summary>
+/// <param name="low">Lowest plausible value, in base units.</param>
+/// <param name="high">Highest plausible value, in base units.</param>
+[AttributeUsage(AttributeTargets.Property)]
+public sealed class PlausibleAttribute(double low, double high) : Attribute
+{
+    /// <summary>Lowest plausible value, in base units.</summary>
+    public double Low { get; } = low;
+
+    /// <summary>Highest plausible value, in base units.</summary>
+    public double High { get; } = high;
+}
