@@ -63,7 +63,7 @@ internal static class OutcomePrinter
         var data = new ReportData(outcome);
         Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Bold(VerdictText.GetHeadline(data)));
-        foreach (var sentence in ExecutiveSummary.GetSentences(data).Concat(FeedbackText.GetSentences(data)))
+        foreach (var sentence in FeedbackText.GetSentences(data))
         {
             terminal.WriteParagraph(sentence);
         }
@@ -179,21 +179,6 @@ internal static class OutcomePrinter
             _ => StyledText.Red($"No cell meets every limit; closest: {chosen.Cell.Title}"),
         };
         terminal.WriteParagraph(heading + $" ({settings})");
-        foreach (var reason in data.Reasons)
-        {
-            terminal.WriteItem("  - ", reason);
-        }
-
-        foreach (var runnerUp in chosen.RunnersUp)
-        {
-            terminal.WriteItem(StyledText.Faint("  runner-up: "), data.Describe(runnerUp));
-        }
-
-        bool IsRunnerUp(EvaluatedCell cell) => chosen.RunnersUp.Any(r => r.Cell.Index == cell.Index);
-        foreach (var other in data.NamedAlternatives.Where(alternative => !IsRunnerUp(alternative.Cell)))
-        {
-            terminal.WriteItem(StyledText.Faint("  compared: "), data.Describe(other));
-        }
     }
 
     private static void PrintMeasures(RunOutcome outcome, Terminal terminal)

@@ -142,11 +142,6 @@ internal sealed class JsonReport : ReportFormat
         ["rule"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Rule.ToString()),
         ["settings"] = data.FormatSettings(choice.Cell.Settings),
         ["cellsPassing"] = choice.Passing,
-        ["reasons"] = List(data.Reasons.Select(reason => JsonValue.Create(reason))),
-        ["runnersUp"] = List(choice.RunnersUp.Select(r => new JsonObject
-        {
-            ["cell"] = r.Cell.Index, ["sentence"] = data.Describe(r),
-        })),
     };
 
     private static JsonObject Cell(ReportData data, CellResult result)

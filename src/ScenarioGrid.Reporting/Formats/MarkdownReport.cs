@@ -25,12 +25,10 @@ internal sealed class MarkdownReport : ReportFormat
         }
 
         writer.WriteLine($"**{Escape(VerdictText.GetHeadline(data))}**\n");
-        writer.WriteLine($"{Escape(string.Join(' ', ExecutiveSummary.GetSentences(data)))}\n");
         WriteLimits(data, writer);
         WritePassiveBorrowers(data, writer);
         writer.Write(outcome.Service is { } service ? $"{Escape(ServiceText.Describe(service))}\n\n" : "");
         WriteFeedback(data, writer);
-        WriteChoice(data, writer);
         writer.WriteLine($"{Escape(string.Join(' ', TimeStepText.DescribeGrid(data.Campaign)))}\n");
 
         var run = outcome.Provenance;
@@ -97,39 +95,6 @@ internal sealed class MarkdownReport : ReportFormat
 
     private static void WriteRow(IEnumerable<string> cells, StreamWriter writer) =>
         writer.WriteLine($"| {string.Join(" | ", cells.Select(Escape))} |");
-
-    private static void WriteChoice(ReportData data, StreamWriter writer)
-    {
-        if (data.Recommendation is not { } choice)
-        {
-            return;
-        }
-
-        foreach (var reason in data.Reasons)
-        {
-            writer.WriteLine($"- {Escape(reason)}");
-        }
-
-        var others = data.NamedAlternatives
-            .Where(other => choice.RunnersUp.All(runnerUp => runnerUp.Cell.Index != other.Cell.Index)).ToList();
-        if (others.Count > 0)
-        {
-            writer.WriteLine($"\nFor comparison ({data.NamedCellsLabel}):\n");
-            others.ForEach(o => writer.WriteLine($"- {Escape(data.Describe(o))}"));
-        }
-
-        if (choice.RunnersUp.Count > 0)
-        {
-            writer.WriteLine("\nRunners-up:\n");
-        }
-
-        foreach (var other in choice.RunnersUp)
-        {
-            writer.WriteLine($"- {Escape(data.Describe(other))}");
-        }
-
-        writer.WriteLine();
-    }
 
     private static string ShortenHash(string hash) => EscapeCode(hash[..Math.Min(12, hash.Length)]);
 

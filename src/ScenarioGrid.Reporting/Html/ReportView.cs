@@ -19,7 +19,7 @@ public sealed class ReportView : IDocumentView
         [
             new VerdictView(data, Charts), new LimitsView(data), CreatePassiveSection(data),
             new StressCasesView(data), new FeedbackView(data),
-            new FrontierView(data, Charts), new RecommendationView(data), new CostsView(data), new TradeOffsView(data),
+            new FrontierView(data, Charts), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
             new WorstResultsView(data), new InputDataView(data), new ParametersView(data),
             new StressScheduleView(data), CreateTimeStepSection(data),

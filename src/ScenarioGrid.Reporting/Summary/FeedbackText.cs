@@ -58,7 +58,7 @@ public static class FeedbackText
         {
             var cell when cell == reported.Index => "",
             var cell when cell == data.Campaign.Current => "in the current configuration, ",
-            var cell => $"{ExecutiveSummary.DescribeCell(data, data.FindCell(cell)!, reported)}, ",
+            var cell => $"{ConfigurationText.DescribeCell(data, data.FindCell(cell)!, reported)}, ",
         };
         var subject = Prose.Capitalise($"{context}forced sales of {loop.Instance}");
         var badDebt = $"Average bad debt is {FormatDollars(loop.BadDebt.WithImpact)} with price impact and "

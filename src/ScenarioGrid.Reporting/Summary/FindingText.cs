@@ -59,9 +59,9 @@ internal static class FindingText
     {
         var recommendation = data.Recommendation!;
         var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
-        var differences = ExecutiveSummary.DescribeDifferences(data, neighbour, recommendation.Cell);
+        var differences = ConfigurationText.DescribeDifferences(data, neighbour, recommendation.Cell);
         return $"The recommendation is close to a limit: with {differences}, "
-            + $"{ExecutiveSummary.DescribeViolation(data.Campaign, neighbour.Limits)}.";
+            + $"{ConfigurationText.DescribeViolation(data.Campaign, neighbour.Limits)}.";
     }
 
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)
@@ -140,8 +140,8 @@ internal static class FindingText
         {
             var axis = data.Axes.First(axis => axis.Name == finding.Subject);
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
-            var value = ExecutiveSummary.FormatValue(axis, finding.Figures["value"]);
-            return $"{ExecutiveSummary.DescribeAxis(axis)} {side} {value}";
+            var value = ConfigurationText.FormatValue(axis, finding.Figures["value"]);
+            return $"{ConfigurationText.DescribeAxis(axis)} {side} {value}";
         });
         return $"A better configuration may lie outside the swept range: {Prose.List(boundaries)}.";
     }

@@ -102,22 +102,9 @@ public sealed class ReportData
     /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
     public EvaluatedCell? FindCell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
 
-    /// <summary>The other named cells, each compared with the recommended cell.</summary>
-    public IEnumerable<RunnerUp> NamedAlternatives => Recommendation is { } choice
-        ? NamedCells.Where(c => c.Index != choice.Cell.Index).Select(c => Compare(choice.Cell, c)) : [];
-
-    /// <summary>The reasons for the recommendation, most important first. It is empty without one.</summary>
-    public IReadOnlyList<string> Reasons => Recommendation is { } choice ? Text.GetReasons(choice) : [];
-
-    private RecommendationText Text =>
-        field ??= new RecommendationText([.. Axes.Select(a => a.Name)], Frontier.Objectives, Label, ObjectiveText);
-
     /// <summary>Compares another cell with a chosen one.</summary>
     public RunnerUp Compare(EvaluatedCell choice, EvaluatedCell other) =>
         RunnerUp.Compare(other, choice, Frontier.Objectives);
-
-    /// <inheritdoc cref="RecommendationText.Describe"/>
-    public string Describe(RunnerUp alternative) => Text.Describe(alternative);
 
     /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
     public string ChoiceName => GetChoiceName(Recommendation);

@@ -67,7 +67,7 @@ public sealed class ReverseStressText(
     {
         var value = FormatValue(direction, severity);
         return directions[direction] is { Axis: >= 0 and var axis }
-            ? $"{ExecutiveSummary.DescribeAxis(campaign.StressCases.Axes[axis])} at {value}"
+            ? $"{ConfigurationText.DescribeAxis(campaign.StressCases.Axes[axis])} at {value}"
             : $"{directions[direction].Name}, {value}";
     }
 
@@ -104,7 +104,7 @@ public sealed class ReverseStressText(
 
     /// <summary>Describes the largest violation of a limit.</summary>
     public string DescribeViolation(StressEvaluation evaluation) =>
-        ExecutiveSummary.DescribeViolation(searchCampaign, evaluation.Limits);
+        ConfigurationText.DescribeViolation(searchCampaign, evaluation.Limits);
 
     private string DescribeStress(StressEvaluation evaluation) => Prose.List(evaluation.Severities.Index()
         .Where(s => s.Item > MinNamedShare * evaluation.Distance)

@@ -43,6 +43,14 @@ public static class VerdictText
             : headline;
     }
 
+    /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
+    internal static string DescribeAllLimits(int count) => count switch
+    {
+        1 => "the limit",
+        2 => "both limits",
+        _ => Invariant($"all {count} limits"),
+    };
+
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
 
@@ -63,7 +71,7 @@ public static class VerdictText
     private static string GetReason(RunAssessment assessment, int limitCount)
     {
         var counts = assessment.Counts;
-        var limits = RecommendationText.DescribeAllLimits(limitCount);
+        var limits = DescribeAllLimits(limitCount);
         var verb = counts.Passing == 1 ? "meets" : "meet";
         var tally = Invariant($"{counts.Passing} of {counts.Total} cells {verb} {limits}");
         return (assessment.Status, assessment.Current) switch

@@ -63,13 +63,13 @@ public sealed class CompareView : IPageView
         if (position >= 0)
         {
             var settings = cell.Grid.Settings(cell.Result.Cell);
-            return ExecutiveSummary.FormatValue(cell.Grid.Axes[position], settings[position]);
+            return ConfigurationText.FormatValue(cell.Grid.Axes[position], settings[position]);
         }
 
         var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
         var index = instance?.Kind.Parameters.ToList().FindIndex(parameter => parameter.Name == axis.Field) ?? -1;
         return index >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
-            ? ExecutiveSummary.FormatValue(axis, instance!.Values[index])
+            ? ConfigurationText.FormatValue(axis, instance!.Values[index])
             : SettingsText.Format(cell).GetValueOrDefault(axis.Name, NotSet);
     }
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Pages;
@@ -25,6 +25,6 @@ internal sealed record ComparedRun(
         var result = results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
         var cell = result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result);
         var evaluation = result is null ? null : data.FindCell(result.Cell);
-        return new ComparedRun(folder.Id, folder.Campaign, ExecutiveSummary.GetFirstSentence(data), cell, evaluation);
+        return new ComparedRun(folder.Id, folder.Campaign, DecisionMemo.Create(data).Title, cell, evaluation);
     }
 }

@@ -49,9 +49,9 @@ public sealed class ConfigurationView
                 return "";
             }
 
-            var summary = $"It passes {RecommendationText.DescribePassedCases(_cell)}";
+            var summary = $"It passes {ConfigurationText.DescribePassedCases(_cell)}";
             return _cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure
-                ? $"{summary}, and fails with {ExecutiveSummary.DescribeStressCase(_data, failure.Name)}."
+                ? $"{summary}, and fails with {ConfigurationText.DescribeStressCase(_data, failure.Name)}."
                 : $"{summary}.";
         }
     }
@@ -129,7 +129,7 @@ public sealed class ConfigurationView
     {
         var changes = _data.Compare(from, to).Changes
             .Select((change, i) => ChangeView.Create(_data, i, to.Means[i], change));
-        var changedSettings = ExecutiveSummary.DescribeDifferences(_data, to, from);
+        var changedSettings = ConfigurationText.DescribeDifferences(_data, to, from);
         return new ComparisonRow(linkedCell, label, changedSettings, _data.ObjectiveLabels.Zip(changes));
     }
 

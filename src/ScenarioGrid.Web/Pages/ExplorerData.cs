@@ -77,7 +77,7 @@ internal sealed class ExplorerData(ExplorerModel model)
     public long? Nearest => _data.Recommendation is { Passes: false } failing ? failing.Cell.Index : null;
 
     /// <summary>Returns the label of an axis without its article, such as "window of twap".</summary>
-    internal static string GetLabel(Axis axis) => ExecutiveSummary.DescribeAxis(axis)["the ".Length..];
+    internal static string GetLabel(Axis axis) => ConfigurationText.DescribeAxis(axis)["the ".Length..];
 
     private static char EncodeBaseVerdict(EvaluatedCell cell)
     {
@@ -148,7 +148,7 @@ internal sealed class ExplorerData(ExplorerModel model)
         var objectives = _data.ObjectiveUnits.Select((unit, objective) =>
             results.Select(result => result is null ? null : unit.Convert(result.Objectives[objective].Value)));
         var verdicts = string.Concat(results.Select(EncodeVerdict));
-        return new StressCaseColumns(number, ExecutiveSummary.DescribeStressCase(_data, name), verdicts, objectives);
+        return new StressCaseColumns(number, ConfigurationText.DescribeStressCase(_data, name), verdicts, objectives);
     }
 
     /// <summary>The values of one setting or statistic.</summary>

@@ -32,15 +32,6 @@ public class PresetReportTests
     }
 
     [Fact]
-    public void A_recommended_preset_is_named_first()
-    {
-        static string GetFirstSentence(long cell) => ExecutiveSummary.GetSentences(new ReportData(Recommend(cell)))[0];
-
-        Assert.Matches("^Use preset between: .* 20 minutes .* 78 %", GetFirstSentence(BetweenPreset));
-        Assert.StartsWith("Use preset known: set ", GetFirstSentence(KnownPreset), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void The_heat_map_for_a_preset_is_centred_on_the_nearest_grid_cell()
     {
         var chart = HeatMapChart.Create(new ReportData(Recommend(BetweenPreset)))!;
@@ -49,12 +40,10 @@ public class PresetReportTests
     }
 
     [Fact]
-    public void The_alternatives_start_with_the_current_configuration_and_the_presets()
+    public void The_named_cells_are_the_current_configuration_and_the_presets()
     {
         var data = new ReportData(Outcome);
         Assert.Equal([CurrentCell, KnownPreset, BetweenPreset], data.NamedCells.Select(c => c.Index));
-        Assert.Matches("In the current configuration, .*With preset known", ExecutiveSummary.GetSentences(data)[1]);
-        Assert.Contains(data.NamedAlternatives, other => other.Cell.Title == "cell 54, preset between");
     }
 
     [Fact]

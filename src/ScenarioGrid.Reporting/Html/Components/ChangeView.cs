@@ -18,7 +18,8 @@ public sealed record ChangeView(string Value, string Style = "same", string? Dif
         {
             Change.Better => new(value, "better", $"better by {data.DifferenceText(objective, change.Difference)}"),
             Change.Worse => new(value, "worse", $"worse by {data.DifferenceText(objective, change.Difference)}"),
-            _ when RecommendationText.IsUntested(change) => new(value, "same", "too few paths to test"),
+            _ when double.IsPositiveInfinity(change.Difference.StandardError) =>
+                new(value, "same", "too few paths to test"),
             _ => new(value, "same", "not significant"),
         };
     }

@@ -55,7 +55,7 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         new(FormatSigned(change.Value), $"{FormatSigned(change.Low)} to {FormatSigned(change.High)}");
 
     private ChangeRow CreateChangeRow(CostBenefit change) => new(
-        ExecutiveSummary.DescribeDifferences(data, data.FindCell(change.To)!, data.FindCell(change.From)!),
+        ConfigurationText.DescribeDifferences(data, data.FindCell(change.To)!, data.FindCell(change.From)!),
         FormatChange(change.NetBenefit));
 
     private string DescribeNetBenefit()

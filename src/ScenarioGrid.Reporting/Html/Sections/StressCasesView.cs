@@ -25,7 +25,7 @@ public sealed class StressCasesView(ReportData data)
         ? "configuration"
         : string.Join(", ", data.Axes.Select(axis => DisplayNames.FromIdentifier(axis.Field)));
 
-    public IEnumerable<string> CaseTitles => ShownCases.Select(name => ExecutiveSummary.DescribeStressCase(data, name));
+    public IEnumerable<string> CaseTitles => ShownCases.Select(name => ConfigurationText.DescribeStressCase(data, name));
 
     /// <summary>
     /// The recommendation, its runners-up, the current configuration and the presets, followed by the configurations
@@ -93,7 +93,7 @@ public sealed class StressCasesView(ReportData data)
         var failures = cell.StressCases.Where(result => result.Fails).ToList();
         if (failures.Count > 0)
         {
-            var example = ExecutiveSummary.DescribeStressCase(data, failures[0].Name);
+            var example = ConfigurationText.DescribeStressCase(data, failures[0].Name);
             return failures.Count == 1 ? $"fails with {example}" : $"fails {failures.Count} cases, including {example}";
         }
 

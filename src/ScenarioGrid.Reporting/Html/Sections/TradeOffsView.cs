@@ -42,7 +42,7 @@ public sealed class TradeOffsView(ReportData data)
             var effects = group.Select(step => DescribeStep(step, axis)).OfType<string>().ToList();
             if (effects.Count > 0)
             {
-                var setting = Prose.Capitalise(ExecutiveSummary.DescribeAxis(data.Axes[axis]));
+                var setting = Prose.Capitalise(ConfigurationText.DescribeAxis(data.Axes[axis]));
                 yield return $"{setting}: {string.Join("; ", effects)}.";
             }
         }
@@ -85,7 +85,7 @@ public sealed class TradeOffsView(ReportData data)
             var comparison = data.Compare(baseline, cell);
             if (comparison.Changes.Any(IsSignificant))
             {
-                yield return $"{condition} {data.Describe(comparison)}";
+                yield return $"{condition} It has {data.FormatSettings(cell.Settings)}.";
             }
         }
     }
@@ -108,7 +108,7 @@ public sealed class TradeOffsView(ReportData data)
         if (tradeOffs.Regret is { } regret)
         {
             var where = regret.StressCase is { } name
-                ? $"with {ExecutiveSummary.DescribeStressCase(data, name)}"
+                ? $"with {ConfigurationText.DescribeStressCase(data, name)}"
                 : "in the base case";
             yield return (regret.Best, $"The regret is largest {where}, where another configuration is best.");
         }

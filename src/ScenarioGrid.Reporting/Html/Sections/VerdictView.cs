@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
@@ -19,7 +20,7 @@ public sealed class VerdictView(ReportData data, ChartSet charts)
         _ => "verdict",
     };
 
-    public IEnumerable<string> Summary => ExecutiveSummary.GetSentences(data);
+    public IEnumerable<string> Summary => DecisionMemo.Create(data).Verdict;
 
     /// <summary>One tile per objective, or null without a recommendation.</summary>
     public IEnumerable<Tile>? Tiles => data.Recommendation?.Cell.Means.Select(CreateTile);
