@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -10,17 +10,25 @@ namespace ScenarioGrid.Analysis;
 /// <summary>The results of a campaign that <see cref="CampaignRunner"/> has run, and their analysis.</summary>
 public sealed class CampaignResult
 {
-    internal CampaignResult(Campaign campaign, CellGrid grid, IReadOnlyList<CellResult> results, TimeStepCheck? check)
+    private readonly IReadOnlyList<CellResult> _sweepResults;
+
+    internal CampaignResult(Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence)
     {
-        Campaign = campaign;
-        Grid = grid;
-        Results = results;
-        Frontier = Frontier.Compute(campaign, grid, results);
-        var context = new AssessmentContext(campaign, grid, Frontier, results) { TimeStep = check };
+        var state = new DecisionState(campaign, results, evidence);
+        _sweepResults = results;
+        Campaign = state.Campaign;
+        Grid = state.Grid;
+        Results = state.Results;
+        Evidence = evidence;
+        Frontier = Frontier.Compute(Campaign, Grid, Results, evidence.AttackCases);
+        var context = new AssessmentContext(Campaign, Grid, Frontier, Results) { Evidence = evidence };
         Assessment = RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
     }
 
-    /// <summary>The campaign that was run.</summary>
+    /// <summary>The simulations after the sweep, such as attackers' best tactics and the effects of defaults.</summary>
+    public DecisionEvidence Evidence { get; }
+
+    /// <summary>The campaign that was run, including any cells that the decision added.</summary>
     public Campaign Campaign { get; }
 
     /// <summary>The configurations of the campaign, by cell number.</summary>
@@ -35,8 +43,8 @@ public sealed class CampaignResult
     /// <summary>The verdict of the run and the reasons for it.</summary>
     public RunAssessment Assessment { get; }
 
-    /// <summary>The SHA-256 hash of the results. <c>scenariogrid run</c> reports the same hash.</summary>
-    public string ResultHash => field ??= CellResult.Hash(Results);
+    /// <summary>The SHA-256 hash of the sweep's results. <c>scenariogrid run</c> reports the same hash.</summary>
+    public string ResultHash => field ??= CellResult.Hash(_sweepResults);
 
     /// <summary>Returns a statistic of a measure in the base case, in base units such as USD and seconds.</summary>
     /// <param name="cell">The cell number.</param>

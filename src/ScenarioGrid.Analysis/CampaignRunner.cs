@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -19,7 +19,7 @@ namespace ScenarioGrid.Analysis;
 /// </example>
 public static class CampaignRunner
 {
-    /// <summary>Runs every cell of a campaign, checks its time step and analyses the results.</summary>
+    /// <summary>Runs every cell of a campaign, analyses the results and checks the recommendation.</summary>
     /// <remarks>
     /// A cell that cannot be computed does not cause an exception. Its result contains the error, and the status of the
     /// run is <see cref="RunStatus.Incomplete"/>.
@@ -50,8 +50,9 @@ public static class CampaignRunner
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         await Parallel.ForAsync(0, workers, parallel, (_, token) => queue.WorkAsync(token)).ConfigureAwait(false);
         parallel.MaxDegreeOfParallelism = options.Workers;
-        var check = TimeStepChecker.Check(campaign, plan.Cells, queue.Results, parallel);
-        return new CampaignResult(campaign, plan.Cells, queue.Results, check);
+        var evidence = SweepDecision.Create(campaign, queue.Results)
+            .GatherEvidence(new LocalCaseRunner(campaign, parallel), parallel);
+        return new CampaignResult(campaign, queue.Results, evidence);
     }
 
     private static void Validate(CampaignRunOptions options)

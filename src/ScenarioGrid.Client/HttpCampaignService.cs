@@ -49,6 +49,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         var partitioned = submission.IsPartitioned ? "true" : "false";
         var priority = submission.Priority.ToString().ToLowerInvariant();
         var query = $"?blockPaths={Format(submission.BlockPaths)}&partitioned={partitioned}&priority={priority}"
+            + (submission.IsSweepOnly ? "&sweepOnly=true" : "")
             + (submission.Id is { } id ? $"&id={Uri.EscapeDataString(id)}" : "");
         var response = await RequestJsonAsync<SubmitDocument>(
             HttpMethod.Post, Campaigns + query, () => CreateYamlContent(submission.Text));
@@ -90,6 +91,9 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
             null, content => content.ReadAsByteArrayAsync());
         return ShardPageFormat.Read(bytes);
     }
+
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        SendAsync(HttpMethod.Get, $"{CampaignPath(campaign)}/decision", null, body => body.ReadAsByteArrayAsync());
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         (await RequestJsonAsync<LogDocument>(HttpMethod.Get, $"{CampaignPath(campaign)}/log?from={Format(from)}"))

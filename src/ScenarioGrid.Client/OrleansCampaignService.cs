@@ -75,6 +75,9 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         CallAsync(() => _grain.GetResultsAsync(campaign, shard, from, caller));
 
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        CallAsync(() => _grain.GetDecisionAsync(campaign, caller));
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         CallAsync(() => _grain.GetLogAsync(campaign, from, caller));
 

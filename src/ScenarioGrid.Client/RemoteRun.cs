@@ -157,7 +157,9 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         try
         {
             await cluster.Client.FetchAsync(status, new FolderSink(folder), stop);
-            new RemoteRun(cluster.Client, folder).RecordState(status);
+            var run = new RemoteRun(cluster.Client, folder);
+            await run.FetchDecisionAsync(status);
+            run.RecordState(status);
         }
         catch (RunFolderException) when (folder.IsLarge)
         {
@@ -233,13 +235,23 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         }
     }
 
-    /// <summary>Checks the time step and writes the report if the results are complete, then records the state.
-    /// </summary>
+    /// <summary>Downloads the evidence for the decision of a completed campaign.</summary>
+    private async Task FetchDecisionAsync(CampaignStatus status)
+    {
+        if (status.State == CampaignState.Completed && await client.GetDecisionAsync(folder.Id) is [_, ..] evidence)
+        {
+            StoredDecision.Save(folder, evidence);
+        }
+    }
+
+    /// <summary>Writes the report if the results are complete, then records the state.</summary>
     private async Task FinishAsync(CampaignStatus status, ReportWriter writeReport, CancellationToken stop)
     {
         if (status.State == CampaignState.Completed)
         {
-            await Task.Run(() => TimeStepResults.GetOrCompute(folder, folder.ResultHash), stop).WaitAsync(stop);
+            // Evidence that the cluster lacks or has damaged is gathered here, with the same result.
+            await FetchDecisionAsync(status);
+            await Task.Run(() => StoredDecision.GetOrCompute(folder, folder.ResultHash), stop).WaitAsync(stop);
             Outcome = folder.IsLarge
                 ? null
                 : await Task.Run(() => writeReport(folder, status.DisputedCells), stop).WaitAsync(stop);

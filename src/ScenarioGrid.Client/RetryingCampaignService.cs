@@ -48,6 +48,9 @@ public sealed class RetryingCampaignService(
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         CallAsync(() => inner.GetResultsAsync(campaign, shard, from, caller));
 
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        CallAsync(() => inner.GetDecisionAsync(campaign, caller));
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         CallAsync(() => inner.GetLogAsync(campaign, from, caller));
 

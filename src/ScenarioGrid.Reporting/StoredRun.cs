@@ -1,10 +1,10 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
@@ -38,7 +38,7 @@ public static class StoredRun
         return outcome;
     }
 
-    /// <summary>Analyses the results of a run. The time step is checked now unless the run has stored its check.
+    /// <summary>Analyses the results of a run. The evidence is gathered now unless the run has stored it.
     /// </summary>
     /// <param name="folder">The run. For a large run, use <see cref="LargeRunSummary"/> instead.</param>
     /// <param name="withSeries">
@@ -47,21 +47,22 @@ public static class StoredRun
     /// </param>
     public static RunOutcome Analyse(RunFolder folder, bool withSeries)
     {
-        var plan = CreatePlan(folder);
-        var results = folder.Results;
-        var frontier = Frontier.Compute(folder.Campaign, plan.Cells, results);
-        var feedbackCells = DiagnosticReruns.SelectFeedbackCells(folder.Campaign, frontier);
+        var state = StoredDecision.GetState(folder);
+        var plan = new ScenarioPlan(state.Campaign, folder.Manifest.BlockPaths);
+        var results = state.Results;
+        var frontier = Frontier.Compute(state.Campaign, plan.Cells, results, state.Evidence.AttackCases);
+        var feedbackCells = DiagnosticReruns.SelectFeedbackCells(state.Campaign, frontier);
         var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
         var missingFeedback = storedFeedback is null ? feedbackCells : [];
         var reruns = withSeries ? DiagnosticReruns.Run(plan, frontier, missingFeedback) : DiagnosticResults.None;
         var provenance = new Provenance(
             folder.Id, EngineVersion.Extract(folder.Manifest.Engine), folder.Manifest.InputHash,
-            CellResult.Hash(results), folder.Manifest.Machine);
-        return new RunOutcome(folder.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
+            folder.ResultHash, folder.Manifest.Machine);
+        return new RunOutcome(state.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {
             Feedback = storedFeedback ?? reruns.Feedback,
-            Passive = ComparePassive(folder, plan, frontier, withSeries),
-            TimeStep = TimeStepResults.GetOrCompute(folder, provenance.ResultHash),
+            Passive = ComparePassive(folder, plan, state, withSeries),
+            Evidence = state.Evidence,
             CostBenefits = reruns.CostBenefits,
             ReverseStressNotes = RunNotes.Read(folder),
             IsInProgress = !folder.Manifest.IsFinished,
@@ -72,9 +73,9 @@ public static class StoredRun
 
     /// <summary>Returns the results with passive borrowers of the cells that have uncalibrated behaviour.</summary>
     private static PassiveComparison[] ComparePassive(
-        RunFolder folder, ScenarioPlan plan, Frontier frontier, bool maySimulate)
+        RunFolder folder, ScenarioPlan plan, DecisionState state, bool maySimulate)
     {
-        var context = new AssessmentContext(plan.Campaign, plan.Cells, frontier, folder.Results);
+        var context = new AssessmentContext(plan.Campaign, plan.Cells, state.Frontier, state.Results);
         PassiveComparison? Compare(EvaluatedCell cell)
         {
             var result = PassiveResults.Read(folder, cell.Index)

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Storage;
@@ -12,20 +10,9 @@ internal sealed class ChecksummedFile(RunFolder folder, string name, string sour
 {
     /// <summary>Stores the content, replacing any earlier file.</summary>
     public void Write(byte[] content) => AtomicFile.Write(
-        Path.Combine(folder.FullPath, name), to => to.Write([.. ComputeChecksum(content), .. content]));
+        Path.Combine(folder.FullPath, name), to => to.Write(Checksum.Prepend(content, source)));
 
     /// <summary>Reads the content. Returns null if it is missing, damaged or derived from another source.</summary>
-    public byte[]? Read()
-    {
-        if (folder.FindFile(name) is not { } path)
-        {
-            return null;
-        }
-
-        var file = BoundedFile.ReadToLength(path);
-        var content = file[Math.Min(file.Length, SHA256.HashSizeInBytes)..];
-        return file.AsSpan().StartsWith(ComputeChecksum(content)) ? content : null;
-    }
-
-    private byte[] ComputeChecksum(byte[] content) => SHA256.HashData([.. Encoding.UTF8.GetBytes(source), .. content]);
+    public byte[]? Read() =>
+        folder.FindFile(name) is { } path ? Checksum.Verify(BoundedFile.ReadToLength(path), source) : null;
 }

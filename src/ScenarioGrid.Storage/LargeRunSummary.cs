@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -24,31 +25,31 @@ public sealed record LargeRunSummary(
     public static LargeRunSummary Compute(RunFolder folder)
     {
         var campaign = folder.Campaign;
-        var assessor = RunAssessor.Create(campaign, folder.Grid);
+        var decision = new SweepDecision(campaign);
         var failed = new List<CellResult>();
         var best = new EvaluatedCell?[campaign.Objectives.Count];
         using var hash = new ResultHash();
         foreach (var result in folder.Read())
         {
             hash.Add(result);
+            decision.Add(result);
             if (result.Error is null)
             {
-                var cell = Frontier.EvaluateCell(campaign, folder.Grid, result);
-                assessor.Add(cell);
-                KeepBest(campaign, best, cell);
-                continue;
+                KeepBest(campaign, best, Frontier.EvaluateCell(campaign, folder.Grid, result));
             }
-
-            assessor.Add(result);
-            if (failed.Count < MaxFailedNamed)
+            else if (failed.Count < MaxFailedNamed)
             {
                 failed.Add(result);
             }
         }
 
         var resultHash = hash.ToString();
-        var assessment = assessor.Assess(folder.Manifest.IsFinished, folder.Manifest.DisputedCells)
-            .Given(campaign, TimeStepResults.GetOrCompute(folder, resultHash));
+        var evidence = StoredDecision.GetOrCompute(folder, resultHash);
+        var assessment = decision.Assess(evidence, folder.Manifest.IsFinished, folder.Manifest.DisputedCells);
+
+        // A cell that an attacker's best response breaks must not be listed as passing.
+        var rejected = decision.GetState(evidence).Frontier.Cells.Where(cell => !cell.Passes).Select(c => c.Index);
+        best = [.. best.Select(cell => cell is not null && rejected.Contains(cell.Index) ? null : cell)];
         return new LargeRunSummary(assessment, best, failed, resultHash);
     }
 

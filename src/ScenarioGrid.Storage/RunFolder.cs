@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
@@ -17,7 +17,7 @@ public sealed class RunFolder : IDisposable
     public const int CellsPerShard = 256;
 
     /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
-    public const long MaxCellsInMemory = TimeStepChecker.MaxRankedCells;
+    public const long MaxCellsInMemory = SweepDecision.MaxRankedCells;
 
     private readonly string? _path;
     private readonly ResultStore _store;
@@ -68,6 +68,9 @@ public sealed class RunFolder : IDisposable
 
     /// <summary>SHA-256 of the binary form of the results, in cell order.</summary>
     public string ResultHash => CellResult.Hash(Read());
+
+    /// <summary>The evidence of the decision if this instance has computed or downloaded it, or null.</summary>
+    internal byte[]? DecisionBytes { get; set; }
 
     /// <summary>
     /// Creates a run folder atomically. Other processes never see it incomplete, and only one of several that request

@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -56,9 +55,6 @@ public sealed class AssessmentContext
 
     /// <summary>The results with passive borrowers, as far as they were computed.</summary>
     public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
-
-    /// <summary>The check of the time step, or null if it has not been made.</summary>
-    public TimeStepCheck? TimeStep { get; init; }
 
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
@@ -11,8 +11,8 @@ namespace ScenarioGrid.Analysis.Assessment;
 public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult Result)
 {
     /// <summary>Returns the recommended cell of a run, or its only cell. Returns null if there is neither.</summary>
-    public static long? FindDefault(Campaign campaign, CellGrid grid, IEnumerable<CellResult> results) =>
-        Frontier.Recommend(campaign, grid, results).Recommendation?.Cell.Index ?? (grid.Count == 1 ? 0 : null);
+    public static long? FindDefault(DecisionState state) =>
+        state.Frontier.Recommendation?.Cell.Index ?? (state.Grid.Count == 1 ? 0 : null);
 
     /// <summary>Returns the estimate of a statistic of a measure, or null if the campaign does not have it.</summary>
     public Estimate? Find(string measure, string statistic)

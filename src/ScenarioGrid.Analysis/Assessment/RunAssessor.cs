@@ -41,9 +41,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     /// True if the run has completed, including a cluster's recomputation of some cells as a check.
     /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public static RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
+    /// <param name="omitted">The counts of the cells that the context lacks, or null if it has all of them.</param>
+    public static RunAssessment Assess(
+        AssessmentContext context, bool isFinished, long disputedCells, RunAssessor? omitted = null)
     {
         var assessor = Create(context.Campaign, context.Grid);
+        if (omitted is not null)
+        {
+            assessor.CopyCounts(omitted);
+        }
+
         foreach (var cell in context.Frontier.Cells)
         {
             assessor.Add(cell);
@@ -54,7 +61,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             assessor.Add(failed);
         }
 
-        var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.TimeStep);
+        var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
         return assessment with { Findings = [.. assessment.Findings, .. FindingRules.Apply(context)] };
     }
 
@@ -119,6 +126,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var counts = new CellCounts(cellCount, _done, _errors, _passing, _undecided, disputedCells);
         Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status)];
         return new RunAssessment(status, _current?.Verdict, counts, findings);
+    }
+
+    private void CopyCounts(RunAssessor other)
+    {
+        _done = other._done;
+        _errors = other._errors;
+        _passing = other._passing;
+        _passingAndTested = other._passingAndTested;
+        _undecided = other._undecided;
+        _firstPassingUntested = other._firstPassingUntested;
     }
 
     private RunStatus GetStatusOfResults()

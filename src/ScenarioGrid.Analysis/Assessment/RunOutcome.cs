@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -31,9 +30,6 @@ public sealed record RunOutcome(
     /// The current and the reported configuration with passive borrowers. It is empty if behaviour is calibrated.
     /// </summary>
     public IReadOnlyList<PassiveComparison> Passive { get; init; } = [];
-
-    /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
-    public TimeStepCheck? TimeStep { get; init; }
 
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;

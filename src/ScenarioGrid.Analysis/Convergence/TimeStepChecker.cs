@@ -8,17 +8,14 @@ namespace ScenarioGrid.Analysis.Convergence;
 
 /// <summary>The check of a run's time step, which simulates its deciding cases again on a finer grid.</summary>
 /// <remarks>
-/// Add the result of every cell, in cell order, and then call <see cref="Run"/>. The cases, the grid and the number of
-/// paths follow from the campaign and its results alone, so every process obtains the same check.
+/// The cases, the grid and the number of paths follow from the campaign and its results alone, so every process obtains
+/// the same check.
 /// </remarks>
 /// <param name="campaign">The campaign.</param>
-/// <param name="grid">Its cells.</param>
-public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
+/// <param name="results">The results of its cells.</param>
+/// <param name="frontier">The evaluated cells and the recommendation.</param>
+public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult> results, Frontier frontier)
 {
-    /// <summary>The number of cells above which a run has no recommendation, because it needs all cells in memory.
-    /// </summary>
-    public const long MaxRankedCells = 200_000;
-
     /// <summary>The number of paths of each case, if the campaign has as many and the budget allows it.</summary>
     public const int MaxPaths = 64;
 
@@ -34,51 +31,13 @@ public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
     private const int MaxFactorOverBudget = 64;
 
     private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria = campaign.CriterionStatistics();
-    private readonly List<Candidate> _candidates = [];
-    private double _runPaths;
-
-    /// <summary>Checks the time step of a run.</summary>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="grid">Its cells.</param>
-    /// <param name="results">The results, in cell order.</param>
-    /// <param name="options">The number of workers and the cancellation token.</param>
-    /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
-    public static TimeStepCheck? Check(
-        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, ParallelOptions options)
-    {
-        var checker = new TimeStepChecker(campaign, grid);
-        foreach (var result in results)
-        {
-            checker.Add(result);
-        }
-
-        return checker.Run(options);
-    }
-
-    /// <summary>Adds the result of one cell.</summary>
-    public void Add(CellResult result)
-    {
-        if (result.Error is not null || _criteria.Count == 0)
-        {
-            return;
-        }
-
-        _runPaths += result.Paths + result.StressCases.Sum(c => c.Select(e => (double)e.Paths).DefaultIfEmpty().Max());
-        Estimate[] baseCase = [.. _criteria.Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
-        _candidates.Add(new Candidate(Frontier.EvaluateCell(campaign, grid, result), baseCase, result.StressCases));
-        if (grid.Count > MaxRankedCells)
-        {
-            var best = _candidates.MinBy(candidate => (Frontier.Rank(candidate.Cell), GetCost(candidate.Cell)));
-            _candidates.RemoveAll(other => !ReferenceEquals(other, best) && other.Cell.Index != campaign.Current);
-        }
-    }
 
     /// <summary>Simulates the current and the reported configuration on both grids.</summary>
     /// <param name="options">The number of workers and the cancellation token.</param>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
     public TimeStepCheck? Run(ParallelOptions options)
     {
-        if (_candidates.Count == 0)
+        if (_criteria.Count == 0 || frontier.Cells.Count == 0)
         {
             return null;
         }
@@ -118,24 +77,16 @@ public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
         return new CheckedCase(selected.Cell, selected.Name, [.. means], [.. limits], Error: null);
     }
 
-    /// <summary>Returns the first objective of a cell, with the sign that makes smaller values better.</summary>
-    private double GetCost(EvaluatedCell cell) => campaign.Objectives switch
-    {
-        [] => 0,
-        [{ Maximise: true }, ..] => -cell.Objectives[0].Value,
-        _ => cell.Objectives[0].Value,
-    };
-
     private IEnumerable<Candidate> SelectCells()
     {
-        if (grid.Count > MaxRankedCells)
+        long?[] numbers = [campaign.Current, frontier.FindReported(campaign.Current)!.Index];
+        foreach (var cell in numbers.Distinct().SelectMany(n => frontier.Cells.Where(cell => cell.Index == n)))
         {
-            return _candidates.OrderBy(candidate => candidate.Cell.Index != campaign.Current);
+            var result = results.First(candidate => candidate.Cell == cell.Index);
+            var statistics = campaign.Statistics.Count;
+            Estimate[] baseCase = [.. _criteria.Select(c => result.At(c.Measure, c.Statistic, statistics))];
+            yield return new Candidate(cell, baseCase, result.StressCases);
         }
-
-        var frontier = Frontier.Recommend(campaign, grid, _candidates.ConvertAll(candidate => candidate.Cell));
-        long?[] cells = [campaign.Current, frontier.FindReported(campaign.Current)!.Index];
-        return cells.Distinct().SelectMany(cell => _candidates.Where(candidate => candidate.Cell.Index == cell));
     }
 
     /// <summary>
@@ -170,7 +121,9 @@ public sealed class TimeStepChecker(Campaign campaign, CellGrid grid)
     /// </summary>
     private (TimeGrid Grid, int Paths)? ChooseSize(int cases)
     {
-        var budget = Math.Clamp(BudgetShare * _runPaths * campaign.Ticks, MinBudget, MaxBudget);
+        var runPaths = results.Sum(result =>
+            result.Paths + result.StressCases.Sum(c => c.Select(e => (double)e.Paths).DefaultIfEmpty().Max()));
+        var budget = Math.Clamp(BudgetShare * runPaths * campaign.Ticks, MinBudget, MaxBudget);
         TimeGrid? FindAffordable(int count) =>
             FineGrids.FindFinest(campaign, (long)(budget / count / cases) - campaign.Ticks);
 

@@ -17,6 +17,11 @@ public static class DecisionProcess
     public static DecisionEvidence Run(
         Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, ParallelOptions options)
     {
+        if (campaign.CriterionStatistics().Count == 0)
+        {
+            return DecisionEvidence.None;
+        }
+
         var steps = CreateSteps();
         var state = new DecisionState(campaign, results, DecisionEvidence.None);
         while (steps.Select(step => step.Advance(state, runner)).FirstOrDefault(next => next is not null) is { } added)
@@ -27,7 +32,7 @@ public static class DecisionProcess
 
         return state.Evidence with
         {
-            TimeStep = TimeStepChecker.Check(state.Campaign, state.Grid, state.Results, options),
+            TimeStep = new TimeStepChecker(state.Campaign, state.Results, state.Frontier).Run(options),
         };
     }
 

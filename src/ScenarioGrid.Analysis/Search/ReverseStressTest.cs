@@ -64,7 +64,8 @@ public sealed class ReverseStressTest
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign;
         var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
-        var check = TimeStepChecker.Check(evaluated, grid, results, new ParallelOptions());
+        var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))
+            .Run(new ParallelOptions());
         var assessment = Assess(evaluated, results[0]).Given(evaluated with { Current = null }, check);
         return result with { Assessment = assessment };
     }

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>The final steps of a local or remote run: writing the report and printing the results.</summary>
 internal static class RunCompletion
 {
-    /// <summary>Checks the time step of a run that has all its results, and writes its report.</summary>
+    /// <summary>Gathers the evidence for a run that has all its results, and writes its report.</summary>
     /// <returns>The outcome, or null for a large run, which gets no report.</returns>
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
-        await RunCancellableAsync(() => TimeStepResults.GetOrCompute(folder, folder.ResultHash, options), stop);
+        await RunCancellableAsync(() => StoredDecision.GetOrCompute(folder, folder.ResultHash, options), stop);
         return folder.IsLarge ? null : await RunCancellableAsync(() => StoredRun.WriteReports(folder), stop);
     }
 

@@ -194,7 +194,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
 
         // The id is recorded first, because a submission can succeed although its response never arrives.
         _submitted.Add(id);
-        var submission = new CampaignSubmission(round.Text, blockPaths, Id: id);
+        var submission = new CampaignSubmission(round.Text, blockPaths, Id: id) { IsSweepOnly = true };
         try
         {
             await PluginSubmission.SubmitAsync(_client, submission, round);

@@ -33,4 +33,13 @@ public enum Priority
 public sealed record CampaignSubmission(
     [property: Id(0)] string Text, [property: Id(1)] int BlockPaths,
     [property: Id(2), JsonPropertyName("Spread")] bool IsPartitioned = false,
-    [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null);
+    [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null)
+{
+    /// <summary>
+    /// True to omit the simulations after the sweep, because the caller makes its own decision. The status of the
+    /// campaign then rests on the sweep alone: attackers' tactics and the time step are not checked.
+    /// </summary>
+    [Id(5)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSweepOnly { get; init; }
+}

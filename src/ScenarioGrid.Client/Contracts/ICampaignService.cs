@@ -62,6 +62,14 @@ public interface ICampaignService
     Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller);
 
     /// <summary>
+    /// Returns the evidence for the decision of a completed campaign, as <see cref="Storage.DecisionFormat"/> writes
+    /// it. The array is empty if there is none.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Decision")]
+    Task<byte[]> GetDecisionAsync(string campaign, Caller caller);
+
+    /// <summary>
     /// Returns a page of a campaign's log, starting at a position. The log records events such as acceptance, hedged
     /// leases, quarantined cells and completion.
     /// </summary>

@@ -17,6 +17,13 @@ public static class CaseSimulator
         return CellRunner.Run(plan, cancellationToken: cancellationToken)[0];
     }
 
+    /// <summary>Creates a runner that simulates a case in time slices, with the result of <see cref="Run"/>.</summary>
+    public static CellRunner CreateRunner(Campaign campaign, CaseRequest request)
+    {
+        var plan = new ScenarioPlan(CreateCampaign(campaign, request));
+        return new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
+    }
+
     /// <summary>Returns the campaign whose only cell is the requested case.</summary>
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
     public static Campaign CreateCampaign(Campaign campaign, CaseRequest request)

@@ -18,9 +18,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <param name="repository">The stored campaigns.</param>
 /// <param name="catalog">The available component kinds.</param>
 /// <param name="localPlan">The plan that this process has already built for its own campaign, or null.</param>
-/// <param name="audit">The options of the audit, or null for those of a cluster.</param>
-public sealed class PlanCache(
-    CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null, AuditOptions? audit = null)
+public sealed class PlanCache(CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
@@ -34,7 +32,7 @@ public sealed class PlanCache(
     /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<bool> IsPartitionedAsync(string campaign, string contentHash) =>
-        (await FindAsync(campaign, contentHash)).IsPartitioned;
+        (await FindAsync(campaign, contentHash)).Submission.IsPartitioned;
 
     /// <summary>Creates the assessor, which derives the verdict of a campaign from its results.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
@@ -44,14 +42,14 @@ public sealed class PlanCache(
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
-    /// <summary>Returns the plan for the audit's check of the time step, or null if this grid omits it.</summary>
+    /// <summary>Returns true if the campaign was submitted without the simulations after the sweep.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
-    public async Task<ScenarioPlan?> FindPlanToCheckAsync(CampaignRecord campaign) =>
-        audit?.ChecksTimeStep == false ? null : await GetAsync(campaign.Id, campaign.ContentHash);
+    public async Task<bool> IsSweepOnlyAsync(CampaignRecord campaign) =>
+        (await FindAsync(campaign.Id, campaign.ContentHash)).Submission.IsSweepOnly;
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
     public void Add(string campaign, string contentHash, CampaignSubmission submission, ScenarioPlan plan) =>
-        _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission.IsPartitioned)));
+        _plans[(campaign, contentHash)] = new(Task.FromResult(new CachedPlan(plan, submission)));
 
     /// <summary>Evicts all plans except those of the given campaigns.</summary>
     public void Retain(IReadOnlyCollection<CampaignRecord> campaigns)
@@ -110,8 +108,8 @@ public sealed class PlanCache(
                 GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}' with content hash {contentHash}");
         }
 
-        return new CachedPlan(await CreateAsync(submission, record.Owner), submission.IsPartitioned);
+        return new CachedPlan(await CreateAsync(submission, record.Owner), submission);
     }
 
-    private sealed record CachedPlan(ScenarioPlan Plan, bool IsPartitioned);
+    private sealed record CachedPlan(ScenarioPlan Plan, CampaignSubmission Submission);
 }

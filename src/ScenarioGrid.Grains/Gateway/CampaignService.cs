@@ -96,6 +96,12 @@ internal sealed class CampaignService(
         return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
     }
 
+    public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
+    {
+        var record = await GetRecordAsync(campaign, caller);
+        return (await GuardAsync(() => store.ReadAsync(StoreKeys.Decision(record.Id))))[0].Value ?? [];
+    }
+
     public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
         var record = await GetRecordAsync(campaign, caller);

@@ -29,6 +29,9 @@ internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICa
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         service.GetResultsAsync(campaign, shard, from, caller);
 
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        service.GetDecisionAsync(campaign, caller);
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         service.GetLogAsync(campaign, from, caller);
 

@@ -23,10 +23,13 @@ public sealed class EmbeddedCellSource(
             return;
         }
 
-        await using var grid = await EmbeddedGrid.StartAsync(catalog, workers, plan, pathValues, checksTimeStep: false);
+        await using var grid = await EmbeddedGrid.StartAsync(catalog, workers, plan, pathValues);
         await grid.RestoreAsync(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Service, Caller.Local);
-        var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);
+        var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign)
+        {
+            IsSweepOnly = true,
+        };
         await client.SubmitAsync(submission, plan.Campaign.Tables);
         using var results = new StreamingSink(known, arrived);
         try

@@ -52,10 +52,8 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="workers">Number of worker slots.</param>
     /// <param name="plan">The plan of the campaign that the silo will run, or null if it is not built yet.</param>
     /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-    /// <param name="checksTimeStep">False if the caller checks the time step, so that the audit omits it.</param>
     public static async Task<EmbeddedGrid> StartAsync(
-        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null,
-        bool checksTimeStep = true)
+        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)
@@ -64,7 +62,6 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             .UseLocalhostClustering(siloPort: FindFreePort(), gatewayPort: 0)
             .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
             .AddScenarioGrid(catalog, workers));
-        builder.Services.AddSingleton(new AuditOptions(checksTimeStep));
         if (plan is not null)
         {
             builder.Services.AddSingleton(plan);

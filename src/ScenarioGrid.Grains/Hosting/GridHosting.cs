@@ -52,6 +52,7 @@ public static class GridHosting
         services.AddSingleton<CheckMemoryBudget>();
         services.AddSingleton<CheckRepository>();
         services.AddSingleton<CheckRunner>();
+        services.AddSingleton<IDecisionService, DecisionService>();
         services.AddSingleton<Dispatcher>();
         services.AddSingleton<CampaignService>();
         services.AddSingleton<ICampaignService>(s => s.GetRequiredService<CampaignService>());

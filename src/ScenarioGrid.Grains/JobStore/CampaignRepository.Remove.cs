@@ -49,7 +49,7 @@ public sealed partial class CampaignRepository
         string[] otherKeys =
         [
             StoreKeys.Submission(id), StoreKeys.Counters(id), StoreKeys.Cursor(id), StoreKeys.OpenShards(id),
-            StoreKeys.Log(id), StoreKeys.Conflicts(id),
+            StoreKeys.Log(id), StoreKeys.Conflicts(id), StoreKeys.Decision(id),
         ];
         await DeleteAsync(record, StoreKeys.Campaign(id),
             [new StoreEffect.Exclude(StoreKeys.Campaigns, id), new StoreEffect.Exclude(StoreKeys.Active, id),

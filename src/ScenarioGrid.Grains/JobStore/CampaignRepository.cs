@@ -299,7 +299,8 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// </summary>
     public static string ComputeContentHash(CampaignSubmission submission, string owner, string engine) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', owner, engine,
-            submission.BlockPaths, submission.IsPartitioned, submission.Id, CanonicalText.From(submission.Text)))));
+            submission.BlockPaths, submission.IsPartitioned, submission.IsSweepOnly, submission.Id,
+            CanonicalText.From(submission.Text)))));
 
     private static string DescribeConflict(CampaignRecord existing, string content)
     {

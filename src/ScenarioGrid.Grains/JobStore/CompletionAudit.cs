@@ -1,8 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -16,10 +15,10 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="campaigns">The stored campaigns.</param>
 /// <param name="store">The job store.</param>
 /// <param name="createAssessor">Creates the object that derives a campaign's verdict from its results.</param>
-/// <param name="findPlanToCheck">Returns the plan for the check of the time step, or null to omit the check.</param>
+/// <param name="decisions">Runs the simulations after the sweep, or null to judge the sweep alone.</param>
 internal sealed class CompletionAudit(
     CampaignRepository campaigns, IJobStore store, Func<CampaignRecord, Task<RunAssessor>> createAssessor,
-    Func<CampaignRecord, Task<ScenarioPlan?>> findPlanToCheck)
+    IDecisionService? decisions)
 {
     private const int PageSize = 64;
 
@@ -84,8 +83,7 @@ internal sealed class CompletionAudit(
         var id = campaign.Id;
         var before = await campaigns.GetCountersAsync(id);
         var assessor = await createAssessor(campaign);
-        var plan = await findPlanToCheck(campaign);
-        var checker = plan is null ? null : new TimeStepChecker(plan.Campaign, plan.Cells);
+        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
         var faultySilos = (await store.GetMembersAsync(StoreKeys.FaultySilos)).ToHashSet();
         var done = 0L;
         var failed = 0L;
@@ -113,29 +111,35 @@ internal sealed class CompletionAudit(
             {
                 hash.Add(results[index]!);
                 assessor.Add(results[index]!);
-                checker?.Add(results[index]!);
+                decision?.Add(results[index]!);
             }
         }
 
         // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
         var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
-        if (checker is not null && assessor.HasLimits && done == campaign.Cells)
+        var resultHash = hash.ToString();
+        StoreEffect[] storeEvidence = [];
+        if (decision is not null && done == campaign.Cells)
         {
-            // The audit occupies one worker slot, so the check uses one thread.
-            var check = await Task.Run(() => checker.Run(new ParallelOptions { MaxDegreeOfParallelism = 1 }));
-            assessment = assessment.Given(plan!.Campaign, check);
+            if (await decisions!.GatherEvidenceAsync(campaign, decision) is not { } evidence)
+            {
+                return null;
+            }
+
+            assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
+            storeEvidence = [new StoreEffect.Put(StoreKeys.Decision(id), DecisionFormat.Write(evidence, resultHash))];
         }
 
         // While this audit ran, another campaign may have revealed a faulty silo.
         var isVerified = done == campaign.Cells
             && faultySilos.IsSupersetOf(await store.GetMembersAsync(StoreKeys.FaultySilos));
         var correction = await CorrectCountersAsync(id, before, done, failed, reopened);
-        var outcome = new Outcome(isVerified, done, failed, hash.ToString(), assessment, assessor.HasLimits);
-        return await RecordAsync(id, silo, outcome, correction);
+        var outcome = new Outcome(isVerified, done, failed, resultHash, assessment, assessor.HasLimits);
+        return await RecordAsync(id, silo, outcome, [.. correction, .. storeEvidence]);
     }
 
     /// <summary>Completes the campaign if its results are verified, and otherwise lets it continue.</summary>
-    private Task<CampaignRecord?> RecordAsync(string id, string silo, Outcome outcome, StoreEffect[] correction)
+    private Task<CampaignRecord?> RecordAsync(string id, string silo, Outcome outcome, StoreEffect[] effects)
     {
         var (isVerified, done, failed, hash, assessment, hasLimits) = outcome;
         return campaigns.UpdateAsync(id, (record, now) =>
@@ -151,7 +155,7 @@ internal sealed class CompletionAudit(
                     ? "audit: a faulty silo was detected during the audit, so the audit is repeated"
                     : $"audit: {record.Cells - done} cells have no valid result and are computed again";
                 var running = record with { State = CampaignState.Running, Auditor = null };
-                return (running, [.. correction, CampaignRepository.CreateLogEffect(id, now, reason)]);
+                return (running, [.. effects, CampaignRepository.CreateLogEffect(id, now, reason)]);
             }
 
             var completed = record with
@@ -163,7 +167,7 @@ internal sealed class CompletionAudit(
             };
             var log = CampaignRepository.CreateLogEffect(
                 id, now, $"completed: {done} cells, {failed} failed, sha256 {hash}");
-            return (completed, [.. correction, new StoreEffect.Exclude(StoreKeys.Active, id), log]);
+            return (completed, [.. effects, new StoreEffect.Exclude(StoreKeys.Active, id), log]);
         });
     }
 

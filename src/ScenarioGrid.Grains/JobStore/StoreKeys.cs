@@ -68,6 +68,9 @@ public static class StoreKeys
     /// <summary>The submission of a campaign.</summary>
     public static string Submission(string id) => $"c/{id}/submission";
 
+    /// <summary>The evidence for the decision of a completed campaign.</summary>
+    public static string Decision(string id) => $"c/{id}/decision";
+
     public static string Counters(string id) => $"c/{id}/counters";
 
     /// <summary>Number of the next shard that no worker has started.</summary>

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// </summary>
 internal sealed class Dispatcher(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, HeartbeatService heartbeat,
-    SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log)
+    SiloFence fence, WorkSignal signal, TimeProvider time, ILogger<Dispatcher> log, IDecisionService? decisions = null)
 {
     private const int MaxStealAttempts = 16;
 
@@ -25,8 +25,7 @@ internal sealed class Dispatcher(
     /// </summary>
     private static readonly TimeSpan WorkerCountInterval = TimeSpan.FromSeconds(10);
 
-    private readonly CompletionAudit _audit =
-        new(campaigns, store, plans.CreateAssessorAsync, plans.FindPlanToCheckAsync);
+    private readonly CompletionAudit _audit = new(campaigns, store, plans.CreateAssessorAsync, decisions);
     private readonly FairShare _fairShare = new();
     private readonly Dictionary<string, CampaignWork> _known = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();

@@ -28,7 +28,6 @@ public sealed class ReportData
         _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results)
         {
             Passive = outcome.Passive,
-            TimeStep = outcome.TimeStep,
             Evidence = outcome.Evidence,
         };
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(

@@ -88,7 +88,7 @@ public sealed class PathSeries
     public static PathSeries Replay(RunFolder folder, long cell, string path)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        var campaign = folder.Campaign;
+        var campaign = StoredDecision.GetCampaign(folder, cell);
         var storedValues = PathTable.ReadFirstObjective(folder, cell);
         var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
         if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
@@ -111,7 +111,7 @@ public sealed class PathSeries
         var campaign = folder.Campaign;
         var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
         if (meanIndex < 0 || folder.IsLarge
-            || folder.Results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
+            || StoredDecision.GetState(folder).Results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
         {
             return null;
         }
@@ -183,7 +183,12 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     public static TraceableCells Read(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        return new TraceableCells(folder.Campaign, folder.Grid, folder.IsLarge ? null
-            : Frontier.Recommend(folder.Campaign, folder.Grid, folder.Results).Recommendation);
+        if (folder.IsLarge)
+        {
+            return new TraceableCells(folder.Campaign, folder.Grid, null);
+        }
+
+        var state = StoredDecision.GetState(folder);
+        return new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
     }
 }

@@ -79,10 +79,13 @@ internal static class CampaignRoutes
 
     private static async Task<IResult> SubmitAsync(
         HttpContext http, ICampaignService service, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
-        string priority = "normal", string? id = null, bool partitioned = false)
+        string priority = "normal", string? id = null, bool partitioned = false, bool sweepOnly = false)
     {
         var body = await ReadBodyAsync(http);
-        var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id);
+        var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id)
+        {
+            IsSweepOnly = sweepOnly,
+        };
         var submitted = service.SubmitAsync(submission, http.Caller());
         await audit.LogSubmissionAsync(http, body, submitted);
         var response = await submitted;

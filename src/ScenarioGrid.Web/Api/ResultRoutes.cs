@@ -1,3 +1,4 @@
+using System.Net.Mime;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -7,13 +8,25 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Api;
 
-/// <summary>The route for downloading a campaign's results, one shard at a time.</summary>
+/// <summary>The routes for downloading a campaign's results and the evidence for its decision.</summary>
 internal static class ResultRoutes
 {
-    public static void MapResults(this IEndpointRouteBuilder app) =>
+    public static void MapResults(this IEndpointRouteBuilder app)
+    {
         app.MapGet($"{CampaignRoutes.Path}/{{id}}/results", GetResultsAsync).RequireAuthorization(Callers.Viewer)
             .Produces<byte[]>(200, ShardPageFormat.ContentType).ProducesErrors(400, 404).WithTags("results")
             .WithName("campaignResults").WithSummary("Returns a page of a shard's results in a binary format.");
+        app.MapGet($"{CampaignRoutes.Path}/{{id}}/decision", GetDecisionAsync).RequireAuthorization(Callers.Viewer)
+            .Produces<byte[]>(200, MediaTypeNames.Application.Octet).ProducesErrors(404).WithTags("results")
+            .WithName("campaignDecision")
+            .WithSummary("Returns the simulations after the sweep in a binary format, or no bytes if there are none.");
+    }
+
+    private static async Task<IResult> GetDecisionAsync(string id, HttpContext http, ICampaignService service)
+    {
+        var evidence = await service.GetDecisionAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        return TypedResults.Bytes(evidence, MediaTypeNames.Application.Octet);
+    }
 
     /// <summary>
     /// Returns a page of a shard's results. <c>from</c> is a position in the order in which the results arrived, not a

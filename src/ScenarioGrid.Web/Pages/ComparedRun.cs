@@ -19,11 +19,11 @@ internal sealed record ComparedRun(
     /// <exception cref="RunFolderException">The run is damaged.</exception>
     public static ComparedRun Read(RunFolder folder)
     {
-        var results = folder.Results;
-        var data = ExplorerModel.Summarise(folder, results);
-        var number = data.Recommendation?.Cell.Index ?? (folder.Grid.Count == 1 ? 0 : null);
-        var result = results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
-        var cell = result is null ? null : new ComparedCell(folder.Campaign, folder.Grid, result);
+        var state = StoredDecision.GetState(folder);
+        var data = ExplorerModel.Summarise(folder, state);
+        var number = ComparedCell.FindDefault(state);
+        var result = state.Results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
+        var cell = result is null ? null : new ComparedCell(state.Campaign, state.Grid, result);
         var evaluation = result is null ? null : data.FindCell(result.Cell);
         return new ComparedRun(folder.Id, folder.Campaign, DecisionMemo.Create(data).Title, cell, evaluation);
     }

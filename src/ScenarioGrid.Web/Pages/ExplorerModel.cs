@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -40,8 +41,9 @@ internal sealed class ExplorerModel
     /// <exception cref="RunFolderException">The run is damaged.</exception>
     public static ExplorerModel Read(RunFolder folder)
     {
-        var campaign = folder.Campaign;
-        var results = folder.Results;
+        var state = StoredDecision.GetState(folder);
+        var campaign = state.Campaign;
+        var results = state.Results;
         var evaluated = results.Where(result => result.Error is null).ToList();
         var criteria = campaign.CriterionStatistics();
         var statisticCount = campaign.Statistics.Count;
@@ -54,19 +56,19 @@ internal sealed class ExplorerModel
 
         float[][] means = mean < 0 ? [] : [.. Enumerable.Range(0, campaign.Measures.Count).Select(GetMeans)];
         return new ExplorerModel(
-            Summarise(folder, results), evaluated.ToDictionary(result => result.Cell, GetCriteria), means);
+            Summarise(folder, state), evaluated.ToDictionary(result => result.Cell, GetCriteria), means);
     }
 
     /// <summary>Returns report data that contains the frontier but does not retain the full results.</summary>
-    public static ReportData Summarise(RunFolder folder, IReadOnlyList<CellResult> results)
+    public static ReportData Summarise(RunFolder folder, DecisionState state)
     {
         var manifest = folder.Manifest;
         var engine = EngineVersion.Extract(manifest.Engine);
         var provenance = new Provenance(
             folder.Id, engine, manifest.InputHash, manifest.ResultHash ?? "", manifest.Machine);
-        var frontier = Frontier.Recommend(folder.Campaign, folder.Grid, results);
-        return new ReportData(new RunOutcome(folder.Campaign, folder.Grid, [], frontier, [], provenance)
+        return new ReportData(new RunOutcome(state.Campaign, state.Grid, [], state.Frontier, [], provenance)
         {
+            Evidence = state.Evidence,
             DisputedCells = manifest.DisputedCells,
             IsInProgress = !manifest.IsFinished,
         });

@@ -42,7 +42,7 @@ public sealed class ConvergenceCommandTests : IDisposable
         var run = await ConsoleRun.RunAsync("run", CampaignFile, "--runs", _folder.Path, "--id", "a");
         run.Expect(ExitCode.Undecided);
         var before = await ConsoleRun.RunAsync("show", _folder["a"]);
-        await File.WriteAllTextAsync(Path.Combine(_folder["a"], "time-step.bin"), "damaged");
+        await File.WriteAllTextAsync(Path.Combine(_folder["a"], "decision.bin"), "damaged");
 
         var after = await ConsoleRun.RunAsync("show", _folder["a"]);
 

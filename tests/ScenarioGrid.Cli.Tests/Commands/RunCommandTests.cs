@@ -10,7 +10,7 @@ public class RunCommandTests(SmallRun run)
     public void A_run_leaves_results_checks_and_every_report() => Assert.Equal(
         [
             "campaign.yaml", "cells.csv", "checks.json", "manifest.json", "report.html", "report.json", "summary.md",
-            "time-step.bin",
+            "decision.bin",
         ],
         Directory.GetFiles(run.Run).Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal));
 

@@ -79,6 +79,9 @@ internal sealed class FakeCampaignService : ICampaignService
         return new ShardPage([.. entries.Skip((int)from)], entries.Count, known.Status.HasEnded);
     }
 
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        Task.FromResult<byte[]>([]);
+
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
         await RecordCallAsync(nameof(GetLogAsync));

@@ -55,7 +55,7 @@ internal sealed class JobStoreFixture
             hasRecovered: _ => false);
 
     public Task<CampaignRecord?> Audit(CampaignRecord campaign, string silo = "s1", bool isDead = false) =>
-        new CompletionAudit(Campaigns, Store, CreateAssessorAsync, _ => Task.FromResult<ScenarioPlan?>(null))
+        new CompletionAudit(Campaigns, Store, CreateAssessorAsync, decisions: null)
             .RunAsync(campaign, silo, _ => isDead);
 
     /// <summary>

@@ -29,6 +29,9 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         Call(service => service.GetResultsAsync(campaign, shard, from, caller));
 
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        Call(service => service.GetDecisionAsync(campaign, caller));
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         Call(service => service.GetLogAsync(campaign, from, caller));
 

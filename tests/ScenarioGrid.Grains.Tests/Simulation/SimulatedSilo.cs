@@ -33,7 +33,7 @@ public sealed class SimulatedSilo
         var campaigns = new CampaignRepository(store, limits);
 
         // The simulated cells have no real estimates that a check of the time step could use.
-        var plans = new PlanCache(campaigns, TestCluster.Catalog, audit: new AuditOptions(ChecksTimeStep: false));
+        var plans = new PlanCache(campaigns, TestCluster.Catalog);
         var signal = new WorkSignal();
         var log = new TraceLog(Node);
         Heartbeat = new HeartbeatService(

@@ -111,12 +111,15 @@ internal static class CompareCommand
         var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
             ? given
             : FindNamedCell(folder, cell);
-        CommonOptions.Require(number < folder.Grid.Count, string.Create(CultureInfo.InvariantCulture,
-            $"{folder.Id} has no cell {number}; its cells are 0 to {folder.Grid.Count - 1}"));
-        var result = folder.Read().FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
+        var state = folder.IsLarge ? null : StoredDecision.GetState(folder);
+        var grid = state?.Grid ?? folder.Grid;
+        CommonOptions.Require(number < grid.Count, string.Create(CultureInfo.InvariantCulture,
+            $"{folder.Id} has no cell {number}; its cells are 0 to {grid.Count - 1}"));
+        var results = state?.Results ?? folder.Read();
+        var result = results.FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
             ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
         return result.Error is null
-            ? new ComparedCell(folder.Campaign, folder.Grid, result)
+            ? new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result)
             : throw new CommandException(
                 ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
     }
@@ -139,7 +142,7 @@ internal static class CompareCommand
             cell != "current", $"{folder.Id} has no current configuration; add current: to its campaign");
         CommonOptions.Require(
             !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
-        return ComparedCell.FindDefault(folder.Campaign, folder.Grid, folder.Results) ?? throw new CommandException(
+        return ComparedCell.FindDefault(StoredDecision.GetState(folder)) ?? throw new CommandException(
             ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
     }
 

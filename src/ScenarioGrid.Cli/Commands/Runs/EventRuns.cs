@@ -56,7 +56,7 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
 
     private async Task SubmitAsync(Campaign campaign, Queue<RunFolder> running)
     {
-        var submission = new CampaignSubmission(campaign.Text, blockPaths);
+        var submission = new CampaignSubmission(campaign.Text, blockPaths) { IsSweepOnly = true };
         if (grid.Embedded is not null)
         {
             var local = RunFolder.Create(root, null, campaign, blockPaths, DateTime.UtcNow);

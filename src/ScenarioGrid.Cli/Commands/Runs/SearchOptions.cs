@@ -59,7 +59,7 @@ internal sealed class SearchOptions
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers, checksTimeStep: false);
+            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers);
             return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -97,7 +97,7 @@ public static class TraceCommand
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
-        var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
+        var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
         return (plan, PathTable.ReadFirstObjective(folder, cell));
     }
 

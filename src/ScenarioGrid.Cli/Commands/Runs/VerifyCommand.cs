@@ -28,7 +28,8 @@ internal static class VerifyCommand
         var command = new Command("verify",
             "Check that a run is reproducible bit for bit.\n\n"
             + "Recomputes a sample of cells locally with another block size. The exit code is 1 if any result "
-            + "differs.\n\nExample: scenariogrid verify oracle-window-01 --cells 10"
+            + "differs. With --cells all, the simulations after the sweep are checked too."
+            + "\n\nExample: scenariogrid verify oracle-window-01 --cells 10"
             + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, cells, cell, output);
@@ -55,11 +56,30 @@ internal static class VerifyCommand
             var done = 0;
             var different = ReproducibilityCheck.FindMismatches(plan, sample, () =>
                 ShowProgress(terminal, Interlocked.Increment(ref done), sample.Count), stop);
+            var isDecisionEqual = parsed.GetValue(cells) == "all" ? CheckDecision(folder, stop) : null;
             terminal.HideProgress();
-            Print(folder, sample.Count, different, parsed.GetValue(output)!);
-            return different.Count > 0 ? ExitCode.Failed : ExitCode.Ok;
+            Print(folder, sample.Count, different, isDecisionEqual, parsed.GetValue(output)!);
+            return different.Count > 0 || isDecisionEqual == false ? ExitCode.Failed : ExitCode.Ok;
         });
         return command;
+    }
+
+    /// <summary>Returns true if the stored evidence of the decision is reproduced, or null if there is none.</summary>
+    private static bool? CheckDecision(RunFolder folder, CancellationToken stop)
+    {
+        var hash = folder.ResultHash;
+        if (StoredDecision.Read(folder, hash) is not { } stored)
+        {
+            return null;
+        }
+
+        var options = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = Environment.ProcessorCount,
+            CancellationToken = stop,
+        };
+        var computed = StoredDecision.Compute(folder, options);
+        return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));
     }
 
     /// <summary>Rejects a run of another version. Another build of the same version only causes a warning.</summary>
@@ -95,7 +115,8 @@ internal static class VerifyCommand
     private static void ShowProgress(Terminal terminal, int done, int cells) =>
         terminal.ShowProgress(FormattableString.Invariant($"checked {done}/{cells}"), (double)done / cells);
 
-    private static void Print(RunFolder folder, int count, IReadOnlyList<long> different, string output)
+    private static void Print(
+        RunFolder folder, int count, IReadOnlyList<long> different, bool? isDecisionEqual, string output)
     {
         if (output == "json")
         {
@@ -111,6 +132,10 @@ internal static class VerifyCommand
                 }
 
                 json.WriteEndArray();
+                if (isDecisionEqual is { } isEqual)
+                {
+                    json.WriteBoolean("decisionEqual", isEqual);
+                }
             });
             return;
         }
@@ -121,6 +146,11 @@ internal static class VerifyCommand
         foreach (var cell in different.Take(20))
         {
             Terminal.WriteLine(FormattableString.Invariant($"cell {cell} differs"));
+        }
+
+        if (isDecisionEqual is { } isReproduced)
+        {
+            Terminal.WriteLine($"the simulations after the sweep {(isReproduced ? "are equal" : "differ")}");
         }
     }
 }

@@ -80,6 +80,12 @@ public sealed class FakeCampaignService : ICampaignService
         return new([[1, 2, 3], [], [(byte)shard]], from + 3, true);
     }
 
+    public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
+    {
+        await EnsureVisibleAsync(campaign, caller);
+        return [4, 5, 6];
+    }
+
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
         await EnsureVisibleAsync(campaign, caller);

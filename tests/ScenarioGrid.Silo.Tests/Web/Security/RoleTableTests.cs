@@ -26,6 +26,7 @@ public sealed class RoleTableTests
         ("/api/v1/campaigns/mine/campaign.yaml", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/submission", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/results", "GET", Role.Viewer, 200),
+        ("/api/v1/campaigns/mine/decision", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/log", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/events", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/cancel", "POST", Role.Submitter, 200),
@@ -135,6 +136,7 @@ public sealed class RoleTableTests
     [InlineData("DELETE", "")]
     [InlineData("GET", "/campaign.yaml")]
     [InlineData("GET", "/results")]
+    [InlineData("GET", "/decision")]
     [InlineData("GET", "/log")]
     [InlineData("GET", "/events")]
     [InlineData("POST", "/cancel")]

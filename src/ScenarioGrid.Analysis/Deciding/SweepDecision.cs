@@ -1,0 +1,125 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Deciding;
+
+/// <summary>The decision of a sweep whose results are read one at a time. Its memory use is bounded.</summary>
+/// <remarks>
+/// The decision is made among a shortlist: the current configuration, the presets and the most promising cells. The
+/// shortlist holds every cell unless their results exceed <see cref="MaxShortlistBytes"/>. The other cells are only
+/// counted. The size of the shortlist depends on the campaign alone, so every process makes the same decision. This
+/// class is not thread-safe.
+/// </remarks>
+public sealed class SweepDecision
+{
+    /// <summary>The number of cells above which a run has no report, because that needs all cells in memory.</summary>
+    public const long MaxRankedCells = 200_000;
+
+    private const long MaxShortlistBytes = 256L << 20;
+    private const int MinShortlistCells = 256;
+
+    private readonly Campaign _campaign;
+    private readonly CellGrid _grid;
+    private readonly long _capacity;
+    private readonly RunAssessor _omitted;
+    private readonly List<CellResult> _named = [];
+
+    /// <summary>The shortlist without the named cells. The least promising cell is dequeued first.</summary>
+    private readonly PriorityQueue<CellResult, Promise> _candidates = new();
+
+    /// <summary>Creates the decision of a campaign without any results.</summary>
+    public SweepDecision(Campaign campaign)
+    {
+        _campaign = campaign;
+        _grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        _omitted = RunAssessor.Create(campaign, _grid);
+        var criteria = campaign.CriterionStatistics().Count;
+        var resultBytes = CellResult.GetByteCount(
+            campaign.Measures.Count * campaign.Statistics.Count, campaign.StressCases.All.Count, criteria, criteria);
+        _capacity = _grid.Count > MaxRankedCells
+            ? MinShortlistCells
+            : Math.Max(MinShortlistCells, MaxShortlistBytes / resultBytes);
+    }
+
+    private IReadOnlyList<CellResult> Shortlist =>
+        [.. _named.Concat(_candidates.UnorderedItems.Select(item => item.Element)).OrderBy(result => result.Cell)];
+
+    /// <summary>Creates the decision of a campaign from its results.</summary>
+    public static SweepDecision Create(Campaign campaign, IEnumerable<CellResult> results)
+    {
+        var decision = new SweepDecision(campaign);
+        foreach (var result in results)
+        {
+            decision.Add(result);
+        }
+
+        return decision;
+    }
+
+    /// <summary>Adds the result of one cell. Cells may be added in any order, each once.</summary>
+    public void Add(CellResult result)
+    {
+        if (_campaign.GetCellName(result.Cell) is not null)
+        {
+            _named.Add(result);
+            return;
+        }
+
+        _candidates.Enqueue(result, GetPromise(result));
+        if (_candidates.Count > _capacity)
+        {
+            _omitted.Add(_candidates.Dequeue());
+        }
+    }
+
+    /// <summary>Runs the <see cref="DecisionProcess"/> on the shortlist. Every cell must have been added.</summary>
+    /// <param name="runner">The executor of further cases of the campaign.</param>
+    /// <param name="options">The number of workers and the cancellation token.</param>
+    public DecisionEvidence GatherEvidence(ICaseRunner runner, ParallelOptions options) =>
+        DecisionProcess.Run(_campaign, Shortlist, runner, options);
+
+    /// <summary>Returns the shortlist combined with the evidence.</summary>
+    public DecisionState GetState(DecisionEvidence evidence) => new(_campaign, Shortlist, evidence);
+
+    /// <summary>Returns the verdict of the run.</summary>
+    /// <param name="evidence">The evidence for these results.</param>
+    /// <param name="isFinished">True if the run has completed.</param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells)
+    {
+        var state = GetState(evidence);
+        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
+        {
+            Evidence = evidence,
+        };
+        return RunAssessor.Assess(context, isFinished, disputedCells, _omitted);
+    }
+
+    private Promise GetPromise(CellResult result)
+    {
+        if (_grid.Count <= _capacity || result.Error is not null)
+        {
+            return new Promise(Rank: int.MaxValue, FailedCases: 0, Cost: 0, result.Cell);
+        }
+
+        var cell = Frontier.EvaluateCell(_campaign, _grid, result);
+        var cost = _campaign.Objectives switch
+        {
+            [] => 0,
+            [{ Maximise: true }, ..] => -cell.Objectives[0].Value,
+            _ => cell.Objectives[0].Value,
+        };
+        return new Promise(Frontier.Rank(cell), cell.StressCases.Count(c => c.Fails), cost, result.Cell);
+    }
+
+    /// <summary>The sort key of a cell. A larger value in any field makes the cell less promising.</summary>
+    private readonly record struct Promise(int Rank, int FailedCases, double Cost, long Cell) : IComparable<Promise>
+    {
+        public int CompareTo(Promise other) =>
+            (other.Rank, other.FailedCases, other.Cost, other.Cell).CompareTo((Rank, FailedCases, Cost, Cell));
+    }
+}
