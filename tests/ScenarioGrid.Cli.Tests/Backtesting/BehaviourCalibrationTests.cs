@@ -114,7 +114,7 @@ public sealed class BehaviourCalibrationTests : IDisposable
         var withoutBehaviour = example[..example.IndexOf("      policy:", StringComparison.Ordinal)];
         await File.WriteAllTextAsync(_temp["campaign.yaml"], $"{withoutBehaviour}include: [behaviour.yaml]\n");
 
-        var campaign = await CampaignInput.ReadAsync(_temp["campaign.yaml"], BuiltInComponents.Catalog);
+        var campaign = await CampaignArguments.ReadAsync(_temp["campaign.yaml"], BuiltInComponents.Catalog);
 
         var lender = campaign.Instances.Single(instance => instance.Name == "vaults");
         Assert.Equal(0.9, lender.Values[lender.Kind.IndexOf("responsiveShare")], 1e-12);

@@ -47,7 +47,7 @@ internal static class ModelCheckCommand
         command.SetAction(async (parsed, stop) =>
         {
             var path = parsed.GetValue(file)!;
-            var bytes = CampaignInput.ReadBounded(path);
+            var bytes = CampaignArguments.ReadBounded(path);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var constants = ParseConstants(parsed.GetValue(set) ?? []);
             var problems = new DiagnosticBag();

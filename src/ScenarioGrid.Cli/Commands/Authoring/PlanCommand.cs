@@ -19,7 +19,7 @@ internal static class PlanCommand
 
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var workers = CommonOptions.Workers();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();

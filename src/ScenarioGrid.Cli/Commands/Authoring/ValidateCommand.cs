@@ -14,7 +14,7 @@ internal static class ValidateCommand
 {
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var output = CommonOptions.Output("table", "json");
         var command = new Command("validate",
             "Check a campaign file for errors.\n\n"

@@ -16,7 +16,7 @@ internal static class SubmitCommand
 {
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var cluster = ClusterOption.Create();
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")

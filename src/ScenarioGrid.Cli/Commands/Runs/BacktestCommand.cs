@@ -17,7 +17,7 @@ internal sealed class BacktestCommand
 {
     private const int HashLength = 8;
 
-    private readonly CampaignInput _input = new();
+    private readonly CampaignArguments _input = new();
     private readonly SearchOptions _grid = new();
     private readonly Option<string> _output = CommonOptions.Output("table", "json");
     private readonly Option<bool> _json = new("--json") { Description = "The same as --output json" };

@@ -15,7 +15,7 @@ internal static class BalanceCommand
 {
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var search = new SearchOptions();
         var id = new Option<string?>("--id")
         {

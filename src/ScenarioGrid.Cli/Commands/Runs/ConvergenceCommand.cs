@@ -17,7 +17,7 @@ internal sealed class ConvergenceCommand
     /// <summary>The path-ticks that the finer grid may take if no step is given.</summary>
     private const long DefaultBudget = 2_000_000;
 
-    private readonly CampaignInput _input = new();
+    private readonly CampaignArguments _input = new();
     private readonly Option<int> _workers = CommonOptions.Workers();
     private readonly Option<string> _output = CommonOptions.Output("table", "json");
     private readonly Option<bool> _noColor = CommonOptions.NoColor();

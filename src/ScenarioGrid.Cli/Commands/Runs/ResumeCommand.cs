@@ -82,7 +82,7 @@ internal static class ResumeCommand
                 + "many, uses importance splitting or was made by an earlier version");
         }
 
-        var campaign = await CampaignInput.ReadAsync(
+        var campaign = await CampaignArguments.ReadAsync(
             Path.Combine(folder.FullPath, "campaign.yaml"), folder.Campaign.Catalog,
             FormattableString.Invariant($"paths={paths}"));
         CommonOptions.CheckMemory(new ScenarioPlan(campaign, folder.Manifest.BlockPaths), workers);

@@ -14,7 +14,7 @@ internal static class ReverseStressCommand
 {
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var search = new SearchOptions();
         var cell = new Option<long?>("--cell")
         {

@@ -16,7 +16,7 @@ internal static class RunCommand
 {
     public static Command Create()
     {
-        var input = new CampaignInput();
+        var input = new CampaignArguments();
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")
         {

@@ -93,7 +93,7 @@ public static class TraceCommand
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
-            return (new ScenarioPlan(await CampaignInput.ReadAsync(source, parsed.GetCatalog())), null);
+            return (new ScenarioPlan(await CampaignArguments.ReadAsync(source, parsed.GetCatalog())), null);
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);

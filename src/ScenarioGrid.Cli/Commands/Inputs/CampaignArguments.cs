@@ -10,7 +10,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The argument and options of commands that read a campaign file.</summary>
-internal sealed class CampaignInput
+internal sealed class CampaignArguments
 {
     public Argument<string> File { get; } = new("file")
     {
