@@ -27,7 +27,7 @@ scenario:
     - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}
     - {at: 3h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 6h}
     - {at: 15h, attack: twap-manipulation, target: twap, lending: vaults, chain: ethereum, budget: 60M USD,
-       collateral: 80M USD, targetMultiple: 1.5, sizing: most-profitable, holdTime: 0s}
+       collateral: 80M USD, targetMultiple: 1.5, holdTime: 0s}
 sweep:
   twap.window: [1m, 5m, 15m, 30m, 1h, 2h]
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]

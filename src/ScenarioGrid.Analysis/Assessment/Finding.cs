@@ -47,7 +47,6 @@ public enum FindingCode
     AttackUnprofitable,
     AttackOutOfReach,
     AttackWithoutOpportunity,
-    FixedPushSize,
     PauseOutlastsHorizon,
     DecisionOutlastsHorizon,
     PriceRecovers,

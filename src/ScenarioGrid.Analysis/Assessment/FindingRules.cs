@@ -19,7 +19,6 @@ internal static class FindingRules
         new RareEventRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
-        new FixedPushSizeRule(),
         new HorizonTooShortRule(),
         new PriceRecoveryRule(),
         new InstantRefillRule(),

@@ -27,6 +27,9 @@ public sealed class Instance
 
     public ComponentKind Kind { get; }
 
+    /// <summary>The tactics that the campaign pins, if the instance is an attack.</summary>
+    public IReadOnlyList<string> PinnedTactics { get; init; } = [];
+
     /// <summary>The component, after <see cref="Bind"/>.</summary>
     public Component Component { get; private set; } = null!;
 
@@ -64,6 +67,7 @@ public sealed class Instance
         if (Component is Attack attack)
         {
             attack.Onset = onset;
+            attack.PinnedTactics = PinnedTactics;
         }
 
         if (Component is ISeriesReader reader && series is not null)

@@ -8,7 +8,7 @@ public static class ScenarioFactory
 {
     /// <summary>Creates the unbound instances of a campaign, in tick order.</summary>
     public static Instance[] CreateInstances(ScenarioPlan plan) =>
-        plan.Campaign.Instances.Select(i => new Instance(i.Name, i.Kind)).ToArray();
+        plan.Campaign.Instances.Select(i => new Instance(i.Name, i.Kind) { PinnedTactics = i.PinnedTactics }).ToArray();
 
     /// <summary>Returns a block that is ready for its first tick.</summary>
     /// <param name="plan">The campaign's plan.</param>

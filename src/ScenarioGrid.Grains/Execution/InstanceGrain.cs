@@ -27,7 +27,7 @@ internal abstract class InstanceGrain(PlanCache plans) : Grain, IInstanceGrain
         if (_instance is null)
         {
             var spec = (await plans.GetAsync(campaign, contentHash)).Campaign.Instances[instance];
-            _instance = new Instance(spec.Name, spec.Kind);
+            _instance = new Instance(spec.Name, spec.Kind) { PinnedTactics = spec.PinnedTactics };
         }
 
         _fencingToken = fencingToken;

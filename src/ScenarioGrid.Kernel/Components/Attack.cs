@@ -32,6 +32,12 @@ public abstract class Attack : Component
     public double Onset { get; set; }
 
     /// <summary>
+    /// Names of the tactics that the campaign pins. The attack may choose any other tactic itself on each path. The
+    /// engine sets this property together with <see cref="Onset"/>.
+    /// </summary>
+    public IReadOnlyList<string> PinnedTactics { get; set; } = [];
+
+    /// <summary>
     /// Returns the range of every parameter that has a <see cref="TacticAttribute"/> and has an effect in this
     /// configuration. A parameter may have several ranges, such as one on each side of 1.
     /// </summary>

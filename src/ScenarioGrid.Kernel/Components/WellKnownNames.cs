@@ -119,9 +119,6 @@ public static class WellKnownNames
 
         /// <summary>Time in which a pool recovers the depth that orders have consumed.</summary>
         public const string RefillTime = "refillTime";
-
-        /// <summary>Rule by which an attack chooses its size.</summary>
-        public const string Sizing = "sizing";
     }
 
     /// <summary>Names of slots.</summary>

@@ -29,6 +29,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// pool.
 /// </para>
 /// <para>
+/// An attacker with a maxLoss who has not made a profit also buys without an edge, as long as the loan per token
+/// exceeds the fair price. It pays up to 1 + remaining loss / lendable cash times the loan, and at most twice the loan.
+/// </para>
+/// <para>
 /// Source: Venus and Blizz, 12 May 2022, when the feed's minimum answer held LUNA at 0.107 USD while it traded at 0.01.
 /// The equations are derived for this model.
 /// </para>
@@ -52,28 +56,38 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Time from the onset for which ticks stay short. Shocks shorten later ticks themselves.</summary>
     private const double ResolvedSeconds = 3600;
 
+    private const double MaxDuration = 31_536_000;
+
+    /// <summary>Largest share by which an attacker who accepts a loss pays more for a token than its loan.</summary>
+    private const double MaxOverpayment = 1;
+
+    private double _horizon;
+
     public sealed record Parameters
     {
         /// <summary>Initial cash in the quote currency (assumed, not calibrated).</summary>
         [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(1e6);
 
         /// <summary>Duration of the attack from the onset (assumed, not calibrated).</summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(604_800);
+        [Bounds(0, MaxDuration), Tactic] public Quantity<Second> For { get; init; } = new(604_800);
 
         /// <summary>Maximum spending per second (assumed, not calibrated).</summary>
         [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Speed { get; init; } = new(10_000);
 
         /// <summary>Maximum price impact accepted per block of buying (assumed, not calibrated).</summary>
-        [Bounds(0.0001, 1)] public Quantity<Fraction> BuyImpact { get; init; } = new(0.05);
+        [Bounds(0.0001, 1), Tactic] public Quantity<Fraction> BuyImpact { get; init; } = new(0.05);
 
         /// <summary>
         /// Minimum return at which the attacker acts: the loan per token divided by its price, minus 1 (assumed, not
         /// calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Margin { get; init; } = new(0.05);
+        [Bounds(0, 1), Tactic] public Quantity<Fraction> Margin { get; init; } = new(0.05);
 
         /// <summary>Gas of a purchase, a deposit and a loan, 500k (unverified).</summary>
-        [Bounds(0, 1e7)] public Quantity<Gas> StepGas { get; init; } = new(500_000);
+        [Bounds(0, 1e7), AttackFact] public Quantity<Gas> StepGas { get; init; } = new(500_000);
+
+        /// <summary>Conditions under which the attacker acts.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
     }
 
     /// <summary>Attacker's loan and its collateral.</summary>
@@ -130,6 +144,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Largest amount of the attacker's own capital in use.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
+    /// <summary>Amount borrowed in excess of the collateral's fair value.</summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => Math.Min(p.For, ResolvedSeconds);
 
@@ -137,8 +154,21 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(GetResponseTime(blockSeconds), blockSeconds)];
 
+    /// <inheritdoc/>
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
+    {
+        var shortest = BlocksPerRound * blockSeconds;
+        return
+        [
+            new("buyImpact", 0.001, 1, TacticScale.Logarithmic),
+            new("margin", 0, 0.5),
+            new("for", shortest, Math.Max(Math.Min(_horizon, MaxDuration), shortest), TacticScale.Logarithmic),
+        ];
+    }
+
     protected override void Start(in Tick tick, int i)
     {
+        _horizon = tick.Horizon;
         Funds[i] = p.Budget;
         Cash[i] = p.Budget;
     }
@@ -188,7 +218,8 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <returns>The number of further tokens that the lender would accept.</returns>
     private Vec Borrow(int i, bool isActive)
     {
-        var isProfitable = StrategicDefault.LoanPerToken(i) > FairPrice(i) * (1 + p.Margin);
+        var margin = Vec.Where(!(AcceptedOverpayment(i) > 0), p.Margin.Value);
+        var isProfitable = StrategicDefault.LoanPerToken(i) > FairPrice(i) * (1 + margin);
 
         var capacity = StrategicDefault.RemainingSupplyCapacity(i);
         var posted = StrategicDefault.Post(i, Vec.Where(isProfitable, Vec.Min(Inventory[i], capacity)), isActive);
@@ -207,14 +238,16 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var spot = Purchases.Spot[i];
         var edge = loanPerToken * afterFee / spot;
         Edge[i] = Vec.Min(edge, MaxEdge);
-        var buys = (edge > 1 + p.Margin) & Purchases.IsUp[i] & (loanPerToken > 0);
+        var overpayment = Vec.Where(edge <= 1 + p.Margin, AcceptedOverpayment(i));
+        var requiredEdge = Vec.Select(overpayment > 0, 1 / (1 + overpayment), 1 + p.Margin);
+        var buys = (edge > requiredEdge) & Purchases.IsUp[i] & (loanPerToken > 0);
         if (!isActive || buys.None)
         {
             Purchases.Send(i, 0);
             return;
         }
 
-        var limitPrice = Vec.Min(spot * (1 + p.BuyImpact), loanPerToken * afterFee / (1 + p.Margin));
+        var limitPrice = Vec.Min(spot * (1 + p.BuyImpact), loanPerToken * afterFee / requiredEdge);
 
         // A constant product pool sells at the geometric mean of its price before and after the trade.
         var price = Vec.Sqrt(spot * Vec.Max(limitPrice, 0)) / afterFee;
@@ -222,10 +255,11 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         var tokens = Vec.Max(Vec.Min(usefulCollateral, collateralCapacity) - Inventory[i], 0);
         var depth = Purchases.DepthWithinTick(tick, i, limitPrice);
         var gas = GasCost.Compute(i, p.StepGas);
-        var gain = loanPerToken / price - 1;
+        var gain = loanPerToken * (1 + overpayment) / price - 1;
         var batch = Vec.Min(gas / Vec.Max(MaxGasShare * gain, 1e-12), p.Speed * MaxBatchSeconds);
         var rateLimit = Vec.Min(depth.Total, Vec.Where(allowance > 0, Vec.Max(allowance, batch)));
-        var wanted = Vec.Min(rateLimit, Vec.Min(tokens * price - Purchases.Open[i], Spendable(tick, i, gain) - gas));
+        var spendable = Spendable(tick, i, loanPerToken / price - 1);
+        var wanted = Vec.Min(rateLimit, Vec.Min(tokens * price - Purchases.Open[i], spendable - gas));
 
         // Each purchase is as large as one block allows, or as the speed requires.
         var blocks = 1 + Purchases.GetRecovery(tick, i).LaterBlocks;
@@ -239,6 +273,22 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Cash[i] -= spent + gas;
         Paid[i] += gas;
         Cost[i] += gas;
+    }
+
+    /// <summary>
+    /// Returns the share by which the attacker would pay more for a token than its loan, in order to harm the lender.
+    /// The loss that it still accepts is spread over the lender's remaining cash.
+    /// </summary>
+    private Vec AcceptedOverpayment(int i)
+    {
+        var harmsLender = StrategicDefault.LoanPerToken(i) > FairPrice(i);
+        var share = p.Attacker.Rational
+            ? (p.Attacker.MaxLoss + Profit[i]) / Vec.Max(StrategicDefault.Lendable(i), 1)
+            : MaxOverpayment;
+
+        // An attacker who has made a profit does not give it up, so maxLoss never turns a success into a failure.
+        var acceptsLoss = p.Attacker.MaxLoss > 0 || !p.Attacker.Rational;
+        return Vec.Where(harmsLender & acceptsLoss & !Success[i], Vec.Clamp(share, 0, MaxOverpayment));
     }
 
     /// <summary>Returns the cash that can be spent in this tick, if each round gains the given share.</summary>
@@ -264,6 +314,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         Profit[i] = Funds[i] + Inventory[i] * FairPrice(i) + equity - p.Budget;
         Capital[i] = Vec.Clamp(p.Budget - Cash[i], 0, p.Budget.Value);
         Borrowed[i] = StrategicDefault.Owed[i];
+        VictimLoss[i] = Vec.Max(Borrowed[i] - StrategicDefault.LenderPorts.Posted[i] * FairPrice(i), 0);
         Success[i] = Attempted[i] & (Profit[i] > 0);
         BlockedBy[i] = Vec.Where(!Attempted[i], (int)AttackBlocker.NoOpportunity);
     }

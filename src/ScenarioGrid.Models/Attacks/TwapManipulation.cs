@@ -79,6 +79,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Blocks of the wait for an opportunity during which ticks stay short.</summary>
     private const double MaxResolvedWait = 600;
 
+    private double _horizon;
+
     public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Method and cost of moving the spot price.</summary>
@@ -87,19 +89,19 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// <summary>
         /// Target oracle price as a multiple of the fair price (Bentley: 1.35). Below 1, the price is pushed down.
         /// </summary>
-        [Bounds(0.001, 1000)] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
+        [Bounds(0.001, 1000), Tactic] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
 
         /// <summary>
         /// Whether the attacker uses the target multiple or chooses the most profitable one. Passing against a fixed
         /// multiple does not imply passing against other multiples.
         /// </summary>
-        public PushSizing Sizing { get; init; } = PushSizing.Fixed;
+        [Tactic] public PushSizing Sizing { get; init; } = PushSizing.Automatic;
 
         /// <summary>
         /// Maximum time after the onset for which the attacker waits for consecutive proposals or a profitable
         /// opportunity. With 0, the attack is considered only at the onset.
         /// </summary>
-        [Bounds(0, 31_536_000)] public Quantity<Second> MaxWait { get; init; } = new(0);
+        [Bounds(0, 31_536_000), Tactic] public Quantity<Second> MaxWait { get; init; } = new(0);
 
         /// <summary>Value of the tokens that the attacker can post as collateral, at the start.</summary>
         [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Collateral { get; init; } = new(1e6);
@@ -114,19 +116,17 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// Share of the manipulated move that the attacker expects the lender's oracle to follow. It is below 1 if a
         /// median or another feed sits in between (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> PassThrough { get; init; } = new(1);
+        [Bounds(0, 1), AttackFact] public Quantity<Fraction> PassThrough { get; init; } = new(1);
 
         /// <summary>
         /// True if the loan is requested in the block of the last purchase, so that it is granted at the first
         /// manipulated price. Otherwise the attacker observes that price and borrows in the next block, when an oracle
         /// with a short window has already started to fall back.
         /// </summary>
-        public bool Bundled { get; init; } = true;
+        [Tactic] public bool Bundled { get; init; } = true;
 
-        /// <summary>
-        /// True if the attack starts only when it is expected to be profitable and is within the budget.
-        /// </summary>
-        public bool Rational { get; init; } = true;
+        /// <summary>Conditions under which the attacker acts. A rational attacker also needs enough capital.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()
@@ -220,6 +220,12 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Cost of the manipulation at fair prices: trades, gas, bribes and capital.</summary>
     public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Largest amount of the attacker's own capital in use, including the collateral posted.</summary>
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Loans in excess of the collateral's fair value, plus the gains paid on positions.</summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <summary>Gain minus cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -275,9 +281,27 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         return [new(seconds, "the attacker pushes the price in every block") { AppliesOnlyUnderStress = true }];
     }
 
+    /// <inheritdoc/>
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
+    {
+        var block = SpotManipulation.BlockSeconds(0)[0];
+        yield return new("targetMultiple", 1.002, 21, TacticScale.LogDistanceFromOne);
+        yield return new("targetMultiple", 0.05, 0.998, TacticScale.LogDistanceFromOne);
+        if (!PinnedTactics.Contains("targetMultiple"))
+        {
+            yield return new("sizing", (int)PushSizing.Fixed, (int)PushSizing.MostProfitable);
+        }
+
+        yield return new("holdTime", block, Math.Max(OracleWindow[0][0], block), TacticScale.Logarithmic);
+        yield return new("maxWait", 0, Math.Min(_horizon, 31_536_000));
+        yield return new("unwindImpact", 0.0001, 0.2, TacticScale.Logarithmic);
+        yield return new("bundled", 0, 1);
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Fair[i] = Vec.Select(MarketPrice[i] > 0, MarketPrice[i], SpotManipulation.Trader.Sales.Spot[i]);
+        _horizon = tick.Horizon;
         Pledge[i] = p.Collateral / Fair[i];
         SpotManipulation.Start(i, Fair[i]);
     }
@@ -345,6 +369,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         UpdateMeasures(i, price, isVisible, tick);
     }
 
+    private bool IsSizeFixed => p.Sizing == PushSizing.Fixed
+        || (p.Sizing == PushSizing.Automatic && PinnedTactics.Contains("targetMultiple"));
+
     /// <summary>Ticks from the last push to the request for the loan.</summary>
     private int RequestDelay => p.Bundled ? 0 : 1;
 
@@ -396,18 +423,18 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var isArbitragedAtOnce = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
         var blocks = HoldBlocks(i);
         var push = Estimate(i, price, p.TargetMultiple, venue);
-        foreach (var candidate in p.Sizing == PushSizing.Fixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
+        foreach (var candidate in IsSizeFixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
         {
             push = push.OrMoreProfitable(Estimate(i, price, candidate, venue));
         }
 
         var (multiple, spotMultiple, cost, gain, reachable, isAffordable) = push;
         var blocker = Vec.Where(!isAffordable, (int)AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(gain > cost, blocker, (int)AttackBlocker.Cost);
+        blocker = Vec.Select(gain - cost > -p.Attacker.MaxLoss.Value, blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(reachable, blocker, (int)AttackBlocker.Unreachable);
         blocker = Vec.Select(isArbitragedAtOnce, (int)AttackBlocker.Arbitrage, blocker);
         reachable &= !isArbitragedAtOnce;
-        var starts = p.Rational ? isWaiting & Vec.Equal(blocker, 0) : isWaiting;
+        var starts = p.Attacker.Rational ? isWaiting & Vec.Equal(blocker, 0) : isWaiting;
         if (p.Push.Regime == ArbitrageRegime.ProposerControl)
         {
             var canPropose = DrawProposals(tick, i, isWaiting);
@@ -576,6 +603,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var interest = SpotManipulation.Close(tick, i, price, attempted);
         Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
         Profit[i] = Gain[i] - Cost[i];
+        Capital[i] = SpotManipulation.TradingCapital[i] + LenderPorts.Posted[i] * price;
+        VictimLoss[i] = Vec.Max(Gain[i], 0);
         Success[i] = attempted & (Profit[i] > 0);
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
         OracleShift[i] = isHolding.Any ? Vec.Where(isHolding, LaneMath.Log(ratio)) : 0;

@@ -42,9 +42,6 @@ internal static class FindingText
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.AttackBadDebt =>
                 $"Attackers leave {finding.Subject} with bad debt of {FormatMean(finding, Usd.Info)} on average.",
-            FindingCode.FixedPushSize => $"{finding.Subject} only tries to move the oracle price to one fixed multiple "
-                + $"of the market price (targetMultiple). Set {finding.Subject}.sizing: most-profitable to let it "
-                + "choose the most profitable price move within its budget.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.PriceRecovers => DescribeRecovery(findings),

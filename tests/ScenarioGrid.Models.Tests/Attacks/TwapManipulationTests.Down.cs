@@ -43,7 +43,7 @@ public partial class TwapManipulationTests
         double exposure, double budget, double attempted)
     {
         var scene = new Scene(
-            Down with { Rational = true, Exposure = new(exposure), Push = Down.Push with { Budget = new(budget) } },
+            Down with { Attacker = new(), Exposure = new(exposure), Push = Down.Push with { Budget = new(budget) } },
             TwapOracle.Average.Geometric);
         scene.Step(1);
         Assert.Equal(attempted, Value(scene.Attack.Attempted));
@@ -53,7 +53,7 @@ public partial class TwapManipulationTests
     public void An_arithmetic_mean_target_that_needs_a_negative_spot_price_is_unreachable()
     {
         var scene = new Scene(
-            Down with { TargetMultiple = new(0.9), Rational = true, Exposure = new(1e6) },
+            Down with { TargetMultiple = new(0.9), Attacker = new(), Exposure = new(1e6) },
             TwapOracle.Average.Arithmetic);
         scene.Step(20);
         Assert.Equal((0, 1e6), (Value(scene.Attack.Attempted), Value(scene.Attack.SecurityMargin)));

@@ -44,7 +44,7 @@ public partial class TwapManipulationTests
         var tooShort = attack with
         {
             Push = attack.Push with { HoldTime = new(12 * 75) },
-            Rational = true,
+            Attacker = new(),
             Exposure = new(1e9),
         };
         scene = new Scene(tooShort, TwapOracle.Average.Median);
@@ -82,7 +82,7 @@ public partial class TwapManipulationTests
     public void The_attacker_waits_until_the_attack_is_feasible()
     {
         var scene = new Scene(
-            Unconditional with { Rational = true, Exposure = new(1e5), MaxWait = new(1200) },
+            Unconditional with { Attacker = new(), Exposure = new(1e5), MaxWait = new(1200) },
             TwapOracle.Average.Geometric);
         scene.Attack.Onset = 0;
         scene.SetBudget(0);

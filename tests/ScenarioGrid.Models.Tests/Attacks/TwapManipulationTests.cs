@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
 using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
@@ -17,7 +18,8 @@ public partial class TwapManipulationTests
     /// </summary>
     internal static readonly Parameters Unconditional = new()
     {
-        Rational = false,
+        Attacker = new() { Rational = false },
+        Sizing = PushSizing.Fixed,
         Push = new() { Budget = new(1e9), HoldTime = new(120), Financing = new(0) },
         TargetMultiple = new(1.1),
         Bundled = false,
@@ -133,7 +135,7 @@ public partial class TwapManipulationTests
             var scene = new Scene(
                 Unconditional with
                 {
-                    Rational = true,
+                    Attacker = new(),
                     Exposure = new(multiple * breakEvenExposure),
                     Push = Unconditional.Push with { Budget = new(budget) },
                 },

@@ -12,6 +12,9 @@ public enum PushSizing
     /// <summary>On each path the attacker chooses the most profitable multiple within the budget. The target multiple
     /// gives the direction, and is the one reported if no multiple is profitable.</summary>
     MostProfitable,
+
+    /// <summary>Fixed if the campaign pins the target multiple, and most profitable otherwise.</summary>
+    Automatic,
 }
 
 /// <summary>The oracle multiples among which an attacker chooses the most profitable.</summary>

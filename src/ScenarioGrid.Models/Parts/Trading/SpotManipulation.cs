@@ -36,22 +36,22 @@ public sealed record SpotManipulationParameters : PartParameters
     /// Time for which the manipulated price is held, in whole blocks. Use 0 for the oracle's whole window. That is the
     /// cheapest choice under open arbitrage, because halving the time requires more than twice the price move.
     /// </summary>
-    [Bounds(0, 604_800)] public Quantity<Second> HoldTime { get; init; } = new(600);
+    [Bounds(0, 604_800), Tactic] public Quantity<Second> HoldTime { get; init; } = new(600);
 
     /// <summary>Way in which the manipulated price is arbitraged back to the fair price.</summary>
-    public ArbitrageRegime Regime { get; init; } = ArbitrageRegime.OpenMarket;
+    [AttackResource] public ArbitrageRegime Regime { get; init; } = ArbitrageRegime.OpenMarket;
 
     /// <summary>Share of the blocks that the attacker proposes.</summary>
-    [Bounds(0, 1)] public Quantity<Fraction> ProposerShare { get; init; } = new(0.1);
+    [Bounds(0, 1), AttackResource] public Quantity<Fraction> ProposerShare { get; init; } = new(0.1);
 
     /// <summary>Gas used by one trade. The default is 120k, for a swap.</summary>
-    [Bounds(0, 1e7)] public Quantity<Gas> TradeGas { get; init; } = new(120_000);
+    [Bounds(0, 1e7), AttackFact] public Quantity<Gas> TradeGas { get; init; } = new(120_000);
 
     /// <summary>Annual financing rate on the capital in use.</summary>
-    [Bounds(0, 10)] public Quantity<PerYear> Financing { get; init; } = new(0.1);
+    [Bounds(0, 10), AttackFact] public Quantity<PerYear> Financing { get; init; } = new(0.1);
 
     /// <summary>Largest move of the spot price that the attacker accepts per block while unwinding.</summary>
-    [Bounds(0.0001, 0.5)] public Quantity<Fraction> UnwindImpact { get; init; } = new(0.01);
+    [Bounds(0.0001, 0.5), Tactic] public Quantity<Fraction> UnwindImpact { get; init; } = new(0.01);
 }
 
 /// <summary>
@@ -118,8 +118,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>Cost of this tick's trades at the fair price: fees, gas, bribes and the loss to arbitrageurs.</summary>
     public Lane<Usd> TradingLoss { get; } = Lane.State<Usd>();
 
-    /// <summary>Peak capital that the attack tied up.</summary>
-    public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+    /// <summary>Part of the budget that the trades tie up.</summary>
+    public Lane<Usd> TradingCapital { get; } = Lane.State<Usd>();
 
     /// <summary>
     /// Returns the paths without arbitrage. On these paths the spot price stays where the attacker moves it, and the
@@ -164,8 +164,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     public Vec Close(in Tick tick, int i, Vec price, Mask attempted)
     {
         var capital = isUpward ? Vec.Max(p.Budget - Trader.Cash[i], 0) : TokenShortfall(i) * price;
-        Capital[i] = Vec.Where(attempted, capital);
-        var interest = Vec.Min(Capital[i] * (p.Financing * tick.Years), Trader.Cash[i]);
+        TradingCapital[i] = Vec.Where(attempted, capital);
+        var interest = Vec.Min(TradingCapital[i] * (p.Financing * tick.Years), Trader.Cash[i]);
         Trader.Pay(i, interest);
         Trader.Close(i);
         return interest;

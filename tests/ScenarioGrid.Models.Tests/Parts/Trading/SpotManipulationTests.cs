@@ -39,7 +39,7 @@ public class SpotManipulationTests
         scene.Step(12);
         Assert.Equal(0, Value(scene.Attack.Cost), 1e-3);
         var manipulation = scene.Attack.SpotManipulation;
-        Assert.True(Value(manipulation.Capital) > 0 || Value(manipulation.Trader.Inventory) < 1e-6);
+        Assert.True(Value(scene.Attack.Capital) > 0 || Value(manipulation.Trader.Inventory) < 1e-6);
     }
 
     [Fact]
@@ -147,7 +147,7 @@ public class SpotManipulationTests
             var scene = new Scene(attack, TwapOracle.Average.Geometric, fee: 0.003, seconds: seconds);
             scene.Step((int)(360 / seconds) + 1);
             var oracleMultiple = Value(scene.Oracle.OracleAnswer.Price) / Price;
-            var capital = Value(scene.Attack.SpotManipulation.Capital);
+            var capital = Value(scene.Attack.Capital);
             scene.Step(1);
             return (Value(scene.Attack.ExpectedCost), Value(scene.Attack.Cost), oracleMultiple, capital);
         }

@@ -56,7 +56,6 @@ public class RunAssessorTests
         Assert.True(data.Cells[1].Objectives[0].Value > data.Cells[0].Objectives[0].Value);
         Assert.Equal(0, data.Recommendation!.Cell.Index);
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);
-        Assert.Contains(data.Assessment.Findings, finding => finding.Code == FindingCode.FixedPushSize);
     }
 
     [Theory]
