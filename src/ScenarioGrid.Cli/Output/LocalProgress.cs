@@ -18,7 +18,11 @@ internal sealed class LocalProgress(Terminal terminal, long initialCells, int ti
     {
         var seconds = _clock.Elapsed.TotalSeconds;
         var share = progress.Cells == 0 ? 1 : (double)progress.Done / progress.Cells;
-        if (terminal.CanShowProgress)
+        if (terminal.CanShowProgress && progress.Done == progress.Cells)
+        {
+            terminal.ShowProgress("testing the recommendation");
+        }
+        else if (terminal.CanShowProgress)
         {
             terminal.ShowProgress($"cells {FormatProgress(progress, share, seconds)}", share);
         }
