@@ -112,6 +112,6 @@ public static class HeldOutCases
         }
 
         private Axis WithSingleLevel(double value) =>
-            Axis with { ListedLevels = [value], LevelLabels = [Axis.Label(value)], Levels = 1 };
+            Axis with { ListedLevels = [value], LevelLabels = [Axis.FormatValue(value)], Levels = 1 };
     }
 }

@@ -87,7 +87,7 @@ public static class AdviceRun
     {
         var axes = trial.Campaign.Sweep.Axes;
         var settings = new CellGrid(trial.Campaign.Sweep, trial.Campaign.Seed).Settings(cell);
-        return $"cell {cell} ({string.Join(", ", axes.Select((a, i) => $"{a.Name} {a.Label(settings[i])}"))}),"
+        return $"cell {cell} ({string.Join(", ", axes.Select((a, i) => $"{a.Name} {a.FormatValue(settings[i])}"))}),"
             + $" score {trial.MeanScores[cell].ToString("0.00", CultureInfo.InvariantCulture)}";
     }
 

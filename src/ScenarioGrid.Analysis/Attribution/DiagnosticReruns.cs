@@ -103,7 +103,7 @@ public static class DiagnosticReruns
         }
 
         var alternatives = frontier.Cells.Where(cell => cell.Index == campaign.Current)
-            .Concat(choice.RunnersUp.Select(runnerUp => runnerUp.Cell))
+            .Concat(choice.Options.Select(option => option.Cell))
             .Select(cell => cell.Index)
             .Where(index => index != choice.Cell.Index);
         return [choice.Cell.Index, .. alternatives.Take(1)];

@@ -25,19 +25,14 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
 
     /// <summary>Computes the paired difference of an objective between two cells in the base case.</summary>
     public static Difference Compute(
-        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index) =>
-        Between(cell.Objectives[index], cell.Residuals, other.Objectives[index], other.Residuals, objectives, index);
-
-    /// <summary>
-    /// Computes the paired difference of an objective's mean over the base case and the user-defined stress cases. If
-    /// the cells were evaluated in different numbers of stress cases, it uses the base case instead.
-    /// </summary>
-    public static Difference ComputeForMeans(
-        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index) =>
-        cell.StressCases.Count != other.StressCases.Count
-            ? Compute(cell, other, objectives, index)
-            : Between(
-                cell.Means[index], cell.MeanResiduals, other.Means[index], other.MeanResiduals, objectives, index);
+        EvaluatedCell cell, EvaluatedCell other, IReadOnlyList<Objective> objectives, int index)
+    {
+        var first = cell.Objectives[index];
+        var second = other.Objectives[index];
+        var difference = BatchResiduals.Difference(
+            first, cell.Residuals.ElementAtOrDefault(index), second, other.Residuals.ElementAtOrDefault(index));
+        return new Difference(first, second, difference, objectives[index].UpperBound);
+    }
 
     /// <summary>
     /// Returns each estimate's standard error plus half of its indifference margin. The sum for two cells is an upper
@@ -46,27 +41,10 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
     public static double[] GetEffectiveErrors(IReadOnlyList<Estimate> estimates, IReadOnlyList<Objective> objectives) =>
         [.. estimates.Select((e, o) => e.StandardError + GetHalfMargin(e.Value, objectives[o].UpperBound))];
 
-    /// <summary>Returns true if the range of an objective's values exceeds the indifference margin.</summary>
-    public static bool HasMaterialRange(double[] values, Objective objective)
-    {
-        ArgumentNullException.ThrowIfNull(objective);
-        return values.Max() - values.Min()
-            > BatchResiduals.CriticalValue * values.Max(v => GetHalfMargin(v, objective.UpperBound));
-    }
-
     /// <summary>Returns half of the indifference margin, so that it can be added to a standard error.</summary>
     /// <param name="value">The value of the estimate.</param>
     /// <param name="highest">The upper bound of the measure.</param>
     public static double GetHalfMargin(double value, double highest) => double.IsFinite(value)
         ? IndifferenceShare / BatchResiduals.CriticalValue * Math.Min(Math.Abs(value), Math.Abs(highest - value))
         : 0;
-
-    private static Difference Between(
-        Estimate a, IReadOnlyList<float[]> residualsA, Estimate b, IReadOnlyList<float[]> residualsB,
-        IReadOnlyList<Objective> objectives, int index)
-    {
-        var difference =
-            BatchResiduals.Difference(a, residualsA.ElementAtOrDefault(index), b, residualsB.ElementAtOrDefault(index));
-        return new Difference(a, b, difference, objectives[index].UpperBound);
-    }
 }

@@ -149,22 +149,21 @@ public sealed record EvaluatedCell(
     /// </summary>
     public IReadOnlyList<float[]> Residuals { get; init; } = [];
 
-    /// <summary>Batch residuals of each of <see cref="Means"/>.</summary>
-    public IReadOnlyList<float[]> MeanResiduals
-    {
-        get => field ?? Residuals;
-        init;
-    }
+    /// <summary>The stress cases that clearly break the cell, as they are written or with a searched tactic.</summary>
+    public IEnumerable<StressCaseResult> BrokenCases => StressCases.Where(result => result.Fails);
+}
 
-    /// <summary>
-    /// The estimates by which cells are ranked. Each is an objective's mean over the base case and the user-defined
-    /// stress cases. Without such cases, it is the base case estimate.
-    /// </summary>
-    public IReadOnlyList<Estimate> Means
-    {
-        get => field ?? Objectives;
-        init;
-    }
+/// <summary>The role of a stress case in the decision.</summary>
+public enum StressCaseKind
+{
+    /// <summary>A default case that worsens one group of uncertainties. Failing it is a reason to change.</summary>
+    OneFactor,
+
+    /// <summary>A default case that worsens every uncertainty at once. It only ranks candidates.</summary>
+    Combined,
+
+    /// <summary>A case from the campaign file, in which the limits are requirements.</summary>
+    UserDefined,
 }
 
 /// <summary>The result of a cell in one stress case.</summary>
@@ -177,6 +176,9 @@ public sealed record EvaluatedCell(
 /// </param>
 public sealed record StressCaseResult(string Name, Estimate[] Objectives, LimitVerdict[] Limits, bool IsAccepted)
 {
+    /// <summary>The role of the case in the decision.</summary>
+    public StressCaseKind Kind { get; init; }
+
     /// <summary>The tactic whose results <see cref="Limits"/> judges, or null for the tactics in the file.</summary>
     public AttackCaseResult? Attack { get; init; }
 

@@ -197,13 +197,13 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         EvaluatedCell[] viable = [.. frontier.Cells.Where(c => c.Verdict != Verdict.Fail)];
         Direction[] directions = [.. frontier.Objectives.Select(o => o.Direction)];
         var rows = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
-            [.. viable.Select(c => c.Means.Select(m => m.Value).ToArray())], directions));
+            [.. viable.Select(c => c.Objectives.Select(m => m.Value).ToArray())], directions));
         var chosen = Array.IndexOf(viable, choice.Cell);
         var gaps = chosen < 0 ? [] : viable
             .Select((cell, i) => (Cell: cell, Gap: rows[i].Zip(rows[chosen], (a, b) => a - b).Max()));
         var near = gaps.Where(c => c.Cell.PassedCaseCount >= choice.Cell.PassedCaseCount && c.Gap <= NearTolerance)
             .OrderBy(c => c.Gap).ThenBy(c => c.Cell.Index).Take(MaxNearCells).Select(c => c.Cell);
-        return choice.RunnersUp.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(ThinFrontier(viable, rows))
+        return choice.Options.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(ThinFrontier(viable, rows))
             .Select(c => c.Index);
     }
 

@@ -17,7 +17,10 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="MembershipProbability">
 /// For each of <see cref="Cells"/>, the probability that it is on the frontier, given the sampling error.
 /// </param>
-/// <param name="Recommendation">The recommended configuration, or null if there are no objectives or no cells.</param>
+/// <param name="Recommendation">
+/// The recommendation. It is null if there are no cells, if there are neither limits nor a primary objective, or if the
+/// campaign varies circumstances instead of decisions.
+/// </param>
 /// <param name="Effects">
 /// The sensitivity of each objective to the swept parameters. An entry is null if it cannot be computed, for example
 /// because a value is not finite.
@@ -49,35 +52,38 @@ public sealed record Frontier(
         var frontier = Recommend(campaign, grid, results, attacks);
         var cells = frontier.Cells;
         var objectives = frontier.Objectives;
-        if (frontier.Recommendation is null)
+        if (cells.Count == 0 || objectives.Count == 0)
         {
             return frontier;
         }
 
+        int[] directed = [.. Enumerable.Range(0, objectives.Count).Where(o => !objectives[o].IsReportOnly)];
+        List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
+        frontier = frontier with { Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))] };
+        return directed.Length == 0 ? frontier : frontier.AddMembership(directed, campaign.Seed);
+    }
+
+    /// <summary>Finds the Pareto frontier over the objectives with the given indices.</summary>
+    private Frontier AddMembership(int[] directed, ulong seed)
+    {
+        T[] Select<T>(IReadOnlyList<T> all) => all.Count == 0 ? [] : [.. directed.Select(o => all[o])];
+        var objectives = Select(Objectives);
         Direction[] directions = [.. objectives.Select(o => o.Direction)];
-        double[][] values = [.. cells.Select(c => c.Objectives.Select(o => o.Value).ToArray())];
-        double[][] errors = [.. cells.Select(c => Difference.GetEffectiveErrors(c.Objectives, objectives))];
-        var kept = UncertainDominance.FindNonDominated(
-            values, errors, directions, (a, b, o) => Difference.Compute(cells[a], cells[b], objectives, o).Error);
-        double[] EstimateMembership()
+        Estimate[][] estimates = [.. Cells.Select(cell => Select(cell.Objectives))];
+        double[][] values = [.. estimates.Select(row => row.Select(estimate => estimate.Value).ToArray())];
+        double[][] errors = [.. estimates.Select(row => Difference.GetEffectiveErrors(row, objectives))];
+        double GetError(int a, int b, int o) => Difference.Compute(Cells[a], Cells[b], Objectives, directed[o]).Error;
+        var kept = UncertainDominance.FindNonDominated(values, errors, directions, GetError);
+        if (Cells.Count > MaxMembershipCells)
         {
-            double GetHalfMargin(double value, int index) =>
-                Difference.GetHalfMargin(value, objectives[index].UpperBound);
-            double[][] indifference = [.. values.Select(row => row.Select(GetHalfMargin).ToArray())];
-            return FrontierProbability.Compute(
-                [.. cells.Select(c => c.Objectives)], directions, MembershipDraws, campaign.Seed,
-                [.. cells.Select(c => c.Residuals)], indifference);
+            return this with { IsOnFrontier = kept, MembershipProbability = [.. kept.Select(k => k ? 1.0 : 0.0)] };
         }
 
-        List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
-        return frontier with
-        {
-            IsOnFrontier = kept,
-            MembershipProbability = cells.Count <= MaxMembershipCells
-                ? EstimateMembership()
-                : [.. kept.Select(k => k ? 1.0 : 0.0)],
-            Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))],
-        };
+        double GetHalfMargin(double value, int o) => Difference.GetHalfMargin(value, objectives[o].UpperBound);
+        double[][] indifference = [.. values.Select(row => row.Select(GetHalfMargin).ToArray())];
+        var probabilities = FrontierProbability.Compute(
+            estimates, directions, MembershipDraws, seed, [.. Cells.Select(c => Select(c.Residuals))], indifference);
+        return this with { IsOnFrontier = kept, MembershipProbability = probabilities };
     }
 
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
@@ -89,7 +95,16 @@ public sealed record Frontier(
         var sorted = results.OrderBy(r => r.Cell).ToList();
         var evaluated = sorted.Where(r => r.Error is null).Select(r => EvaluateCell(campaign, grid, r));
         var cells = AttackConstraints.Apply(campaign, evaluated, attacks ?? []).ToList();
-        return Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
+        var frontier = Recommend(campaign, grid, cells) with { Failed = [.. sorted.Where(r => r.Error is not null)] };
+        if (frontier.Recommendation is not { } recommendation)
+        {
+            return frontier;
+        }
+
+        // Settings whose simulation failed are not missing: simulating them again would fail again.
+        var missing = recommendation.MissingSettings
+            .Where(settings => !frontier.Failed.Any(r => CellRanking.AreSame(grid.Settings(r.Cell), settings)));
+        return frontier with { Recommendation = recommendation with { MissingSettings = [.. missing] } };
     }
 
     /// <summary>
@@ -113,26 +128,11 @@ public sealed record Frontier(
     internal static Frontier Recommend(Campaign campaign, CellGrid grid, List<EvaluatedCell> cells)
     {
         cells = campaign.StressCases.IsUserDefined ? cells : [.. EvaluatedCell.RemoveIneffectiveCases(cells)];
-        var objectives = campaign.Objectives.Select(o => new Objective(
-            o.Axis, $"{campaign.Measures[o.Measure].Name}.{o.Statistic}",
-            o.Maximise ? Direction.Maximise : Direction.Minimise)
-        {
-            Label = MeasureLabels.Get(campaign, o.Measure, o.Statistic),
-            UpperBound = campaign.GetUpperBound(o.Measure, o.Statistic),
-        }).ToList();
-        var recommendation = cells.Count == 0 || objectives.Count == 0
-            ? null
-            : ChooseCell(campaign, grid, cells, objectives);
-        return new Frontier(objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [], []);
-    }
-
-    private static Recommendation ChooseCell(
-        Campaign campaign, CellGrid grid, List<EvaluatedCell> cells, List<Objective> objectives)
-    {
-        var currentSettings = campaign.Current is { } current ? grid.Settings(current) : null;
-        return Recommendation.Create(
-            cells, [.. grid.Axes.Select(a => a.Name)], objectives, currentSettings,
-            [.. grid.Axes.Select(a => a.Unit is not null)]);
+        var rule = DecisionRule.Create(campaign, grid);
+        var hasCriteria = rule.Goal.PrimaryObjective is not null || campaign.Limits.Count > 0;
+        var recommendation = cells.Count > 0 && hasCriteria && campaign.VariesOnlyDecisions ? rule.Apply(cells) : null;
+        return new Frontier(
+            rule.Objectives, cells, new bool[cells.Count], new double[cells.Count], recommendation, [], []);
     }
 
     /// <summary>Evaluates a cell's result against the objectives and limits of the campaign.</summary>
@@ -144,9 +144,14 @@ public sealed record Frontier(
         foreach (var (index, estimates) in result.StressCases.Index().Where(stressCase => stressCase.Item.Length > 0))
         {
             var limits = StressCaseVerdict.Evaluate(campaign, estimates);
+            var stressCase = campaign.StressCases.All[index];
+            var defaultKind = stressCase.IsCombined ? StressCaseKind.Combined : StressCaseKind.OneFactor;
             cases.Add(new StressCaseResult(
-                campaign.StressCases.All[index].Name, estimates[..campaign.Objectives.Count], limits,
-                StressCaseVerdict.Passes(campaign.StressCases, limits)));
+                stressCase.Name, estimates[..campaign.Objectives.Count], limits,
+                StressCaseVerdict.Passes(campaign.StressCases, limits))
+            {
+                Kind = campaign.StressCases.IsUserDefined ? StressCaseKind.UserDefined : defaultKind,
+            });
         }
 
         var objectives = criteria[..campaign.Objectives.Count];
@@ -160,26 +165,9 @@ public sealed record Frontier(
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
             PassesRequiredCases = !isUserDefined || cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,
-            Means = isUserDefined
-                ? [.. objectives.Select((o, j) => Mean([o, .. cases.Select(c => c.Objectives[j])]))]
-                : objectives,
-            MeanResiduals = [.. result.Residuals.Skip(isUserDefined ? criteria.Length : 0).Take(objectives.Length)],
             FailsRequiredCases = isUserDefined
                 && cases.Count(c => c.Limits.Any(l => l.Verdict == Verdict.Fail)) > campaign.StressCases.MaxFailures,
         };
-    }
-
-    /// <summary>
-    /// Averages estimates over cases. The cases share random numbers, so the mean of their standard errors is used as
-    /// an upper bound.
-    /// </summary>
-    private static Estimate Mean(Estimate[] cases)
-    {
-        double Average(Func<Estimate, double> select) =>
-            cases.Aggregate(0.0, (sum, e) => sum + select(e)) / cases.Length;
-        return new Estimate(
-            Average(e => e.Value), Average(e => e.Low), Average(e => e.High), Average(e => e.StandardError),
-            cases.Min(e => e.Paths));
     }
 
     /// <summary>

@@ -14,14 +14,14 @@ public enum Change
 
     /// <summary>The difference is within sampling error, or too small to affect a choice.</summary>
     NotSignificant,
+
+    /// <summary>A material difference in a result that has no preferred direction.</summary>
+    Different,
 }
 
 /// <summary>The change of one objective from a reference cell to another cell.</summary>
 /// <param name="Measure">The display label of the objective.</param>
-/// <param name="From">
-/// The value in the reference cell: the mean over the base case and the user-defined stress cases, or the base-case
-/// value if the two cells were not evaluated in the same number of cases.
-/// </param>
+/// <param name="From">The base case value in the reference cell.</param>
 /// <param name="To">The corresponding value in the other cell.</param>
 /// <param name="Difference">To - From, paired by path where the cells share random numbers.</param>
 /// <param name="Change">The direction of the change.</param>
@@ -33,12 +33,16 @@ public sealed record ObjectiveChange(string Measure, double From, double To, Est
     /// <summary>Compares every objective between two cells.</summary>
     internal static ObjectiveChange[] Compare(
         EvaluatedCell from, EvaluatedCell to, IReadOnlyList<Objective> objectives) =>
-        [.. objectives.Select((o, j) => Create(o, Pareto.Difference.ComputeForMeans(to, from, objectives, j)))];
+        [.. objectives.Select((o, j) => Create(o, Pareto.Difference.Compute(to, from, objectives, j)))];
 
     private static ObjectiveChange Create(Objective objective, Difference difference)
     {
         var change = Change.NotSignificant;
-        if (difference.IsMaterial)
+        if (difference.IsMaterial && objective.IsReportOnly)
+        {
+            change = Change.Different;
+        }
+        else if (difference.IsMaterial)
         {
             var isLower = difference.Estimate.Value < 0;
             change = isLower == (objective.Direction == Direction.Minimise) ? Change.Better : Change.Worse;

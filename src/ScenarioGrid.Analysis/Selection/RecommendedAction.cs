@@ -3,7 +3,7 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <summary>The action that a run recommends.</summary>
 public enum RecommendedAction
 {
-    /// <summary>No configuration can be recommended, because none meets every limit.</summary>
+    /// <summary>The evidence supports neither keeping nor changing, for example because nothing passes.</summary>
     None,
 
     /// <summary>Keep the current configuration.</summary>

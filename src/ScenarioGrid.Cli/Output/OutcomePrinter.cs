@@ -106,7 +106,7 @@ internal static class OutcomePrinter
     /// <summary>Formats the settings of a cell: "twap.window = 30m, vaults.liquidationThreshold = 83 %".</summary>
     public static string FormatSettings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
         ? "nothing is swept"
-        : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.Label(settings[i])}"));
+        : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.FormatValue(settings[i])}"));
 
     private static void PrintLimits(ReportData data, EvaluatedCell cell, Terminal terminal)
     {
@@ -160,7 +160,7 @@ internal static class OutcomePrinter
             m.Index == chosen.Cell.Index ? StyledText.Green("◆") : " ",
             m.Index.ToString(CultureInfo.InvariantCulture),
             .. isNamed ? [m.Name ?? ""] : Array.Empty<string>(),
-            .. outcome.Grid.Axes.Select((a, i) => a.Label(m.Settings[i])),
+            .. outcome.Grid.Axes.Select((a, i) => a.FormatValue(m.Settings[i])),
             .. outcome.Campaign.Objectives.Select((o, i) =>
                 FormatValue(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
         ]);

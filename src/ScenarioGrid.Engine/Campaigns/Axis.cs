@@ -41,6 +41,16 @@ public sealed record Axis
     /// <summary>The name without its owner, such as "window". Empty for <see cref="AxisTarget.Substitute"/>.</summary>
     public string Field => Name[Math.Min(Owner.Length + 1, Name.Length)..];
 
+    /// <summary>The name of the setting in reports, such as "TWAP window".</summary>
+    public string Label
+    {
+        get => field ?? SettingLabels.GetDefault(this);
+        init;
+    }
+
+    /// <summary>The largest change that one proposal may make, in base units, or null for no limit.</summary>
+    public double? MaxStep { get; init; }
+
     /// <summary>The kind of value that the axis varies.</summary>
     public required AxisTarget Target { get; init; }
 
@@ -103,6 +113,17 @@ public sealed record Axis
         }
     }
 
+    /// <summary>Returns true if the protocol's operator controls the setting, unlike a market or an attack.</summary>
+    /// <param name="instances">The instances of the scenario.</param>
+    public bool IsDecision(IReadOnlyList<InstanceSpec> instances)
+    {
+        // The slots of a market, such as the bridge that backs a token, are decisions. Its parameters are not.
+        var kind = SlotNames.Find(instances, Owner)?.Kind;
+        return Target is AxisTarget.Instance or AxisTarget.Slot or AxisTarget.SlotParameter
+            && kind is not { IsAttack: true }
+            && (Target == AxisTarget.Slot || kind is not { Family: Family.Markets });
+    }
+
     /// <summary>Returns the value of a level in base units. Both ends of a range are exact.</summary>
     public double Value(int level) => level switch
     {
@@ -119,7 +140,7 @@ public sealed record Axis
         : Interpolate(position);
 
     /// <summary>Formats a value of this axis for display.</summary>
-    public string Label(double value)
+    public string FormatValue(double value)
     {
         var listed = ListedLevels is null ? -1 : Array.IndexOf(ListedLevels, value);
         if (listed >= 0)
@@ -132,7 +153,7 @@ public sealed record Axis
 
     /// <summary>Formats the name and a value: "pool.liquidity 10M USD" or "eth-storms in place of eth".</summary>
     public string Text(double value) =>
-        Target == AxisTarget.Substitute ? $"{Label(value)} in place of {Name}" : $"{Name} {Label(value)}";
+        Target == AxisTarget.Substitute ? $"{FormatValue(value)} in place of {Name}" : $"{Name} {FormatValue(value)}";
 
     /// <summary>
     /// Returns the nearest level if it differs from the value only by rounding, and otherwise the value. For example,

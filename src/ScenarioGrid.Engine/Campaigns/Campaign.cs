@@ -82,7 +82,14 @@ public sealed record Campaign
     /// <summary>The stress cases, which exclude the base case.</summary>
     public StressCaseSet StressCases { get; init; } = StressCaseSet.None;
 
+    /// <summary>The objectives. The primary objective comes first, and the others follow in file order.</summary>
     public required IReadOnlyList<ObjectiveSpec> Objectives { get; init; }
+
+    /// <summary>
+    /// True if the protocol's operator controls every setting that varies between configurations. Otherwise the
+    /// campaign compares circumstances, such as the sizes of a shock, and has no recommendation.
+    /// </summary>
+    public bool VariesOnlyDecisions => Sweep.Axes.All(axis => axis.IsDecision(Instances));
 
     public required IReadOnlyList<LimitSpec> Limits { get; init; }
 
@@ -242,9 +249,28 @@ public readonly record struct PricedParameter(int Instance, int Parameter, doubl
 /// <param name="Maximise">True if higher values are better.</param>
 public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, bool Maximise)
 {
+    /// <summary>True for a result that is reported without a preferred direction.</summary>
+    public bool IsReportOnly { get; init; }
+
+    /// <summary>
+    /// The worth of an improvement by one base unit, in base units of the primary objective. It is null for the primary
+    /// objective and for those that do not enter the choice.
+    /// </summary>
+    public double? Worth { get; init; }
+
+    /// <summary>The worth as written in the campaign file, such as "40k USD per point", or null.</summary>
+    public string? WorthText { get; init; }
+
+    /// <summary>The verb of the objective: "minimise", "maximise" or "report".</summary>
+    public string Verb => (IsReportOnly, Maximise) switch
+    {
+        (true, _) => "report",
+        (_, true) => "maximise",
+        _ => "minimise",
+    };
+
     /// <summary>Formats the objective as in a campaign file, such as "minimise vaults.badDebt.es99".</summary>
-    public string Text(Campaign campaign) =>
-        $"{(Maximise ? "maximise" : "minimise")} {campaign.Measures[Measure].Name}.{Statistic}";
+    public string Text(Campaign campaign) => $"{Verb} {campaign.Measures[Measure].Name}.{Statistic}";
 }
 
 /// <summary>The score for importance splitting: a measure that rises or falls as a rare event approaches.</summary>

@@ -7,7 +7,11 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// uncertainty that was worst on its own for the configuration.
 /// </param>
 /// <param name="Uncertainty">The index of the only uncertainty that differs from the base case, or -1.</param>
-public sealed record StressCase(string Name, double[]? Settings, int Uncertainty = -1);
+public sealed record StressCase(string Name, double[]? Settings, int Uncertainty = -1)
+{
+    /// <summary>True for a default stress case that worsens every uncertainty at once.</summary>
+    public bool IsCombined { get; init; }
+}
 
 /// <summary>The stress cases in which every configuration that passes the base case is also evaluated.</summary>
 /// <param name="Axes">The uncertainties.</param>

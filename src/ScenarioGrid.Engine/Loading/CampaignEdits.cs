@@ -85,7 +85,7 @@ public static class CampaignEdits
 
         if (axis.Unit is null)
         {
-            return $"\"{axis.Label(value)}\"";
+            return $"\"{axis.FormatValue(value)}\"";
         }
 
         if (axis.Setting is { } parameter)

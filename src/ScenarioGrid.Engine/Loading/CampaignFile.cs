@@ -19,7 +19,7 @@ public static class CampaignFile
     internal static readonly string[] Keys =
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
-        "current", "measures", "costs", "objectives", "limits", "rareEvent", IncludedFiles.Key,
+        "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -82,7 +82,9 @@ public static class CampaignFile
         var measures = new MeasureBinder(system, keys, values, clock.ProvisionalGrid.Horizon);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
         var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
-        var objectives = measures.ReadObjectives(keys.OptionalMap(map, "objectives"));
+        int? totalCost = costs.Count > 0 && sweep.Axes.All(a => a.IsDecision(system.Instances)) ? costs[^1] + 1 : null;
+        var objectives = new ObjectiveBinder(measures, keys, values)
+            .Read(keys.OptionalMap(map, "objectives"), totalCost);
         var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
         var (initialPaths, paths) = ReadPaths(map, keys);
         map.TryGet("rareEvent", out var rareNode);
@@ -143,7 +145,7 @@ public static class CampaignFile
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(section, hasObjectives), hasObjectives);
-        return sweeps.ApplySubset(section, sweep, current);
+        return sweeps.ApplySubset(section, new SettingAnnotationBinder(keys, values).Read(map, sweep), current);
     }
 
     private static void CheckConsistency(

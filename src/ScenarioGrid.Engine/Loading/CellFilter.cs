@@ -111,12 +111,12 @@ public static class CellFilter
         return levels;
     }
 
-    private static string Label(Axis axis, int level) => axis.LevelLabels?[level] ?? axis.Label(axis.Value(level));
+    private static string Label(Axis axis, int level) => axis.LevelLabels?[level] ?? axis.FormatValue(axis.Value(level));
 
     /// <summary>Formats a value so that it parses back to the same number, using its label if possible.</summary>
     private static string FormatExactly(Axis axis, double value)
     {
-        var label = axis.Label(value);
+        var label = axis.FormatValue(value);
         if (axis.Unit is null || Read(axis, label) == value)
         {
             return label;

@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The binder of objectives and limits, which are expressions over the scenario's measures.</summary>
+/// <summary>The binder of the scenario's measures and of the limits, which are expressions over them.</summary>
 internal sealed class MeasureBinder
 {
     /// <summary>Statistics that are computed for every measure, even if the campaign does not use them.</summary>
@@ -43,6 +43,10 @@ internal sealed class MeasureBinder
 
     /// <summary>The standard statistics and those that objectives and limits use.</summary>
     public IReadOnlyList<string> Statistics => _statistics;
+
+    /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
+    public UnitInfo GetUnit(int measure, string statistic) =>
+        statistic == "prob" ? Fraction.Info : _all[measure].Port.Unit;
 
     /// <summary>Returns the given measures, with each sum replaced by its terms.</summary>
     public IReadOnlyList<MeasureSpec> ExpandSums(IEnumerable<int> measures) =>
@@ -128,26 +132,6 @@ internal sealed class MeasureBinder
             : null;
     }
 
-    public IReadOnlyList<ObjectiveSpec> ReadObjectives(SpecMap? map)
-    {
-        var objectives = new List<ObjectiveSpec>();
-        foreach (var entry in map?.Entries ?? [])
-        {
-            if (_keys.As<SpecScalar>(entry.Value, entry.Key, "text like 'minimise vaults.badDebt.es99'") is { } scalar
-                && ReadObjective(entry.Key, scalar) is { } objective)
-            {
-                objectives.Add(objective);
-            }
-        }
-
-        if (objectives.Count > 6)
-        {
-            _keys.Problems.Add(map!, "RANGE", $"at most 6 objectives are allowed, but there are {objectives.Count}");
-        }
-
-        return objectives;
-    }
-
     public IReadOnlyList<LimitSpec> ReadLimits(SpecList? list)
     {
         var limits = new List<LimitSpec>();
@@ -161,21 +145,6 @@ internal sealed class MeasureBinder
         }
 
         return limits;
-    }
-
-    private ObjectiveSpec? ReadObjective(string axis, SpecScalar scalar)
-    {
-        var words = scalar.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words.Length != 2 || words[0] is not ("minimise" or "maximise" or "minimize" or "maximize"))
-        {
-            _keys.Problems.Add(scalar, "EXPRESSION",
-                $"{axis}: write 'minimise instance.measure.statistic' or 'maximise ...'");
-            return null;
-        }
-
-        return Find(scalar, words[1]) is var (measure, statistic)
-            ? new ObjectiveSpec(axis, measure, statistic, Maximise: words[0] is "maximise" or "maximize")
-            : null;
     }
 
     private LimitSpec? ReadLimit(SpecScalar scalar)
@@ -195,7 +164,7 @@ internal sealed class MeasureBinder
         }
 
         var limit = scalar.Text[(at + sign.Length + 2)..].Trim();
-        var unit = statistic == "prob" ? Fraction.Info : All[measure].Port.Unit;
+        var unit = GetUnit(measure, statistic);
         var node = new SpecScalar(null, "", scalar.File, scalar.Line,
             scalar.ColumnOf(scalar.Text.IndexOf(limit, at + sign.Length + 1, StringComparison.Ordinal)),
             limit, isPlain: true, textColumn: 0);
@@ -204,7 +173,8 @@ internal sealed class MeasureBinder
             : null;
     }
 
-    private (int Measure, string Statistic)? Find(SpecScalar at, string text)
+    /// <summary>Resolves text such as "vaults.badDebt.es99". Returns null after reporting an error.</summary>
+    public (int Measure, string Statistic)? Find(SpecScalar at, string text)
     {
         // The name of a statistic may contain a dot itself, as in p99.9.
         var dot = text.LastIndexOf('.');

@@ -27,10 +27,7 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
     /// <summary>Reports a decision variable that users cannot control, such as a market or attack setting.</summary>
     public void CheckIsDecisionVariable(SpecMap map, Axis axis)
     {
-        // The slots of a market, such as the bridge that backs a token, are decisions. Its parameters are not.
-        var kind = SlotNames.Find(system.Instances, axis.Owner)?.Kind;
-        if (axis.Target is not (AxisTarget.Instance or AxisTarget.Slot or AxisTarget.SlotParameter)
-            || kind is { IsAttack: true } || (axis.Target != AxisTarget.Slot && kind is { Family: Family.Markets }))
+        if (!axis.IsDecision(system.Instances))
         {
             map.TryGetEntry(axis.Name, out var at);
             problems.Add(map.File, at!.Line, at.Column, "CHOICE_OR_CHANCE",

@@ -242,10 +242,10 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         double[] With(Func<DefaultUncertainty, double> value) => [.. uncertainties.Select(value)];
         List<StressCase> cases = [.. uncertainties.GroupBy(c => c.CaseName).Select(g => new StressCase(
             g.Key, With(c => c.CaseName == g.Key ? c.SevereValue : c.BaseValue)))];
-        cases.Add(new StressCase("moderate combined stress", With(c => c.ModerateValue)));
+        cases.Add(new StressCase("moderate combined stress", With(c => c.ModerateValue)) { IsCombined = true });
         if (cases.Count > 2)
         {
-            cases.Add(new StressCase("severe combined stress", With(c => c.SevereValue)));
+            cases.Add(new StressCase("severe combined stress", With(c => c.SevereValue)) { IsCombined = true });
         }
 
         return new StressCaseSet(

@@ -24,8 +24,6 @@ public sealed class StressCaseSequence
     private readonly long _cell;
     private readonly double[] _cellSettings;
     private readonly List<Estimate[]> _stressResults = [];
-    private readonly float[][] _residualSums;
-    private readonly List<float[][]> _residualsByCase = [];
     private readonly double[][] _values;
     private readonly IPathValueCache? _pathCache;
     private readonly IReadOnlyList<StressCasePaths> _cachedCases;
@@ -54,8 +52,6 @@ public sealed class StressCaseSequence
         _cachedCases = pathCache?.Read(cell) ?? [];
         _statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
         _criteria = plan.Campaign.CriterionStatistics();
-        var averagedObjectives = StressCases.IsUserDefined ? plan.Campaign.Objectives.Count : 0;
-        _residualSums = [.. Enumerable.Range(0, averagedObjectives).Select(_ => new float[BatchResiduals.BatchCount])];
         BeginCase(_cellSettings, plan.Campaign.InitialPaths);
     }
 
@@ -93,7 +89,6 @@ public sealed class StressCaseSequence
         }
 
         CachePaths();
-        AccumulateResiduals(residuals);
         if (_baseResult is null)
         {
             _baseResiduals = residuals;
@@ -107,17 +102,6 @@ public sealed class StressCaseSequence
 
         _stressResults.Add(estimates);
         return MoveNext();
-    }
-
-    /// <summary>Adds the batch residuals of one case to the running sum for the mean over all cases.</summary>
-    private void AccumulateResiduals(float[][] residuals)
-    {
-        for (var j = 0; j < _residualSums.Length; j++)
-        {
-            _residualSums[j] = [.. _residualSums[j].Zip(residuals[j], (sum, n) => sum + n)];
-        }
-
-        _residualsByCase.Add(residuals);
     }
 
     /// <summary>
@@ -149,12 +133,7 @@ public sealed class StressCaseSequence
             _pathCache!.Write(_cell, _pathsToCache);
         }
 
-        return _baseResult! with
-        {
-            StressCases = [.. _stressResults],
-            Residuals = [.. _baseResiduals,
-                .. _residualSums.Select(sum => Array.ConvertAll(sum, n => n / (1 + _stressResults.Count)))],
-        };
+        return _baseResult! with { StressCases = [.. _stressResults], Residuals = _baseResiduals };
     }
 
     /// <summary>
@@ -249,7 +228,6 @@ public sealed class StressCaseSequence
             // The combined worst case equals a case that has already been run. Its result is counted again, so that
             // every cell is evaluated in the same number of cases.
             _stressResults.Add(_stressResults[equalCase]);
-            AccumulateResiduals(_residualsByCase[equalCase + 1]);
             return MoveNext();
         }
 

@@ -23,8 +23,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 
     /// <summary>
     /// Batch residuals for paired comparisons with other cells (see <see cref="BatchResiduals"/>). There is one entry
-    /// per objective and limit. With user-defined stress cases, one entry follows for each objective's mean over all
-    /// cases.
+    /// per objective and limit in the base case.
     /// </summary>
     public IReadOnlyList<float[]> Residuals { get; init; } = [];
 

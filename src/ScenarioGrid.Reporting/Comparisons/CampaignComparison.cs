@@ -49,7 +49,7 @@ public static class CampaignComparison
 
     private static string FormatLevels(Axis axis)
     {
-        string FormatLevel(int level) => axis.Label(axis.Value(level));
+        string FormatLevel(int level) => axis.FormatValue(axis.Value(level));
 
         return axis.Levels <= MaxLevelsListed
             ? string.Join(", ", Enumerable.Range(0, axis.Levels).Select(FormatLevel))

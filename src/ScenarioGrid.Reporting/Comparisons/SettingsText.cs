@@ -16,7 +16,7 @@ public static class SettingsText
         var settings = Format(cell.Campaign);
         foreach (var (axis, value) in cell.Grid.Axes.Zip(cell.Grid.Settings(cell.Result.Cell)))
         {
-            settings[axis.Name] = axis.Label(value);
+            settings[axis.Name] = axis.FormatValue(value);
         }
 
         return settings;

@@ -139,7 +139,7 @@ internal sealed class JsonReport : ReportFormat
         ["cell"] = choice.Cell.Index,
         ["name"] = data.Campaign.GetCellName(choice.Cell.Index),
         ["passes"] = choice.Passes,
-        ["rule"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Rule.ToString()),
+        ["reason"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Reason.ToString()),
         ["settings"] = data.FormatSettings(choice.Cell.Settings),
         ["cellsPassing"] = choice.Passing,
     };

@@ -19,7 +19,7 @@ public static class CellValues
 
         if (axis is not { Unit: null, Setting: { } parameter })
         {
-            return new FormattedValue(value, axis.Label(value));
+            return new FormattedValue(value, axis.FormatValue(value));
         }
 
         if (parameter.Choices is { } choices)

@@ -95,5 +95,5 @@ public static class ConfigurationText
     /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
     public static string FormatValue(Axis axis, double value) => axis.Unit?.Symbol == "s" && double.IsFinite(value)
         ? QuantityFormatter.FormatDuration(value)
-        : axis.Label(value);
+        : axis.FormatValue(value);
 }

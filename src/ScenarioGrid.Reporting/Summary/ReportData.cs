@@ -157,7 +157,7 @@ public sealed class ReportData
 
     /// <inheritdoc cref="Label(int, double)"/>
     public static string Label(Axis axis, double value) =>
-        axis is { Setting: { } parameter, Unit: null } ? ParameterText(parameter, value) : axis.Label(value);
+        axis is { Setting: { } parameter, Unit: null } ? ParameterText(parameter, value) : axis.FormatValue(value);
 
     /// <summary>Formats a parameter value: a quantity with its unit, a choice by name, a switch as on or off.</summary>
     public static string ParameterText(ParameterInfo parameter, double value) => parameter switch

@@ -128,7 +128,7 @@ public sealed class ConfigurationView
     private ComparisonRow Compare(long linkedCell, string label, EvaluatedCell from, EvaluatedCell to)
     {
         var changes = _data.Compare(from, to).Changes
-            .Select((change, i) => ChangeView.Create(_data, i, to.Means[i], change));
+            .Select((change, i) => ChangeView.Create(_data, i, to.Objectives[i], change));
         var changedSettings = ConfigurationText.DescribeDifferences(_data, to, from);
         return new ComparisonRow(linkedCell, label, changedSettings, _data.ObjectiveLabels.Zip(changes));
     }

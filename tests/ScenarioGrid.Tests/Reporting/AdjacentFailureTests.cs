@@ -50,7 +50,7 @@ public class AdjacentFailureTests
             {
                 Recommendation = outcome.Frontier.Recommendation! with
                 {
-                    Rule = choicePasses ? ChoiceRule.Knee : ChoiceRule.LeastViolation, Cell = choice,
+                    Reason = choicePasses ? DecisionReason.NoCurrent : DecisionReason.NonePasses, Cell = choice,
                     Steps = [new ParameterStep(outcome.Grid.Axes[1].Name, neighbour, [])],
                 },
             },

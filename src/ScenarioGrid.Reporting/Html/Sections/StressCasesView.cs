@@ -36,7 +36,7 @@ public sealed class StressCasesView(ReportData data)
         get
         {
             var recommended = data.Recommendation is { } recommendation
-                ? recommendation.RunnersUp.Select(other => other.Cell).Prepend(recommendation.Cell)
+                ? recommendation.Options.Select(other => other.Cell).Prepend(recommendation.Cell)
                 : [];
             var ranked = _evaluated.OrderByDescending(cell => cell.Passes)
                 .ThenByDescending(cell => cell.PassedCaseCount).ThenBy(cell => cell.Index);

@@ -81,7 +81,7 @@ public sealed class TradeOffsView(ReportData data)
         var tradeOffs = TradeOffs.Compute(data.Campaign, data.Frontier);
         foreach (var (cell, condition) in ListConditions(tradeOffs))
         {
-            var baseline = tradeOffs.Regret?.Best == cell ? tradeOffs.Regret.Value.Choice : Recommendation.Cell;
+            var baseline = Recommendation.Cell;
             var comparison = data.Compare(baseline, cell);
             if (comparison.Changes.Any(IsSignificant))
             {
@@ -96,21 +96,6 @@ public sealed class TradeOffsView(ReportData data)
         foreach (var other in tradeOffs.WithoutLimit)
         {
             yield return (other.Cell, $"Without the limit {data.Campaign.Limits[other.Limit].Text}, {Consequence}");
-        }
-
-        foreach (var other in tradeOffs.WithDoubleWeight)
-        {
-            var objective = data.ObjectiveLabels[other.Objective];
-            yield return (other.Cell, $"With twice the weight on {objective}, {Consequence}");
-        }
-
-        // The regret in a case is the amount by which the recommendation trails the best configuration for that case.
-        if (tradeOffs.Regret is { } regret)
-        {
-            var where = regret.StressCase is { } name
-                ? $"with {ConfigurationText.DescribeStressCase(data, name)}"
-                : "in the base case";
-            yield return (regret.Best, $"The regret is largest {where}, where another configuration is best.");
         }
     }
 }

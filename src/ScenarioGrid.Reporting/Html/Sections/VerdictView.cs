@@ -23,7 +23,7 @@ public sealed class VerdictView(ReportData data, ChartSet charts)
     public IEnumerable<string> Summary => DecisionMemo.Create(data).Verdict;
 
     /// <summary>One tile per objective, or null without a recommendation.</summary>
-    public IEnumerable<Tile>? Tiles => data.Recommendation?.Cell.Means.Select(CreateTile);
+    public IEnumerable<Tile>? Tiles => data.Recommendation?.Cell.Objectives.Select(CreateTile);
 
     public FigureView? Chart => FigureView.Find(charts, "verdicts");
 

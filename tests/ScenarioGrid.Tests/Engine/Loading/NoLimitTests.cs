@@ -35,7 +35,7 @@ public class NoLimitTests
     {
         var grid = Grid("sweep: {vaults.borrowCap: [0 USD, 50M USD, none]}");
         Assert.Equal([0, 50e6, Quantity.None], Enumerable.Range(0, 3).Select(cell => grid.Settings(cell)[0]));
-        Assert.Equal("none", grid.Axes[0].Label(Quantity.None));
+        Assert.Equal("none", grid.Axes[0].FormatValue(Quantity.None));
     }
 
     [Theory]

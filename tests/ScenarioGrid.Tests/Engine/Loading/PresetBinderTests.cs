@@ -28,8 +28,8 @@ public class PresetBinderTests
     public void Preset_values_are_labelled_as_they_were_written()
     {
         var grid = Read(Sweep + "presets: {a: {pool.fee: 0.1 %, vaults.gasPolicy: static}}").Grid;
-        Assert.Equal(["0.1 %", "83 %", "static"], grid.Axes.Zip(grid.Settings(6), (a, v) => a.Label(v)));
-        Assert.Equal("dynamic", grid.Axes[2].Label(grid.Settings(0)[2]));
+        Assert.Equal(["0.1 %", "83 %", "static"], grid.Axes.Zip(grid.Settings(6), (a, v) => a.FormatValue(v)));
+        Assert.Equal("dynamic", grid.Axes[2].FormatValue(grid.Settings(0)[2]));
     }
 
     [Fact]

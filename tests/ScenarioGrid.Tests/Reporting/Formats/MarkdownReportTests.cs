@@ -18,7 +18,7 @@ public class MarkdownReportTests
         Assert.Contains("**\u2713 Pass: ", text, StringComparison.Ordinal);
         Assert.Contains("| vaults.badDebt.p99 &lt; 2.5M USD | ", text, StringComparison.Ordinal);
         Assert.Contains(outcome.Provenance.ResultHash[..12], text, StringComparison.Ordinal);
-        Assert.All(outcome.Frontier.Recommendation!.RunnersUp,
+        Assert.All(outcome.Frontier.Recommendation!.Options,
             r => Assert.Contains($"Cell {r.Cell.Index} (", text, StringComparison.Ordinal));
     }
 
@@ -46,7 +46,7 @@ public class MarkdownReportTests
         var estimate = new Estimate(Value: 2, Low: 1, High: 3, StandardError: 0.5, Paths: 16);
         var undecided = LimitVerdict.Evaluate("x < 2", estimate, Comparison.Less, 2);
         EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [undecided, undecided] })];
-        var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Rule = ChoiceRule.LeastViolation };
+        var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Reason = DecisionReason.NonePasses };
         var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
         Assert.Contains("**? Undecided: 54 of 54 ", text, StringComparison.Ordinal);
     }

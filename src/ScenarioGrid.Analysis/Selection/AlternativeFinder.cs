@@ -1,0 +1,153 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>Finds the options beside a recommendation, and the undecided results that could alter it.</summary>
+internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, IReadOnlyList<EvaluatedCell> cells)
+{
+    /// <summary>The maximum number of undecided cells that are followed up (assumed).</summary>
+    private const int MaxContenders = 3;
+
+    private readonly List<EvaluatedCell> _passing = [.. cells.Where(cell => cell is { Passes: true, IsTested: true })];
+
+    /// <summary>Returns the recommendation with its options and undecided results.</summary>
+    public Recommendation AddTo(Recommendation recommendation)
+    {
+        var choice = recommendation.Cell;
+        var contenders = FindContenders(recommendation);
+        var options = ListOptions(recommendation, contenders)
+            .Where(option => option.Cell is { } cell && cell.Index != choice.Index)
+            .Where(option => option.Cell!.Index != recommendation.Current?.Index)
+            .DistinctBy(option => option.Cell!.Index)
+            .Select(option => CreateOption(option.Cell!, option.Kind, choice));
+        return recommendation with
+        {
+            Options = [.. options],
+            Undecided = [.. ListUndecided(recommendation, contenders).Distinct()],
+        };
+    }
+
+    /// <summary>Returns the cases that keep a cell from passing or failing.</summary>
+    private static IEnumerable<UndecidedCase> GetUndecidedRequirements(EvaluatedCell cell)
+    {
+        if (cell.Verdict != Verdict.Undecided)
+        {
+            return [];
+        }
+
+        var cases = cell.StressCases
+            .Where(result => !cell.PassesRequiredCases && result is { IsAccepted: false, IsInconclusive: true })
+            .Select(result => new UndecidedCase(cell.Index, result.Name));
+        return cell.Limits.Any(limit => limit.Verdict == Verdict.Undecided)
+            ? cases.Prepend(new UndecidedCase(cell.Index, null))
+            : cases;
+    }
+
+    /// <summary>Returns the default stress cases in which an estimate breaches a limit, but not clearly.</summary>
+    private static IEnumerable<UndecidedCase> GetLikelyBreaches(EvaluatedCell cell, bool includeCombined) =>
+        cell.StressCases.Except(cell.BrokenCases)
+            .Where(result => result is { IsAccepted: true, IsInconclusive: true })
+            .Where(result => includeCombined || result.Kind != StressCaseKind.Combined)
+            .Select(result => new UndecidedCase(cell.Index, result.Name));
+
+    private ConfigurationOption CreateOption(EvaluatedCell cell, OptionKind kind, EvaluatedCell choice) => new(
+        cell, kind, rule.Goal.PrimaryObjective is null ? null : rule.Goal.GetGain(cell, choice),
+        ObjectiveChange.Compare(choice, cell, rule.Objectives));
+
+    private IEnumerable<(EvaluatedCell? Cell, OptionKind Kind)> ListOptions(
+        Recommendation recommendation, List<EvaluatedCell> contenders)
+    {
+        var choice = recommendation.Cell;
+        if (recommendation.Action != RecommendedAction.Change)
+        {
+            yield return (ranking.Choose(_passing), OptionKind.BestPassing);
+        }
+
+        List<EvaluatedCell> better = [.. _passing.Where(cell => rule.Goal.IsClearlyBetter(cell, choice))];
+        yield return (better.Count > 0 ? ranking.ChooseByGoal(better) : null, OptionKind.BetterGoal);
+        if (rule.CurrentSettings is not null)
+        {
+            var worthwhile = recommendation.Current is { Passes: true } current
+                ? _passing.Where(cell => IsImprovement(cell, current))
+                : _passing;
+            var closest = worthwhile.OrderBy(ranking.GetChangeSize).ThenBy(CellRanking.GetFragility);
+            yield return (closest.ThenBy(rule.Goal.GetCost).FirstOrDefault(), OptionKind.SmallestChange);
+        }
+
+        for (var objective = 1; objective < rule.Objectives.Count; objective++)
+        {
+            yield return (FindBetterOn(objective, choice), OptionKind.BetterOnOtherObjective);
+        }
+
+        yield return (contenders.FirstOrDefault(), OptionKind.Undecided);
+        foreach (var preset in cells.Where(cell => cell.Name is not null))
+        {
+            yield return (preset, OptionKind.Preset);
+        }
+    }
+
+    private bool IsImprovement(EvaluatedCell cell, EvaluatedCell current) => rule.Goal.IsClearlyBetter(cell, current)
+        || CellRanking.GetFragility(cell).CompareTo(CellRanking.GetFragility(current)) < 0;
+
+    /// <summary>Returns the rule's choice among the passing cells that are clearly better on one objective.</summary>
+    private EvaluatedCell? FindBetterOn(int objective, EvaluatedCell choice)
+    {
+        var sign = rule.Objectives[objective].Direction == Direction.Minimise ? -1 : 1;
+        bool IsBetter(EvaluatedCell cell) =>
+            Difference.Compute(cell, choice, rule.Objectives, objective) is { IsMaterial: true } difference
+            && sign * difference.Estimate.Value > 0;
+        return rule.Objectives[objective].IsReportOnly ? null : ranking.Choose([.. _passing.Where(IsBetter)]);
+    }
+
+    /// <summary>Returns the undecided cells that would be recommended if they passed, best first.</summary>
+    private List<EvaluatedCell> FindContenders(Recommendation recommendation)
+    {
+        var candidates = cells.Where(cell => cell.Verdict != Verdict.Fail).ToList();
+        if (recommendation.Current is { Verdict: not Verdict.Fail } current)
+        {
+            candidates.RemoveAll(cell => !DecisionRule.IsBetterSurvivor(cell, current));
+        }
+
+        var contenders = new List<EvaluatedCell>();
+        while (contenders.Count < MaxContenders && ranking.Choose(candidates) is { Passes: false } contender)
+        {
+            contenders.Add(contender);
+            candidates.Remove(contender);
+        }
+
+        return contenders;
+    }
+
+    private IEnumerable<UndecidedCase> ListUndecided(Recommendation recommendation, List<EvaluatedCell> contenders)
+    {
+        var choice = recommendation.Cell;
+        var undecided = new List<UndecidedCase>();
+        if (recommendation.Current is { Verdict: not Verdict.Fail } current)
+        {
+            undecided.AddRange(GetUndecidedRequirements(current));
+            undecided.AddRange(GetLikelyBreaches(current, includeCombined: false));
+        }
+
+        undecided.AddRange(GetUndecidedRequirements(choice));
+        if (recommendation.Action == RecommendedAction.Change)
+        {
+            undecided.AddRange(GetLikelyBreaches(choice, includeCombined: true));
+        }
+
+        foreach (var change in recommendation.Changes.Where(change => change.Reason == ChangeReason.Undecided))
+        {
+            undecided.AddRange(GetUndecidedRequirements(change.Reverted!));
+            undecided.AddRange(GetLikelyBreaches(change.Reverted!, includeCombined: false));
+        }
+
+        if (recommendation.Reason == DecisionReason.NoBetterSurvivor)
+        {
+            var breaks = CellRanking.CountSingleBreaks(choice);
+            var likeliest = _passing.Where(cell => CellRanking.CountSingleBreaks(cell) < breaks).MaxBy(c => c.Margin);
+            undecided.AddRange(likeliest is null ? [] : GetLikelyBreaches(likeliest, includeCombined: false));
+        }
+
+        return undecided.Concat(contenders.SelectMany(GetUndecidedRequirements));
+    }
+}

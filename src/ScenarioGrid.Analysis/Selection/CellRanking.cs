@@ -1,0 +1,122 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>The order of preference among the evaluated cells of a campaign.</summary>
+/// <param name="rule">The rule, which supplies the goal, the axes and the current settings.</param>
+/// <param name="cells">All evaluated cells.</param>
+internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell> cells)
+{
+    private readonly double[] _ranges = [.. rule.Axes.Select(GetRange)];
+
+    /// <summary>The index of adjacent cells.</summary>
+    public Neighbourhood Neighbourhood => field ??= new Neighbourhood(cells, rule.Axes.Count);
+
+    /// <summary>Returns the number of single default stress cases that clearly break a cell.</summary>
+    public static int CountSingleBreaks(EvaluatedCell cell) =>
+        cell.BrokenCases.Count(result => result.Kind == StressCaseKind.OneFactor);
+
+    /// <summary>
+    /// Returns a key that is lower for a more robust cell: the number of stress cases that clearly break it, first
+    /// without the combined default cases and then with them.
+    /// </summary>
+    public static (int Single, int All) GetFragility(EvaluatedCell cell) =>
+        (cell.BrokenCases.Count(result => result.Kind != StressCaseKind.Combined), cell.BrokenCases.Count());
+
+    /// <summary>Returns the candidates that the fewest stress cases break.</summary>
+    public static List<EvaluatedCell> GetMostRobust(IReadOnlyList<EvaluatedCell> candidates)
+    {
+        // A cell that passes only because an attack cannot work in it must not displace one that withstood the attack.
+        var tested = candidates.Any(cell => cell.IsTested) ? [.. candidates.Where(cell => cell.IsTested)] : candidates;
+        var lowest = tested.Select(GetFragility).DefaultIfEmpty().Min();
+        return [.. tested.Where(cell => GetFragility(cell) == lowest)];
+    }
+
+    /// <summary>Returns true if two cells or settings differ by no more than rounding error.</summary>
+    public static bool AreSame(double[] first, double[] second) =>
+        first.Zip(second).All(pair => Axis.IsSame(pair.First, pair.Second));
+
+    /// <summary>Chooses among candidates by robustness, then by the goal, and reverts needless changes.</summary>
+    /// <returns>The choice, or null if there is no candidate.</returns>
+    public EvaluatedCell? Choose(IReadOnlyList<EvaluatedCell> candidates)
+    {
+        var robust = GetMostRobust(candidates);
+        return robust.Count == 0 ? null : RevertNeedlessChanges(ChooseByGoal(robust), robust);
+    }
+
+    /// <summary>Chooses the least disruptive of the candidates that are as good as the best one within noise.</summary>
+    public EvaluatedCell ChooseByGoal(IReadOnlyList<EvaluatedCell> candidates)
+    {
+        var best = candidates.MinBy(rule.Goal.GetCost)!;
+        int[] orderedAxes = [.. Enumerable.Range(0, rule.Axes.Count).Where(axis => rule.Axes[axis].Unit is not null)];
+        return candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell))
+            .OrderBy(GetChangeSize)
+            .ThenByDescending(cell => Neighbourhood.CountPassingNeighbours(cell, orderedAxes))
+            .ThenBy(cell => cell.StressCases.Count(result => result.IsInconclusive))
+            .ThenBy(rule.Goal.GetCost)
+            .ThenByDescending(cell => cell.Margin)
+            .ThenBy(cell => cell.Index)
+            .First();
+    }
+
+    /// <summary>
+    /// Returns the cell that is closest to passing. Undecided cells precede failing ones. The violations in the base
+    /// case are compared next, then the stress cases, then the point estimates and finally the goal.
+    /// </summary>
+    public EvaluatedCell FindClosestToPassing()
+    {
+        static double SumViolations(IEnumerable<LimitVerdict> limits) => limits.Sum(limit => limit.BoundViolation);
+        var groups = cells.GroupBy(cell => (
+            cell.Verdict == Verdict.Fail,
+            SumViolations(cell.Limits),
+            GetFragility(cell),
+            cell.StressCases.Sum(result => result.IsAccepted ? 0 : SumViolations(result.Limits)),
+            cell.Limits.Sum(limit => limit.EstimateViolation)));
+        return ChooseByGoal([.. groups.MinBy(group => group.Key)!]);
+    }
+
+    /// <summary>Returns the indices of the axes on which a cell differs from the current configuration.</summary>
+    public IEnumerable<int> GetChangedAxes(EvaluatedCell cell) => rule.CurrentSettings is { } current
+        ? Enumerable.Range(0, current.Length).Where(axis => !Axis.IsSame(cell.Settings[axis], current[axis]))
+        : [];
+
+    /// <summary>Returns the number of changed settings, and the sum of the changes as shares of their ranges.</summary>
+    public (int Count, double Distance) GetChangeSize(EvaluatedCell cell)
+    {
+        double GetDistance(int axis) => rule.Axes[axis].Unit is null
+            ? 1
+            : double.MinNumber(1, Math.Abs(cell.Settings[axis] - rule.CurrentSettings![axis]) / _ranges[axis]);
+        int[] changed = [.. GetChangedAxes(cell)];
+
+        // Rounding makes equal distances in opposite directions compare as equal.
+        return (changed.Length, Math.Round(changed.Aggregate(0.0, (sum, axis) => sum + GetDistance(axis)), 9));
+    }
+
+    /// <summary>Returns the settings of a cell with one of them put back to its current value.</summary>
+    public double[] Revert(EvaluatedCell cell, int axis) =>
+        [.. cell.Settings.Select((value, index) => index == axis ? rule.CurrentSettings![axis] : value)];
+
+    /// <summary>Returns the cell with the given settings, or null if it has not been evaluated.</summary>
+    public EvaluatedCell? Find(double[] settings) => cells.FirstOrDefault(cell => AreSame(cell.Settings, settings));
+
+    private EvaluatedCell RevertNeedlessChanges(EvaluatedCell choice, List<EvaluatedCell> robust)
+    {
+        var reverted = GetChangedAxes(choice)
+            .Select(axis => Revert(choice, axis))
+            .Select(settings => robust.Find(cell => AreSame(cell.Settings, settings)))
+            .OfType<EvaluatedCell>()
+            .Where(cell => !rule.Goal.IsClearlyBetter(choice, cell))
+            .MinBy(rule.Goal.GetCost);
+        return reverted is null ? choice : RevertNeedlessChanges(reverted, robust);
+    }
+
+    /// <summary>Returns the distance between the lowest and the highest finite value of an axis.</summary>
+    private static double GetRange(Axis axis)
+    {
+        double[] values = [.. axis.ListedLevels ?? [axis.From, axis.To], .. axis.ExtraLabels.Keys];
+        var finite = values.Where(double.IsFinite).DefaultIfEmpty().ToList();
+        return finite.Max() - finite.Min();
+    }
+}

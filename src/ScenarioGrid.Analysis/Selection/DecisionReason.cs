@@ -1,0 +1,38 @@
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>The reason for a <see cref="RecommendedAction"/>.</summary>
+public enum DecisionReason
+{
+    /// <summary>None: no configuration is shown to meet every limit.</summary>
+    NonePasses,
+
+    /// <summary>None: the current configuration is shown neither to meet its limits nor to breach them.</summary>
+    CurrentUndecided,
+
+    /// <summary>None: the current configuration has no result, for example because its simulation failed.</summary>
+    CurrentNotEvaluated,
+
+    /// <summary>None: the configuration passes, but the scenario does not let an attack take effect in it.</summary>
+    Untested,
+
+    /// <summary>
+    /// Keep: the current configuration meets every limit, and no single stress case clearly breaks it. If there are no
+    /// limits, no configuration is clearly better.
+    /// </summary>
+    CurrentPasses,
+
+    /// <summary>Keep: a single stress case breaks the current configuration, but no other one does better.</summary>
+    NoBetterSurvivor,
+
+    /// <summary>Change: the current configuration breaches a limit.</summary>
+    CurrentFails,
+
+    /// <summary>Change: a single stress case breaks the current configuration, and another one survives it.</summary>
+    StressCaseBreaksCurrent,
+
+    /// <summary>Change: there are no limits, and another configuration is clearly better on the goal.</summary>
+    BetterGoal,
+
+    /// <summary>Change: the campaign declares no current configuration, so the best one is recommended.</summary>
+    NoCurrent,
+}

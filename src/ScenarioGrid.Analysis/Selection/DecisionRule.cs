@@ -1,0 +1,155 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>The rule that turns evaluated cells into a recommendation. It simulates nothing.</summary>
+/// <remarks>
+/// <para>
+/// The current configuration is kept if it meets every limit and no single stress case clearly breaks it. Otherwise
+/// the rule chooses among the passing cells: first those that the fewest stress cases break, then those that are best
+/// on the <see cref="Goal"/> within noise, then the one with the fewest and smallest changes. Each change is then
+/// reverted in turn, and is dropped unless it is needed.
+/// </para>
+/// <para>An undecided result never forces a change, and is never called a pass. See docs/decision-rule.md.</para>
+/// </remarks>
+/// <param name="objectives">The objectives, with the primary one first. There may be none.</param>
+/// <param name="axes">The settings that vary, in the order of the cells' settings.</param>
+/// <param name="currentSettings">The settings of the current configuration, or null if there is none.</param>
+public sealed class DecisionRule(IReadOnlyList<Objective> objectives, IReadOnlyList<Axis> axes, double[]? currentSettings)
+{
+    /// <summary>The objectives, with the primary one first.</summary>
+    public IReadOnlyList<Objective> Objectives => objectives;
+
+    /// <summary>The settings that vary.</summary>
+    public IReadOnlyList<Axis> Axes => axes;
+
+    /// <summary>The settings of the current configuration, or null if there is none.</summary>
+    public double[]? CurrentSettings => axes.Count == 0 ? [] : currentSettings;
+
+    /// <summary>The quantity that ranks configurations.</summary>
+    public Goal Goal { get; } = new(objectives);
+
+    /// <summary>
+    /// The number of the current configuration's cell, or null to find it by its settings. A sampled design can contain
+    /// another cell with the same settings.
+    /// </summary>
+    public long? CurrentCell { get; init; }
+
+    /// <summary>Creates the rule of a campaign.</summary>
+    public static DecisionRule Create(Campaign campaign, CellGrid grid)
+    {
+        ArgumentNullException.ThrowIfNull(campaign);
+        ArgumentNullException.ThrowIfNull(grid);
+        var objectives = campaign.Objectives.Select(o => new Objective(
+            o.Axis, $"{campaign.Measures[o.Measure].Name}.{o.Statistic}",
+            o.Maximise ? Direction.Maximise : Direction.Minimise)
+        {
+            Label = MeasureLabels.Get(campaign, o.Measure, o.Statistic),
+            UpperBound = campaign.GetUpperBound(o.Measure, o.Statistic),
+            LowerBound = campaign.GetBounds(o.Measure).Lowest,
+            IsReportOnly = o.IsReportOnly,
+            Worth = o.Worth,
+        });
+        var current = campaign.Current is { } cell ? grid.Settings(cell) : null;
+        return new DecisionRule([.. objectives], grid.Axes, current) { CurrentCell = campaign.Current };
+    }
+
+    /// <summary>Applies the rule.</summary>
+    /// <param name="cells">All evaluated cells, in any order.</param>
+    /// <exception cref="ArgumentException">There is no cell.</exception>
+    public Recommendation Apply(IReadOnlyList<EvaluatedCell> cells)
+    {
+        ArgumentNullException.ThrowIfNull(cells);
+        if (cells.Count == 0)
+        {
+            throw new ArgumentException("a recommendation needs at least one measured cell", nameof(cells));
+        }
+
+        EvaluatedCell[] ordered = [.. cells.OrderBy(cell => cell.Index)];
+        var ranking = new CellRanking(this, ordered);
+        var current = CurrentCell is null && CurrentSettings is { } settings
+            ? ranking.Find(settings)
+            : Array.Find(ordered, cell => cell.Index == CurrentCell);
+        List<EvaluatedCell> passing = [.. ordered.Where(cell => cell.Passes)];
+        var decision = Decide(ranking, passing, current);
+        var steps =
+            from axis in axes.Index()
+            from neighbour in ranking.Neighbourhood.GetNeighbours(decision.Cell, axis.Index)
+            let changes = ObjectiveChange.Compare(decision.Cell, neighbour, objectives)
+            select new ParameterStep(axis.Item.Name, neighbour, changes);
+        var recommendation = decision with
+        {
+            Current = current,
+            PrimaryObjective = Goal.PrimaryObjective,
+            Steps = [.. steps],
+            Passing = passing.Count,
+            CellCount = ordered.Length,
+        };
+        recommendation = new ChangePlanner(this, ranking).Plan(recommendation);
+        return new AlternativeFinder(this, ranking, ordered).AddTo(recommendation);
+    }
+
+    /// <summary>
+    /// Returns true if a cell is broken by fewer single stress cases than the current configuration, and survives one
+    /// that breaks it. A case whose estimate breaches a limit is not survived, even if it is undecided.
+    /// </summary>
+    internal static bool IsBetterSurvivor(EvaluatedCell cell, EvaluatedCell current)
+    {
+        bool Survives(StressCaseResult broken) => broken.Kind == StressCaseKind.OneFactor
+            && cell.StressCases.Except(cell.BrokenCases).Any(r => r.Name == broken.Name && !r.IsInconclusive);
+        return cell.IsTested
+            && CellRanking.CountSingleBreaks(cell) < CellRanking.CountSingleBreaks(current)
+            && current.BrokenCases.Any(Survives);
+    }
+
+    private Recommendation Decide(CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell? current)
+    {
+        if (current is { Verdict: not Verdict.Fail })
+        {
+            return DecideWhetherToKeep(ranking, passing, current);
+        }
+
+        if (ranking.Choose(passing) is not { } choice)
+        {
+            return new Recommendation(ranking.FindClosestToPassing(), DecisionReason.NonePasses);
+        }
+
+        var reason = (choice.IsTested, current, CurrentSettings) switch
+        {
+            (false, _, _) => DecisionReason.Untested,
+            (_, not null, _) => DecisionReason.CurrentFails,
+            (_, _, not null) => DecisionReason.CurrentNotEvaluated,
+            _ => DecisionReason.NoCurrent,
+        };
+        return new Recommendation(choice, reason);
+    }
+
+    private static Recommendation DecideWhetherToKeep(
+        CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell current)
+    {
+        var isBroken = CellRanking.CountSingleBreaks(current) > 0;
+        if (isBroken && ranking.Choose([.. passing.Where(cell => IsBetterSurvivor(cell, current))]) is { } survivor)
+        {
+            return new Recommendation(survivor, DecisionReason.StressCaseBreaksCurrent);
+        }
+
+        // Without limits every cell passes, so only the goal can justify a change.
+        if (current is { Limits.Length: 0, IsTested: true }
+            && ranking.Choose(passing) is { } best
+            && ranking.GetChangedAxes(best).Any())
+        {
+            return new Recommendation(best, DecisionReason.BetterGoal);
+        }
+
+        var reason = current switch
+        {
+            { Passes: false } => DecisionReason.CurrentUndecided,
+            { IsTested: false } => DecisionReason.Untested,
+            _ when isBroken => DecisionReason.NoBetterSurvivor,
+            _ => DecisionReason.CurrentPasses,
+        };
+        return new Recommendation(current, reason);
+    }
+}

@@ -1,0 +1,97 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Selection;
+
+/// <summary>The quantity that ranks configurations: the primary objective plus the priced ones.</summary>
+/// <remarks>
+/// With sign = 1 for an objective to minimise and -1 for one to maximise, and all values from the base case:
+/// <code>
+/// cost = sign[0] * value[0] + sum(worth[j] * sign[j] * value[j])
+/// </code>
+/// Two costs are equal unless they differ by more than two paired standard errors plus the indifference margin of the
+/// primary objective (see <see cref="Difference"/>). Without a primary objective, all costs are equal.
+/// </remarks>
+public sealed class Goal
+{
+    private readonly IReadOnlyList<Objective> _objectives;
+
+    /// <param name="objectives">The objectives, with the primary one first.</param>
+    public Goal(IReadOnlyList<Objective> objectives)
+    {
+        ArgumentNullException.ThrowIfNull(objectives);
+        _objectives = objectives;
+        PrimaryObjective = objectives is [{ IsReportOnly: false }, ..] ? 0 : null;
+        double GetWeight(Objective objective, int index) =>
+            (index == PrimaryObjective ? 1 : objective.Worth ?? 0) * (objective.Direction == Direction.Minimise ? 1 : -1);
+        Weights = [.. objectives.Select(GetWeight)];
+    }
+
+    /// <summary>The index of the primary objective, or null if there is none.</summary>
+    public int? PrimaryObjective { get; }
+
+    /// <summary>The factor of each objective in the cost. It is 0 for those that do not enter the choice.</summary>
+    public IReadOnlyList<double> Weights { get; }
+
+    /// <summary>Returns the cost of a cell, for which lower is better. It is infinite if a term has no data.</summary>
+    public double GetCost(EvaluatedCell cell)
+    {
+        var cost = 0.0;
+        for (var j = 0; j < Weights.Count; j++)
+        {
+            cost += Weights[j] == 0 ? 0 : Weights[j] * cell.Objectives[j].Value;
+        }
+
+        return double.IsNaN(cost) ? double.PositiveInfinity : cost;
+    }
+
+    /// <summary>Estimates the improvement from a reference cell to another cell, paired by path.</summary>
+    public Estimate GetGain(EvaluatedCell cell, EvaluatedCell reference)
+    {
+        var (before, residualsBefore) = EstimateCost(reference);
+        var (after, residualsAfter) = EstimateCost(cell);
+        return BatchResiduals.Difference(before, residualsBefore, after, residualsAfter);
+    }
+
+    /// <summary>Returns true if a cell is better than a reference by more than noise and indifference.</summary>
+    public bool IsClearlyBetter(EvaluatedCell cell, EvaluatedCell reference)
+    {
+        if (PrimaryObjective is not { } primary)
+        {
+            return false;
+        }
+
+        var gain = GetGain(cell, reference);
+        var difference = new Difference(
+            reference.Objectives[primary], cell.Objectives[primary], gain, _objectives[primary].UpperBound);
+        return gain.Value > 0 && difference.IsMaterial;
+    }
+
+    /// <summary>Estimates the cost and its batch residuals, which are the weighted sums of those of its terms.</summary>
+    private (Estimate Cost, float[] Residuals) EstimateCost(EvaluatedCell cell)
+    {
+        var residuals = new double[BatchResiduals.BatchCount];
+        var unpairedError = 0.0;
+        var paths = int.MaxValue;
+        foreach (var (j, weight) in Weights.Index().Where(term => term.Item != 0))
+        {
+            paths = Math.Min(paths, cell.Objectives[j].Paths);
+            if (cell.Residuals.ElementAtOrDefault(j) is { } ofTerm && Array.Exists(ofTerm, residual => residual != 0))
+            {
+                for (var batch = 0; batch < residuals.Length; batch++)
+                {
+                    residuals[batch] += weight * ofTerm[batch];
+                }
+            }
+            else
+            {
+                // The correlation of such a term with the others is unknown, so its error is added in full.
+                unpairedError += Math.Abs(weight) * cell.Objectives[j].StandardError;
+            }
+        }
+
+        var error = unpairedError + Math.Sqrt(residuals.Aggregate(0.0, (sum, residual) => sum + residual * residual));
+        var cost = Estimate.Exact(GetCost(cell), paths) with { StandardError = error };
+        return (cost, Array.ConvertAll(residuals, residual => unpairedError > 0 ? 0 : (float)residual));
+    }
+}
