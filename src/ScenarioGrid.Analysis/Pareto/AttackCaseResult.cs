@@ -28,14 +28,18 @@ public sealed record AttackCaseResult(
     /// <summary>The share of paths on which the attack is attempted.</summary>
     public double AttemptProbability { get; init; }
 
+    /// <summary>The number that was added to the campaign's seed to obtain the paths.</summary>
+    public uint SeedOffset { get; init; }
+
+    /// <summary>True if the attack was attempted and nothing in the scenario's set-up blocked it.</summary>
+    public bool IsFeasible { get; init; }
+
     /// <summary>The reason why the tactic was evaluated in this cell.</summary>
     public AttackCaseOrigin Origin { get; init; }
 
-    /// <summary>The values of the uncertainties in the stress case. Empty for the base case.</summary>
-    public IReadOnlyList<double> StressSettings { get; init; } = [];
-
     /// <summary>
-    /// The position of each tactic within its range, from 0 to 1, which carries over to other configurations.
+    /// The position of each tactic within its range, from 0 to 1, which carries over to other configurations. A tactic
+    /// that is not listed has the value in the campaign file.
     /// </summary>
     public IReadOnlyList<TacticPosition> Positions { get; init; } = [];
 

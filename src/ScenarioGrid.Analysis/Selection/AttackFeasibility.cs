@@ -15,7 +15,8 @@ internal static class AttackFeasibility
             .Select(attack => attack.Name),
     ];
 
-    private static bool IsInfeasible(Campaign campaign, CellResult result, InstanceSpec attack)
+    /// <summary>Returns true if the set-up blocks an attack on the median path of the base case.</summary>
+    public static bool IsInfeasible(Campaign campaign, CellResult result, InstanceSpec attack)
     {
         double GetMedian(string port) => result.At(
             campaign.IndexOfMeasure($"{attack.Name}.{port}"),

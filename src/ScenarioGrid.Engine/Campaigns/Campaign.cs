@@ -52,6 +52,12 @@ public sealed record Campaign
     /// <summary>The <c>stressTick</c> that the campaign sets, in seconds, or null.</summary>
     public double? StressTick { get; init; }
 
+    /// <summary>The <c>tick</c> that the campaign sets, in seconds, or null.</summary>
+    internal double? DeclaredTick { get; init; }
+
+    /// <summary>The uniform grid from which <see cref="Grid"/> was scheduled, or null if it was given.</summary>
+    internal TimeGrid? ProvisionalGrid { get; init; }
+
     /// <summary>Instances in tick order: by stage, then by name.</summary>
     public required IReadOnlyList<InstanceSpec> Instances { get; init; }
 
@@ -199,6 +205,15 @@ public sealed record InstanceSpec(
     /// under <c>fixed</c>, those that the campaign varies itself, and all tactics of an attack in a library crisis.
     /// </summary>
     public IReadOnlyList<string> PinnedTactics { get; init; } = [];
+
+    /// <summary>
+    /// The name by which <c>--set</c> finds the instance. For a nested or numbered attack, it is the path in the file.
+    /// </summary>
+    public string OverrideName
+    {
+        get => field ?? Name;
+        init;
+    }
 
     /// <summary>Historical prices. Null if the instance uses the default series or reads no series.</summary>
     public PriceSeries? Series { get; init; }

@@ -114,7 +114,7 @@ public static class CellFilter
     private static string Label(Axis axis, int level) => axis.LevelLabels?[level] ?? axis.FormatValue(axis.Value(level));
 
     /// <summary>Formats a value so that it parses back to the same number, using its label if possible.</summary>
-    private static string FormatExactly(Axis axis, double value)
+    public static string FormatExactly(Axis axis, double value)
     {
         var label = axis.FormatValue(value);
         if (axis.Unit is null || Read(axis, label) == value)

@@ -85,6 +85,8 @@ internal sealed class GridBinder
             Grid = scheduled.Grid,
             BlockSeconds = scheduler.Needs.BlockSeconds,
             StressTick = _stressTick,
+            DeclaredTick = Tick,
+            ProvisionalGrid = ProvisionalGrid,
         };
     }
 

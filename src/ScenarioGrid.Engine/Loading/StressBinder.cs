@@ -179,6 +179,7 @@ internal sealed class StressBinder(
             WrittenParameters = KindReader.FindWritten(map, kind),
             Crisis = FindLibraryName(),
             HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
+            OverrideName = parent is null && (name == kind.Name || map.TryGet("name", out _)) ? name : map.Path,
             PinnedTactics = _crisis is null ? TacticPins.Read(map, kind, keys) : kind.Tactics,
         });
         return name;

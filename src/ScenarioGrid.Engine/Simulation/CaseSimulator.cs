@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.TimeSteps;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -25,6 +26,11 @@ public static class CaseSimulator
     }
 
     /// <summary>Returns the campaign whose only cell is the requested case.</summary>
+    /// <remarks>
+    /// The time grid is that of the whole sweep with the overrides applied. It therefore differs from the sweep's grid
+    /// only if an override changes something that the grid depends on, such as an onset or a duration. The sweep's grid
+    /// is also kept if the new one would exceed the largest number of ticks.
+    /// </remarks>
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
     public static Campaign CreateCampaign(Campaign campaign, CaseRequest request)
     {
@@ -32,7 +38,7 @@ public static class CaseSimulator
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths);
-        return request.Overrides.Aggregate(campaign, Apply) with
+        return ApplyOverrides(campaign, request) with
         {
             Sweep = new Sweep(axes, Design.LatinHypercube, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,
@@ -49,6 +55,29 @@ public static class CaseSimulator
     {
         var groups = (paths + RareEventSpec.GroupSize - 1) / RareEventSpec.GroupSize;
         return campaign.RareEvent is null ? paths : Math.Max(groups, RareEventSpec.MinGroups) * RareEventSpec.GroupSize;
+    }
+
+    private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request)
+    {
+        if (request.Overrides.Count == 0)
+        {
+            return campaign;
+        }
+
+        double Override(Axis axis, double value) =>
+            request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value;
+
+        // The value of an axis takes precedence over that of an instance, so the axes must include the overrides too.
+        var sweep = campaign.Sweep;
+        var stressCases = campaign.StressCases;
+        double[] cell = [.. sweep.Axes.Zip(request.Settings, Override)];
+        var isSameCell = cell.SequenceEqual(request.Settings.Take(cell.Length));
+        var changed = request.Overrides.Aggregate(campaign, Apply) with
+        {
+            Sweep = isSameCell ? sweep : sweep with { ExtraCells = [.. sweep.ExtraCells, cell] },
+            StressCases = stressCases with { BaseValues = [.. stressCases.Axes.Zip(stressCases.BaseValues, Override)] },
+        };
+        return GridScheduler.Reschedule(changed) ?? changed;
     }
 
     private static Campaign Apply(Campaign campaign, InputOverride input)

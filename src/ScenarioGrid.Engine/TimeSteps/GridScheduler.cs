@@ -57,6 +57,22 @@ internal sealed class GridScheduler
     /// <summary>True if recorded prices are replayed. They are a stress that lasts for the whole horizon.</summary>
     public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Name == ReplayKind);
 
+    /// <summary>Returns a changed campaign with the grid that loading it from a file would give.</summary>
+    /// <returns>Null if that grid would have more than <see cref="MaxTicks"/> ticks.</returns>
+    public static Campaign? Reschedule(Campaign campaign)
+    {
+        if (campaign.ProvisionalGrid is not { } provisional)
+        {
+            return campaign;
+        }
+
+        var scheduler = new GridScheduler(campaign with { Grid = provisional });
+        var tick = campaign.DeclaredTick ?? scheduler.ChooseTick(campaign.StressTick);
+        return scheduler.Schedule(tick, campaign.StressTick) is { } scheduled
+            ? campaign with { Grid = scheduled.Grid, BlockSeconds = scheduler.Needs.BlockSeconds }
+            : null;
+    }
+
     /// <summary>Returns a tick that divides the horizon and does not exceed a limit, if that is affordable.</summary>
     public double FindTick(double limit) => TickLengths.FindDivisor(_horizon, Math.Max(limit, 5 * _horizon / MaxTicks));
 

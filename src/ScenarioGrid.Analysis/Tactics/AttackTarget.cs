@@ -1,0 +1,83 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>One attack against one configuration in one case.</summary>
+/// <param name="Campaign">The campaign.</param>
+/// <param name="Cell">The number of the cell.</param>
+/// <param name="Settings">The settings of the cell, followed by those of the stress case, if any.</param>
+/// <param name="AttackIndex">The index of the attack among the instances.</param>
+/// <param name="Paths">The number of paths on which a tactic must pass, as in the sweep.</param>
+internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Settings, int AttackIndex, int Paths)
+{
+    /// <summary>The factor by which the paths of an undecided tactic grow.</summary>
+    public const int PathGrowth = 4;
+
+    /// <summary>The name of the stress case, or null for the base case.</summary>
+    public string? StressCase { get; init; }
+
+    /// <summary>The verdicts of the limits in the sweep, or empty if the sweep did not contain the case.</summary>
+    public IReadOnlyList<LimitVerdict> SweptLimits { get; init; } = [];
+
+    /// <summary>The limits that also fail without the attack, by index. They cannot count against a tactic.</summary>
+    public IReadOnlyList<int> IgnoredLimits { get; init; } = [];
+
+    /// <summary>The seed offset of the search. Tactics are confirmed with the next one.</summary>
+    public uint SeedOffset { get; init; } = 1000;
+
+    public InstanceSpec Attack => Campaign.Instances[AttackIndex];
+
+    public TacticSpace Space => field ??= new TacticSpace(Campaign, Settings, AttackIndex);
+
+    /// <summary>True if every limit must pass at its confidence bound, and false in a default stress case.</summary>
+    public bool IsRequired => StressCase is null || Campaign.StressCases.IsUserDefined;
+
+    /// <summary>The most paths for an undecided tactic. More than the sweep's help only if the sweep passed.</summary>
+    public int MaxPaths => IsRequired && SweptLimits.Any(limit => limit.Verdict != Verdict.Pass)
+        ? Paths
+        : Math.Max(PathGrowth * Paths, IsRequired ? Campaign.Paths : 0);
+
+    /// <summary>False if the attack has a severity of 0 in this case, so that it never begins.</summary>
+    public bool IsActive => new ScenarioPlan(Campaign).GetSchedule(Settings).Of(Attack.Name).Severity > 0;
+
+    /// <summary>Returns the attack against a cell in the base case.</summary>
+    public static AttackTarget InBaseCase(DecisionState state, CellResult result, int attack) =>
+        new(state.Campaign, result.Cell, state.Grid.Settings(result.Cell), attack, result.Paths)
+        {
+            SweptLimits = Frontier.EvaluateCell(state.Campaign, state.Grid, result).Limits,
+        };
+
+    /// <summary>Returns the attack against a cell in each stress case that does not fail, most severe first.</summary>
+    /// <remarks>
+    /// Cases that change more uncertainties come first, because the sweep's margins reflect only the tactic in the
+    /// file. The smallest margin and then the last position decide among the rest.
+    /// </remarks>
+    public static IEnumerable<AttackTarget> InStressCases(DecisionState state, CellResult result, int attack)
+    {
+        var campaign = state.Campaign;
+        var cell = state.Grid.Settings(result.Cell);
+        Estimate[] baseCase = [.. campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        var targets = new List<AttackTarget>();
+        foreach (var (index, estimates) in result.StressCases.Index().Where(entry => entry.Item.Length > 0))
+        {
+            double[] settings = [.. cell, .. StressCaseSettings.Get(campaign, index, baseCase, result.StressCases)];
+            targets.Insert(0, new AttackTarget(campaign, result.Cell, settings, attack, estimates.Max(e => e.Paths))
+            {
+                StressCase = campaign.StressCases.All[index].Name,
+                SweptLimits = StressCaseVerdict.Evaluate(campaign, estimates),
+            });
+        }
+
+        int CountChanges(AttackTarget target) =>
+            target.Settings.Skip(cell.Length).Zip(campaign.StressCases.BaseValues).Count(p => p.First != p.Second);
+        return targets.Where(target => target.Paths > 0 && target.SweptLimits.All(l => l.Verdict != Verdict.Fail))
+            .OrderByDescending(CountChanges)
+            .ThenBy(target => target.SweptLimits.Min(limit => limit.Margin))
+            .Where(target => target.IsActive);
+    }
+}

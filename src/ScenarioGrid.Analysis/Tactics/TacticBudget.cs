@@ -1,0 +1,45 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>The number of paths that the searches of a run may simulate. All constants are assumed.</summary>
+internal sealed class TacticBudget(DecisionState state)
+{
+    /// <summary>The budget as a share of the paths of the sweep.</summary>
+    private const double ShareOfSweep = 0.25;
+
+    /// <summary>The number of searches per attack that the budget should cover, including their confirmation.</summary>
+    private const int SearchesPerAttack = 6;
+
+    /// <summary>A search tries at least one tactic per path of the cell, up to this number.</summary>
+    private const int GuaranteedTactics = 96;
+
+    private readonly long _total = (long)(ShareOfSweep * state.Results.Sum(result =>
+        result.Paths + result.StressCases.Sum(estimates => estimates.Select(e => (long)e.Paths).Append(0).Max())));
+
+    /// <summary>True if enough is left for a search on which the recommendation does not depend.</summary>
+    public bool AllowsOptionalSearch
+    {
+        get
+        {
+            var evidence = state.Evidence;
+            var transferred = evidence.AttackCases.Where(result => result.Origin == AttackCaseOrigin.OtherConfiguration);
+            var spent = evidence.TacticSearches.Sum(search => search.PathsSimulated)
+                + transferred.Sum(result => 2L * result.Profit.Paths);
+            var perCell = evidence.TacticSearches.Where(search => search.StressCase is null)
+                .GroupBy(search => search.Cell, search => search.PathsSimulated)
+                .Select(paths => paths.Sum());
+            return spent + perCell.Append(0).Max() <= _total;
+        }
+    }
+
+    /// <summary>Returns the effort of a search. A small sweep may exceed its share, so that a pass has meaning.</summary>
+    public SearchSize GetSize(AttackTarget target, int cellPaths)
+    {
+        var attacks = state.Campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
+        var share = _total / (SearchesPerAttack * Math.Max(1, attacks));
+        var floor = SearchSize.MinPaths * Math.Min(cellPaths, GuaranteedTactics);
+        return SearchSize.Create(target.Space, Math.Max(share, floor), cellPaths);
+    }
+}

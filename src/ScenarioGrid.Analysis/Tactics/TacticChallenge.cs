@@ -1,0 +1,145 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>The ways in which attackers challenge a cell. Each returns larger evidence, or null if it is done.</summary>
+internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
+{
+    private readonly DecisionEvidence _evidence = state.Evidence;
+    private readonly Dictionary<long, CellResult> _results = state.Results.ToDictionary(result => result.Cell);
+
+    private readonly int[] _attacks =
+        [.. state.Campaign.Instances.Index().Where(entry => entry.Item.Kind.IsAttack).Select(entry => entry.Index)];
+
+    /// <summary>Searches the base case and then, unless that breaks the cell, its most severe stress case.</summary>
+    public DecisionEvidence? Search(EvaluatedCell cell) =>
+        SearchBaseCase(cell) ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell));
+
+    /// <summary>Searches every attack in the base case.</summary>
+    public DecisionEvidence? SearchBaseCase(EvaluatedCell cell)
+    {
+        var targets = _attacks.Where(attack => !HasSearched(cell, attack, inStressCase: false))
+            .Select(attack => AttackTarget.InBaseCase(state, _results[cell.Index], attack))
+            .Where(target => target.IsActive)
+            .ToArray();
+        return targets.Length == 0 ? null : targets.Aggregate(_evidence, AddSearch);
+    }
+
+    /// <summary>Tries the tactics that broke other configurations, or left them undecided, against a cell.</summary>
+    /// <remarks>
+    /// The passing cells with the nearest primary objective are likely to be chosen next, so some are included. Their
+    /// number grows with that of the cells tried, which keeps the number of batches small in a large sweep.
+    /// </remarks>
+    public DecisionEvidence? TryBreakingTactics(EvaluatedCell cell)
+    {
+        AttackCaseResult[] tactics = [.. GetFoundTactics().Where(tactic => tactic.Verdict != Verdict.Pass)];
+        if (GetTransfers(cell, tactics).Count == 0)
+        {
+            return null;
+        }
+
+        const int CellsTriedPerExtraCell = 8;
+        var extraCells = _evidence.AttackCases.DistinctBy(result => result.Cell).Count() / CellsTriedPerExtraCell;
+        var transfers = state.Frontier.Cells.Where(other => other.Passes)
+            .OrderBy(other => other.Index != cell.Index)
+            .ThenBy(other => Math.Abs(other.Objectives.FirstOrDefault().Value - cell.Objectives.FirstOrDefault().Value))
+            .Select(other => GetTransfers(other, tactics))
+            .Where(missing => missing.Count > 0)
+            .Take(1 + extraCells);
+        return AddTransfers(_evidence, [.. transfers.SelectMany(missing => missing)]);
+    }
+
+    /// <summary>
+    /// Tries the tactics that broke other configurations, and the best ones that did not in the base case. An attack
+    /// that costs too much against one configuration may pay against another.
+    /// </summary>
+    public DecisionEvidence? TryAllTactics(IReadOnlyList<EvaluatedCell> cells)
+    {
+        var griefing = _evidence.TacticSearches.Select(search => search.CheapestGriefing).OfType<AttackCaseResult>();
+        AttackCaseResult[] tactics =
+            [.. GetFoundTactics().Concat(griefing).Where(t => t.Verdict != Verdict.Pass || t.StressCase is null)];
+        TacticTransfer[] transfers = [.. cells.DistinctBy(c => c.Index).SelectMany(cell => GetTransfers(cell, tactics))];
+        return transfers.Length == 0 ? null : AddTransfers(_evidence, transfers);
+    }
+
+    private DecisionEvidence? SearchStressCase(EvaluatedCell cell)
+    {
+        foreach (var attack in _attacks.Where(attack => !HasSearched(cell, attack, inStressCase: true)))
+        {
+            var spec = state.Campaign.Instances[attack];
+            var targets = GetStressTargets(cell, attack).Where(_ => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
+            if (targets.FirstOrDefault() is not { } mostSevere)
+            {
+                continue;
+            }
+
+            // A tactic that breaks one default case may break milder ones too. Every user-defined case must pass.
+            var evidence = AddSearch(_evidence, mostSevere);
+            var best = evidence.TacticSearches[^1].Best;
+            var isRelevant = best is { Error: null } && (mostSevere.IsRequired || best.Verdict != Verdict.Pass);
+            TacticTransfer[] others = isRelevant
+                ? [.. targets.Skip(1).Select(target => new TacticTransfer(target, best!.Positions))]
+                : [];
+            var found = TacticTransfer.Run(others, runner).Select(r => r with { Origin = AttackCaseOrigin.Search });
+            return evidence with { AttackCases = [.. evidence.AttackCases, .. found] };
+        }
+
+        return null;
+    }
+
+    private IEnumerable<AttackTarget> GetStressTargets(EvaluatedCell cell, int attack) =>
+        AttackTarget.InStressCases(state, _results[cell.Index], attack).Where(target =>
+            AttackConstraints.FindWorst(cell.AttackCases, target.StressCase)?.Verdict != Verdict.Fail);
+
+    private IEnumerable<AttackCaseResult> GetFoundTactics() =>
+        _evidence.AttackCases.Where(result => result is { Origin: AttackCaseOrigin.Search, Error: null });
+
+    /// <summary>Returns the tactics that a passing cell has not faced: first those of the base case, then the rest.</summary>
+    private List<TacticTransfer> GetTransfers(EvaluatedCell cell, IEnumerable<AttackCaseResult> tactics)
+    {
+        var transfers = new List<TacticTransfer>();
+        var known = cell.AttackCases.ToList();
+        foreach (var tactic in tactics.Where(tactic => cell.Passes && tactic.Cell != cell.Index))
+        {
+            var attack = Array.Find(_attacks, index => state.Campaign.Instances[index].Name == tactic.Attack);
+            var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearched(cell, attack, inStressCase: false);
+            if (isSuperseded || known.Exists(result => TacticTransfer.Matches(result, tactic)))
+            {
+                continue;
+            }
+
+            known.Add(tactic);
+            var target = tactic.StressCase is null
+                ? AttackTarget.InBaseCase(state, _results[cell.Index], attack)
+                : GetStressTargets(cell, attack).FirstOrDefault(other => other.StressCase == tactic.StressCase);
+            if (target is { IsActive: true })
+            {
+                transfers.Add(new TacticTransfer(target, tactic.Positions));
+            }
+        }
+
+        var inBaseCase = transfers.FindAll(transfer => transfer.Target.StressCase is null);
+        return inBaseCase.Count > 0 ? inBaseCase : transfers;
+    }
+
+    private bool HasSearched(EvaluatedCell cell, int attack, bool inStressCase) => _evidence.TacticSearches.Any(search =>
+        search.Cell == cell.Index && search.Attack == state.Campaign.Instances[attack].Name
+        && (search.StressCase is not null) == inStressCase);
+
+    private DecisionEvidence AddSearch(DecisionEvidence evidence, AttackTarget target)
+    {
+        var size = new TacticBudget(state).GetSize(target, _results[target.Cell].Paths);
+        var (summary, deciding) = TacticSearch.Run(target, size, runner);
+        return evidence with
+        {
+            TacticSearches = [.. evidence.TacticSearches, summary],
+            AttackCases = deciding is null ? evidence.AttackCases : [.. evidence.AttackCases, deciding],
+        };
+    }
+
+    private DecisionEvidence AddTransfers(DecisionEvidence evidence, IReadOnlyList<TacticTransfer> transfers) =>
+        evidence with { AttackCases = [.. evidence.AttackCases, .. TacticTransfer.Run(transfers, runner)] };
+}

@@ -1,0 +1,95 @@
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>The exploration of a tactic space on common paths: a design, followed by a pattern search.</summary>
+/// <remarks>
+/// Each round of the pattern search polls the neighbours of the best tactic of each goal, and then combines all moves
+/// that helped (Hooke and Jeeves, 1961). The step halves after every round.
+/// </remarks>
+internal sealed class TacticExplorer(AttackTarget target, SearchSize size, TrialRunner runner, TacticGoal[] goals)
+{
+    private const double FirstStep = 1.0 / 6;
+    private const double LastStep = 1.0 / 400;
+
+    private readonly List<TacticTrial> _trials = [];
+    private readonly HashSet<int> _inertDimensions = [];
+
+    /// <summary>Returns every distinct tactic that was tried, in the order of evaluation.</summary>
+    public IReadOnlyList<TacticTrial> Explore()
+    {
+        var space = target.Space;
+        var design = TacticDesign.Create(space, size.DesignPoints, unchecked(target.Campaign.Seed + target.SeedOffset));
+        Run([.. design, space.Written, space.Written with { IsGated = false }]);
+        var limit = _trials.Count + size.Refinements;
+        for (var step = FirstStep; step >= LastStep && _trials.Count < limit; step /= 2)
+        {
+            var centres = SelectGoals().Select(goal => (Goal: goal, Trial: goal.FindBest(_trials)))
+                .Where(centre => centre.Trial is not null)
+                .ToArray();
+            var polls = centres.Select(centre => GetMoves(centre.Trial!.Tactic, step)).ToArray();
+            var neighbours = Run([.. polls.SelectMany(moves => moves).Select(move => move.Tactic)]);
+            var combined = new List<Tactic>();
+            var first = 0;
+            foreach (var ((goal, centre), moves) in centres.Zip(polls))
+            {
+                combined.Add(Combine(goal, centre!, moves.Zip(neighbours.Skip(first))));
+                first += moves.Count;
+            }
+
+            Run(combined);
+        }
+
+        return _trials;
+    }
+
+    /// <summary>
+    /// Returns the goals to pursue. Once a tactic pays, the search needs no cheaper breach. Until then, no tactic serves
+    /// the goal of harm that pays.
+    /// </summary>
+    private IEnumerable<TacticGoal> SelectGoals() => [goals[0], goals[1].FindBest(_trials) is null ? goals[2] : goals[1]];
+
+    private List<Move> GetMoves(Tactic centre, double step)
+    {
+        var moves = new List<Move>();
+        foreach (var (index, dimension) in target.Space.Dimensions.Index())
+        {
+            var position = centre.Positions[index] ?? dimension.GetPosition(dimension.Written);
+            var neighbours = _inertDimensions.Contains(index) ? [] : dimension.GetNeighbours(position, step);
+            moves.AddRange(neighbours.Select(neighbour => new Move(index, centre.With(index, neighbour))));
+        }
+
+        return [.. moves, new Move(null, centre with { IsGated = !centre.IsGated })];
+    }
+
+    /// <summary>Returns the tactic that takes the best move in every dimension at once.</summary>
+    private Tactic Combine(TacticGoal goal, TacticTrial centre, IEnumerable<(Move Move, TacticTrial? Trial)> polled)
+    {
+        var combined = centre.Tactic;
+        foreach (var moves in polled.GroupBy(entry => entry.Move.Dimension, entry => entry.Trial))
+        {
+            var best = goal.FindBest(moves.Prepend(centre))!.Tactic;
+            if (moves.Key is not { } dimension)
+            {
+                combined = combined with { IsGated = best.IsGated };
+                continue;
+            }
+
+            combined = combined.With(dimension, best.Positions[dimension]);
+            if (moves.All(trial => trial is not null && trial.HasSameOutcome(centre)))
+            {
+                _inertDimensions.Add(dimension);
+            }
+        }
+
+        return combined;
+    }
+
+    private IReadOnlyList<TacticTrial?> Run(IReadOnlyList<Tactic> tactics)
+    {
+        var trials = runner.Run(tactics.Select(tactic => new TrialRequest(target, tactic, size.Paths, TrialStage.Search)));
+        _trials.AddRange([.. trials.OfType<TacticTrial>().Except(_trials)]);
+        return trials;
+    }
+
+    /// <summary>A change of one dimension, or of the gate if the dimension is null.</summary>
+    private sealed record Move(int? Dimension, Tactic Tactic);
+}

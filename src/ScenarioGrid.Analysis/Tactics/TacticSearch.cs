@@ -1,0 +1,132 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>The search for an attacker's best response to one configuration in one case.</summary>
+internal static class TacticSearch
+{
+    /// <summary>Explores the tactics and confirms the most dangerous ones on fresh paths.</summary>
+    /// <returns>The summary, and the confirmed tactic that decides the verdict, which is null if all are pinned.</returns>
+    public static (TacticSearchResult Summary, AttackCaseResult? Deciding) Run(
+        AttackTarget target, SearchSize size, ICaseRunner cases)
+    {
+        var summary = new TacticSearchResult(target.Cell, target.Attack.Name, target.StressCase, TacticsTried: 0)
+        {
+            Pinned = target.Attack.PinnedTactics,
+        };
+        if (target.Space.Error is { } error)
+        {
+            return Fail(summary, error);
+        }
+
+        if (target.Space.Dimensions.Count == 0)
+        {
+            return (summary, null);
+        }
+
+        var runner = new TrialRunner(cases);
+        var withoutAttack = runner.RunWithoutAttack(target, size.Paths);
+        target = target with { IgnoredLimits = [.. FindUnrelatedFailures(target, withoutAttack)] };
+        var goals = TacticGoal.Create(withoutAttack);
+        var trials = new TacticExplorer(target, size, runner, goals).Explore();
+        var confirmation = new TacticConfirmation(runner);
+        var screened = confirmation.Screen(SelectFinalists(target, trials, goals).Select(tactic => (target, tactic)));
+        var decided = confirmation.Decide(SelectThreats(screened));
+        TacticTrial[] confirmed = [.. decided, .. screened.Where(s => !decided.Exists(d => d.Tactic == s.Tactic))];
+        var best = FindBestResponse([.. decided, .. trials.Concat(screened).Where(trial => trial.HasError)]);
+        var griefing = confirmed.Where(trial => trial is { IsAttempted: true, IsAcceptable: false, Margin: < 0 })
+            .MaxBy(trial => trial.Profit.Value);
+        summary = summary with
+        {
+            TacticsTried = trials.Count,
+            TacticsFailed = trials.Count(trial => trial.HasError),
+            PathsSimulated = runner.PathsSimulated,
+            IsReduced = size.IsReduced,
+            Best = best?.ToResult(AttackCaseOrigin.Search),
+            CheapestGriefing = best?.Verdict == Verdict.Fail ? null : griefing?.ToResult(AttackCaseOrigin.Search),
+        };
+        return decided.Count == 0
+            ? Fail(summary, $"the rules of {target.Attack.Name} forbid every tactic that was tried")
+            : (summary, summary.Best ?? decided[0].ToResult(AttackCaseOrigin.Search));
+    }
+
+    /// <summary>
+    /// Returns the trial with the worst verdict for the defender, among those that the attacker would carry out. Profit
+    /// breaks ties. For a griefer, the breach does.
+    /// </summary>
+    public static TacticTrial? FindBestResponse(IEnumerable<TacticTrial> trials) => trials
+        .Where(trial => trial.HasError || (trial.IsAttempted && trial.IsAcceptable))
+        .OrderByDescending(trial => trial.Verdict == Verdict.Fail)
+        .ThenByDescending(trial => trial.Verdict == Verdict.Undecided)
+        .ThenBy(trial => trial.Target.Space.MaxLoss > 0 ? trial.Margin : 0)
+        .ThenByDescending(trial => trial.Profit.Value)
+        .FirstOrDefault();
+
+    private static (TacticSearchResult, AttackCaseResult) Fail(TacticSearchResult summary, string error)
+    {
+        var result = new AttackCaseResult(
+            summary.Cell, summary.Attack, summary.StressCase, [], [], Estimate.Exact(0, 0), Verdict.Undecided)
+        {
+            Error = error,
+        };
+        return (summary with { Best = result }, result);
+    }
+
+    /// <summary>Returns the limits that fail in the sweep and are also breached without the attack.</summary>
+    private static IEnumerable<int> FindUnrelatedFailures(AttackTarget target, TacticTrial withoutAttack) =>
+        target.SweptLimits.Zip(withoutAttack.Limits).Index()
+            .Where(limit => limit.Item.First.Verdict == Verdict.Fail && limit.Item.Second.Margin < 0)
+            .Select(limit => limit.Index);
+
+    /// <summary>Returns the tactics to simulate on fresh paths. Every trial competes, wherever it was made.</summary>
+    private static IEnumerable<Tactic> SelectFinalists(
+        AttackTarget target, IReadOnlyList<TacticTrial> trials, TacticGoal[] goals)
+    {
+        var valid = trials.Where(trial => !trial.HasError).ToArray();
+        var mostProfitable = goals[0].FindBest(valid)
+            ?? valid.OrderByDescending(trial => trial.IsAttempted).ThenByDescending(t => t.Profit.Value).FirstOrDefault();
+        TacticTrial?[] leaders = [mostProfitable, goals[1].FindBest(valid), goals[2].FindBest(valid)];
+        var finalists = leaders.OfType<TacticTrial>().Select(trial => trial.Tactic);
+
+        // A few paths cannot rank the tactics of an attack that succeeds only by chance.
+        var dependsOnChance = !valid.Any(trial => trial.SuccessProbability >= 1)
+            && valid.Any(trial => trial.Tactic.IsGated && trial.IsAttempted);
+        if (dependsOnChance || mostProfitable is null)
+        {
+            finalists = finalists.Append(TacticDesign.GetLongest(target.Space));
+        }
+
+        // A tactic that loses on average may still pay on the paths that the gate selects.
+        var gated = valid.Where(trial => trial is { SuccessProbability: > 0, Pays: false })
+            .OrderByDescending(trial => trial.SuccessProbability)
+            .Take(1)
+            .Select(trial => trial.Tactic with { IsGated = true });
+        return finalists.SelectMany(TacticConfirmation.WithBothGates).Concat(gated);
+    }
+
+    /// <summary>
+    /// Returns the trials that need as many paths as the sweep: all that may break the configuration, the one that
+    /// comes closest, and the most profitable one.
+    /// </summary>
+    private static IEnumerable<TacticTrial> SelectThreats(List<TacticTrial> screened)
+    {
+        var valid = screened.Where(trial => !trial.HasError).ToArray();
+        var closest = valid.OrderByDescending(trial => trial.IsAttempted && trial.IsAcceptable)
+            .ThenByDescending(trial => trial.IsAttempted && trial.Tactic.IsGated)
+            .ThenByDescending(trial => trial.Tactic.IsGated)
+            .ThenBy(trial => trial.Margin)
+            .ThenByDescending(trial => trial.Profit.Value)
+            .Take(1);
+        var mostProfitable = valid.Where(trial => trial.IsAttempted && trial.Profit.Value > 0)
+            .OrderByDescending(trial => trial.Profit.Value)
+            .Take(1);
+        var suspected = screened.Where(trial => trial.IsSuspected || trial.HasError);
+
+        // The gate often makes no difference, and such a pair needs more paths only once.
+        return closest.Concat(mostProfitable).Concat(suspected)
+            .DistinctBy(trial => (trial.Profit, trial.Margin, trial.Tactic.Positions));
+    }
+}

@@ -1,0 +1,71 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>Constraint generation: searches tactics against the recommendation until it survives its own search.</summary>
+/// <remarks>
+/// Each call adds one piece of evidence, after which the rule chooses again. The current configuration comes first, then
+/// the recommended one and the next step towards it, and then the other configurations that reports name.
+/// </remarks>
+/// <param name="maxRounds">The number of configurations that searches may refute before the rest is undecided.</param>
+internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : IDecisionStep
+{
+    public const int DefaultMaxRounds = 8;
+
+    public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        if (campaign.Limits.Count == 0 || !campaign.Instances.Any(instance => instance.Kind.IsAttack))
+        {
+            return null;
+        }
+
+        var frontier = state.Frontier;
+        var challenge = new TacticChallenge(state, runner);
+        var current = frontier.Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
+        if (current is not null && challenge.Search(current) is { } againstCurrent)
+        {
+            return againstCurrent;
+        }
+
+        var recommendation = frontier.Recommendation;
+        EvaluatedCell?[] advised = [frontier.FindReported(campaign.Current), recommendation?.NextStep];
+        foreach (var cell in advised.OfType<EvaluatedCell>())
+        {
+            // If nothing passes, one search still shows what attackers can do.
+            var deservesSearch = cell.Passes || state.Evidence.TacticSearches.Count == 0;
+            var added = challenge.TryBreakingTactics(cell) ?? (deservesSearch ? Search(state, challenge, cell) : null);
+            if (added is not null)
+            {
+                return added;
+            }
+        }
+
+        var options = (recommendation?.Options ?? []).Select(option => option.Cell).Where(cell => cell.Passes).ToArray();
+        var mayAffordSearch = new TacticBudget(state).AllowsOptionalSearch;
+        return challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
+            ?? options.Where(_ => mayAffordSearch).Select(challenge.SearchBaseCase).FirstOrDefault(e => e is not null);
+    }
+
+    private DecisionEvidence? Search(DecisionState state, TacticChallenge challenge, EvaluatedCell cell)
+    {
+        var evidence = state.Evidence;
+        var rounds = evidence.TacticSearches
+            .Where(search => search.Cell != state.Campaign.Current && search.Best is { Verdict: not Verdict.Pass })
+            .DistinctBy(search => search.Cell)
+            .Count();
+        if (rounds < maxRounds || evidence.TacticSearches.Any(search => search.Cell == cell.Index))
+        {
+            return challenge.Search(cell);
+        }
+
+        var unfinished = new AttackCaseResult(cell.Index, "", null, [], [], Estimate.Exact(0, 0), Verdict.Undecided)
+        {
+            Origin = AttackCaseOrigin.RoundLimit,
+        };
+        return evidence with { AttackCases = [.. evidence.AttackCases, unfinished] };
+    }
+}

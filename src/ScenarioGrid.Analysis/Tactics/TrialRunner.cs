@@ -1,0 +1,86 @@
+using ScenarioGrid.Engine.Simulation;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>A request to simulate a tactic.</summary>
+/// <param name="Target">The attack, configuration and case.</param>
+/// <param name="Tactic">The tactic.</param>
+/// <param name="Paths">The number of paths.</param>
+/// <param name="Stage">The stage of the search, which determines the random numbers.</param>
+internal sealed record TrialRequest(AttackTarget Target, Tactic Tactic, int Paths, TrialStage Stage);
+
+/// <summary>The purpose of a trial.</summary>
+internal enum TrialStage
+{
+    /// <summary>The comparison of tactics on a few common paths, without importance splitting.</summary>
+    Search,
+
+    /// <summary>A first estimate on fresh paths, without importance splitting.</summary>
+    Screening,
+
+    /// <summary>The estimate on fresh paths with the method of the sweep.</summary>
+    Confirmation,
+}
+
+/// <summary>Simulates tactics in batches and counts the paths. Equal requests are simulated once.</summary>
+internal sealed class TrialRunner(ICaseRunner runner)
+{
+    private readonly Dictionary<string, TacticTrial> _trials = new(StringComparer.Ordinal);
+
+    /// <summary>The number of paths simulated so far.</summary>
+    public long PathsSimulated { get; private set; }
+
+    /// <summary>Returns the trial of each request, or null where the attack's rules forbid the tactic.</summary>
+    public IReadOnlyList<TacticTrial?> Run(IEnumerable<TrialRequest> requests)
+    {
+        var cases = requests.Select(Prepare).ToArray();
+        var missing = cases.OfType<PreparedTrial>()
+            .DistinctBy(trial => trial.Key)
+            .Where(trial => !_trials.ContainsKey(trial.Key))
+            .ToArray();
+        var results = missing.Length == 0 ? [] : runner.Run([.. missing.Select(trial => trial.Case)]);
+        foreach (var (trial, result) in missing.Zip(results))
+        {
+            _trials.Add(trial.Key, new TacticTrial(trial.Request.Target, trial.Request.Tactic, trial.Case, result));
+            PathsSimulated += trial.Case.Paths;
+        }
+
+        return [.. cases.Select(trial => trial is null ? null : _trials[trial.Key])];
+    }
+
+    /// <summary>Returns the outcome on the paths of the search if the attack does not take place.</summary>
+    public TacticTrial RunWithoutAttack(AttackTarget target, int paths)
+    {
+        var request = new CaseRequest(target.Settings, paths)
+        {
+            Overrides = [new InputOverride(target.Attack.Name, "severity", 0)],
+            SeedOffset = target.SeedOffset,
+            SkipsSplitting = true,
+        };
+        PathsSimulated += paths;
+        return new TacticTrial(target, target.Space.Written, request, runner.Run([request])[0]);
+    }
+
+    private static PreparedTrial? Prepare(TrialRequest request)
+    {
+        var target = request.Target;
+        if (target.Space.GetOverrides(request.Tactic) is not { } overrides)
+        {
+            return null;
+        }
+
+        var splits = request.Stage == TrialStage.Confirmation && target.Campaign.RareEvent is not null;
+        var paths = splits ? CaseSimulator.RoundPaths(target.Campaign, request.Paths) : request.Paths;
+        var seedOffset = request.Stage == TrialStage.Search ? target.SeedOffset : unchecked(target.SeedOffset + 1);
+        var values = string.Join(' ', overrides.Select(input => BitConverter.DoubleToInt64Bits(input.Value)));
+        var key = string.Join('|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, values);
+        return new PreparedTrial(request, key, new CaseRequest(target.Settings, paths)
+        {
+            Overrides = overrides,
+            SeedOffset = seedOffset,
+            SkipsSplitting = !splits,
+        });
+    }
+
+    private sealed record PreparedTrial(TrialRequest Request, string Key, CaseRequest Case);
+}
