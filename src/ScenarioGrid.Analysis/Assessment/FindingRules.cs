@@ -14,6 +14,7 @@ internal static class FindingRules
     [
         new LimitRule(),
         new StressCaseRule(),
+        new TacticRule(),
         new UncalibratedBehaviourRule(),
         new AdjacentFailureRule(),
         new RareEventRule(),

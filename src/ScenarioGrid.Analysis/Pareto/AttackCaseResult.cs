@@ -31,8 +31,8 @@ public sealed record AttackCaseResult(
     /// <summary>The number that was added to the campaign's seed to obtain the paths.</summary>
     public uint SeedOffset { get; init; }
 
-    /// <summary>True if the attack was attempted and nothing in the scenario's set-up blocked it.</summary>
-    public bool IsFeasible { get; init; }
+    /// <summary>True if the horizon cuts off the tactic in the file but not this one, so the attack is tested.</summary>
+    public bool ReplacesLateTactic { get; init; }
 
     /// <summary>The reason why the tactic was evaluated in this cell.</summary>
     public AttackCaseOrigin Origin { get; init; }

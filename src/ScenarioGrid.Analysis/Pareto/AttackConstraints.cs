@@ -34,8 +34,10 @@ public static class AttackConstraints
         StressCaseResult[] cases = [.. cell.StressCases.Select(result => Apply(campaign, result, attacks))];
         var required = campaign.StressCases.IsUserDefined ? cases : [];
         var maxFailures = campaign.StressCases.MaxFailures;
+        var tested = attacks.Where(attack => attack is { Origin: AttackCaseOrigin.Search, ReplacesLateTactic: true });
         return cell with
         {
+            InfeasibleAttacks = [.. cell.InfeasibleAttacks.Except(tested.Select(attack => attack.Attack))],
             AttackCases = attacks,
             LacksTacticSearch = hasEnded && !attacks.Any(attack => attack.Origin == AttackCaseOrigin.Search),
             StressCases = cases,

@@ -18,20 +18,25 @@ internal static class AttackFeasibility
     /// <summary>Returns true if the set-up blocks an attack on the median path of the base case.</summary>
     public static bool IsInfeasible(Campaign campaign, CellResult result, InstanceSpec attack)
     {
-        double GetMedian(string port) => result.At(
-            campaign.IndexOfMeasure($"{attack.Name}.{port}"),
-            campaign.Statistics.ToList().IndexOf("p50"),
-            campaign.Statistics.Count).Value;
-
-        var blocker = (AttackBlocker)(int)GetMedian(WellKnownNames.Ports.BlockedBy);
+        var blocker = GetBlocker(campaign, result, attack);
 
         // A budget that the analyst chose is part of the threat model. A default budget is not, so a profitable attack
         // that only the default budget prevents has not been tested.
         return blocker is AttackBlocker.Arbitrage or AttackBlocker.Horizon
             || (blocker == AttackBlocker.InsufficientBudget
-                && GetMedian(WellKnownNames.Ports.Attempted) == 0
+                && GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.Attempted}") == 0
                 && !HasChosenBudget(campaign, attack));
     }
+
+    /// <summary>Returns true if the horizon blocks an attack on the median path of the base case.</summary>
+    public static bool IsTooLate(Campaign campaign, CellResult result, InstanceSpec attack) =>
+        GetBlocker(campaign, result, attack) == AttackBlocker.Horizon;
+
+    private static AttackBlocker GetBlocker(Campaign campaign, CellResult result, InstanceSpec attack) =>
+        (AttackBlocker)(int)GetMedian(campaign, result, $"{attack.Name}.{WellKnownNames.Ports.BlockedBy}");
+
+    private static double GetMedian(Campaign campaign, CellResult result, string measure) => result.At(
+        campaign.IndexOfMeasure(measure), campaign.Statistics.ToList().IndexOf("p50"), campaign.Statistics.Count).Value;
 
     private static bool HasChosenBudget(Campaign campaign, InstanceSpec attack) =>
         !attack.HasDefaultBudget

@@ -26,6 +26,9 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
     /// <summary>The limits that also fail without the attack, by index. They cannot count against a tactic.</summary>
     public IReadOnlyList<int> IgnoredLimits { get; init; } = [];
 
+    /// <summary>True if the horizon cut off the tactic in the file during the sweep.</summary>
+    public bool IsWrittenTooLate { get; init; }
+
     /// <summary>The seed offset of the search. Tactics are confirmed with the next one.</summary>
     public uint SeedOffset { get; init; } = 1000;
 
@@ -49,6 +52,7 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
         new(state.Campaign, result.Cell, state.Grid.Settings(result.Cell), attack, result.Paths)
         {
             SweptLimits = Frontier.EvaluateCell(state.Campaign, state.Grid, result).Limits,
+            IsWrittenTooLate = AttackFeasibility.IsTooLate(state.Campaign, result, state.Campaign.Instances[attack]),
         };
 
     /// <summary>Returns the attack against a cell in each stress case that does not fail, most severe first.</summary>

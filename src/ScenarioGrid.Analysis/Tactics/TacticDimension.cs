@@ -22,13 +22,13 @@ internal sealed class TacticDimension
     {
         _ranges = [.. (isChoice ? ranges.SelectMany(Split) : ranges).Distinct().OrderBy(range => range.Low)];
         _isInteger = isInteger;
-        Written = written;
+        Written = isChoice ? GetValue(GetPosition(written)) : written;
     }
 
     /// <summary>The name of the parameter.</summary>
     public string Name => _ranges[0].Parameter;
 
-    /// <summary>The value in the campaign file. It may lie outside the ranges.</summary>
+    /// <summary>The value in the campaign file. A number may lie outside the ranges, but a choice does not.</summary>
     public double Written { get; }
 
     /// <summary>True if every range is a single value.</summary>
@@ -36,6 +36,9 @@ internal sealed class TacticDimension
 
     /// <summary>True if the attacker has no choice.</summary>
     public bool IsConstant => IsDiscrete && _ranges.Length == 1;
+
+    /// <summary>Returns the value at a position, or the value in the file for null.</summary>
+    public double GetValue(double? position) => position is null ? Written : GetValue(position.Value);
 
     /// <summary>Returns the value at a position. The ends of the ranges are exact.</summary>
     public double GetValue(double position)

@@ -11,7 +11,9 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
     private const double LastStep = 1.0 / 400;
 
     private readonly List<TacticTrial> _trials = [];
-    private readonly HashSet<int> _inertDimensions = [];
+
+    /// <summary>The dimensions that had no effect, each with the switches and choices under which it had none.</summary>
+    private readonly HashSet<(int Dimension, string Choices)> _inert = [];
 
     /// <summary>Returns every distinct tactic that was tried, in the order of evaluation.</summary>
     public IReadOnlyList<TacticTrial> Explore()
@@ -53,7 +55,7 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
         foreach (var (index, dimension) in target.Space.Dimensions.Index())
         {
             var position = centre.Positions[index] ?? dimension.GetPosition(dimension.Written);
-            var neighbours = _inertDimensions.Contains(index) ? [] : dimension.GetNeighbours(position, step);
+            var neighbours = _inert.Contains((index, GetChoices(centre))) ? [] : dimension.GetNeighbours(position, step);
             moves.AddRange(neighbours.Select(neighbour => new Move(index, centre.With(index, neighbour))));
         }
 
@@ -76,11 +78,17 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
             combined = combined.With(dimension, best.Positions[dimension]);
             if (moves.All(trial => trial is not null && trial.HasSameOutcome(centre)))
             {
-                _inertDimensions.Add(dimension);
+                _inert.Add((dimension, GetChoices(centre.Tactic)));
             }
         }
 
         return combined;
+    }
+
+    private string GetChoices(Tactic tactic)
+    {
+        var choices = target.Space.Dimensions.Zip(tactic.Positions).Where(pair => pair.First.IsDiscrete);
+        return $"{tactic.IsGated} {string.Join(' ', choices.Select(pair => (long)pair.First.GetValue(pair.Second)))}";
     }
 
     private IReadOnlyList<TacticTrial?> Run(IReadOnlyList<Tactic> tactics)

@@ -83,7 +83,7 @@ internal sealed class TacticSpace
         var overrides = new List<InputOverride>();
         foreach (var (dimension, position) in _dimensions.Zip(tactic.Positions))
         {
-            var value = position is null ? dimension.Written : dimension.GetValue(position.Value);
+            var value = dimension.GetValue(position);
             if (dimension.Name == WellKnownNames.Onset)
             {
                 value = Math.Min(value, _onset!.GetLatest(GetDuration(values)));

@@ -114,7 +114,8 @@ internal sealed class TacticTrial
             VictimLoss = VictimLoss,
             AttemptProbability = AttemptProbability,
             SeedOffset = _request.SeedOffset,
-            IsFeasible = !HasError && !AttackFeasibility.IsInfeasible(Target.Campaign, _result, Target.Attack),
+            ReplacesLateTactic = Target.IsWrittenTooLate && !HasError
+                && !AttackFeasibility.IsInfeasible(Target.Campaign, _result, Target.Attack),
             Origin = origin,
             Positions = Target.Space.Export(Tactic),
             Error = _result.Error,

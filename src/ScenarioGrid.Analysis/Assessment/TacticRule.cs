@@ -1,0 +1,92 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>Reports what the searches of attackers' tactics found, and what they left out.</summary>
+internal sealed class TacticRule : IFindingRule
+{
+    public IEnumerable<Finding> Apply(AssessmentContext context)
+    {
+        var campaign = context.Campaign;
+        var attacks = campaign.Instances.Where(spec => spec.Kind.IsAttack && campaign.Limits.Count > 0).ToArray();
+        var evidence = context.Evidence;
+        var searches = evidence.TacticSearches.ToLookup(search => search.Cell);
+        var exhausted = evidence.AttackCases.Where(result => result.Origin == AttackCaseOrigin.RoundLimit).Take(1);
+        return
+        [
+            .. context.CurrentAndReported.SelectMany(DescribeFailures),
+            .. context.CurrentAndReported.SelectMany(cell => DescribeSearches(cell, searches[cell.Index])),
+            .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
+                .With("cells", searches.Count)),
+            .. attacks.Where(attack => attack.PinnedTactics.Count > 0).Select(DescribePins),
+            .. attacks.Where(attack => LimitsOnlySuccess(campaign, attack)).Select(attack =>
+                new Finding(FindingCode.OnlySuccessLimited, FindingSeverity.Warning) { Subject = attack.Name }),
+        ];
+    }
+
+    private static IEnumerable<Finding> DescribeFailures(EvaluatedCell cell)
+    {
+        var failures = cell.AttackCases
+            .Where(result => result.Verdict != Verdict.Pass && result.Origin != AttackCaseOrigin.RoundLimit)
+            .OrderByDescending(result => result.Verdict == Verdict.Fail)
+            .DistinctBy(result => (result.Attack, result.StressCase));
+        foreach (var result in failures)
+        {
+            var code = result switch
+            {
+                { Error: not null } => FindingCode.TacticError,
+                { Verdict: Verdict.Fail } => FindingCode.TacticBreaksLimit,
+                _ => FindingCode.TacticUndecided,
+            };
+            var decidesVerdict = result.StressCase is null || !cell.PassesRequiredCases;
+            yield return Describe(code, decidesVerdict ? FindingSeverity.Error : FindingSeverity.Warning, result);
+        }
+    }
+
+    private static IEnumerable<Finding> DescribeSearches(EvaluatedCell cell, IEnumerable<TacticSearchResult> searches)
+    {
+        foreach (var search in searches.Where(search => search.StressCase is null))
+        {
+            if (search.CheapestGriefing is { } griefing)
+            {
+                yield return Describe(FindingCode.GriefingBreaksLimit, FindingSeverity.Info, griefing)
+                    .With("griefingFactor", griefing.VictimLoss / -griefing.Profit.Value);
+            }
+
+            if (search.IsReduced && cell.Passes)
+            {
+                var reduced = new Finding(FindingCode.TacticSearchReduced, FindingSeverity.Warning);
+                yield return (reduced with { Subject = search.Attack, Cell = cell.Index })
+                    .With("tactics", search.TacticsTried);
+            }
+        }
+    }
+
+    private static Finding Describe(FindingCode code, FindingSeverity severity, AttackCaseResult result)
+    {
+        var finding = new Finding(code, severity) { Subject = result.Attack, Parent = result.StressCase, Cell = result.Cell };
+        return result.Error is not null
+            ? finding
+            : finding.With("capital", result.Capital)
+                .With("profit", result.Profit.Value)
+                .With("victimLoss", result.VictimLoss);
+    }
+
+    private static Finding DescribePins(InstanceSpec attack) =>
+        new Finding(FindingCode.TacticsPinned, FindingSeverity.Info) { Subject = attack.Name }
+            .With("pinned", attack.PinnedTactics.Count)
+            .With("tactics", attack.Kind.Tactics.Count);
+
+    /// <summary>Returns true if the attack's success is limited, and every limit is on an attack's success.</summary>
+    private static bool LimitsOnlySuccess(Campaign campaign, InstanceSpec attack)
+    {
+        var measures = campaign.Limits.Select(limit => campaign.Measures[limit.Measure]).ToArray();
+        bool IsSuccess(MeasureSpec measure) => !measure.IsSum && campaign.Instances[measure.Instance].Kind.IsAttack
+            && measure.Name.EndsWith($".{WellKnownNames.Ports.Success}", StringComparison.Ordinal);
+        return measures.All(IsSuccess) && measures.Any(measure => campaign.Instances[measure.Instance] == attack);
+    }
+}
