@@ -1,0 +1,220 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Tactics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
+
+namespace ScenarioGrid.Tests.Analysis.Tactics;
+
+public sealed class TacticStepTests
+{
+    private const string Depths = "sweep={pool.liquidity: [2M USD, 3M USD, 20B USD]}";
+    private const string CheapestPool = "objectives={cost: minimise pool.depth.mean}";
+    private const string DeepPool = "pool.liquidity=20B USD";
+
+    private static readonly JsonSerializerOptions Json =
+        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
+
+    [Fact]
+    public void The_choice_is_repeated_until_it_survives_its_own_search_and_an_independent_one()
+    {
+        var campaign = Read(Depths, CheapestPool);
+        var swept = Sweep(campaign);
+
+        var state = Search(swept, CreateRunner(campaign));
+
+        Assert.Equal(0, swept.Frontier.Recommendation!.Cell.Index);
+        Assert.All(swept.Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Pass], state.Frontier.Cells.Select(cell => cell.Verdict));
+        Assert.Equal(2, state.Frontier.Recommendation!.Cell.Index);
+        Assert.Equal([0, 2], state.Evidence.TacticSearches.Select(search => search.Cell));
+        Assert.Equal(AttackCaseOrigin.OtherConfiguration, state.Frontier.Cells[1].AttackCases[0].Origin);
+        Assert.Equal(swept.Frontier.Cells.Select(c => c.Objectives), state.Frontier.Cells.Select(c => c.Objectives));
+        var audit = new TacticAudit(Paths: 32) { Tactics = 150 };
+        var independent = Assert.Single(audit.Search(campaign, state.Grid.Settings(2), CreateRunner(campaign)));
+        Assert.Equal(Verdict.Pass, independent.Best?.Verdict ?? Verdict.Pass);
+        Assert.True(independent.TacticsTried > 2 * state.Evidence.TacticSearches[1].TacticsTried);
+    }
+
+    [Fact]
+    public void A_tactic_that_breaks_the_current_configuration_fails_the_run_and_is_reported()
+    {
+        var state = Search(Read("current={twap.window: 2m}"));
+
+        var assessment = Assess(state);
+        var best = Assert.Single(state.Evidence.TacticSearches).Best!;
+        Assert.Equal(RunStatus.Fail, assessment.Status);
+        Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
+        Assert.InRange(best.Profit.Value, 1, best.VictimLoss);
+        Assert.InRange(best.Capital, 1, 30e6);
+        var finding = Assert.Single(assessment.Findings, finding => finding.Code == FindingCode.TacticBreaksLimit);
+        Assert.Equal(FindingSeverity.Error, finding.Severity);
+        Assert.Equal(best.VictimLoss, finding.Figures["victimLoss"]);
+    }
+
+    [Theory]
+    [InlineData("sweep={pool.liquidity: [2M USD, 3M USD], twap.window: [1m, 2m]}")]
+    [InlineData("current={twap.window: 3m}")]
+    public void The_replay_arguments_reproduce_the_attack_bit_for_bit(string cells)
+    {
+        var state = Search(Read(cells));
+        var attack = state.Evidence.AttackCases[^1];
+
+        var arguments = AttackReplay.GetArguments(state.Campaign, attack);
+
+        var overrides = arguments.Chunk(2).Select(pair => pair[0] == "--set" ? pair[1] : $"{pair[0][2..]}={pair[1]}");
+        var replay = Search(Read([cells, .. overrides]));
+        var campaign = replay.Campaign;
+        var result = Assert.Single(replay.Results);
+        Assert.Equal(attack.Profit, result.At(campaign.IndexOfMeasure("pump.profit"), 0, campaign.Statistics.Count));
+        Assert.Equal(Verdict.Fail, replay.Frontier.Cells[0].Verdict);
+        Assert.Equal(0, Assert.Single(replay.Evidence.TacticSearches).TacticsTried);
+    }
+
+    [Theory]
+    [InlineData("pump.targetMultiple=3")]
+    [InlineData("pump.targetMultiple=0.5")]
+    [InlineData("pump.at=29m")]
+    public void An_unpinned_tactic_in_the_file_does_not_change_the_status(string tactic)
+    {
+        Assert.Equal(RunStatus.Fail, Assess(Search(Read(tactic))).Status);
+        Assert.Equal(RunStatus.Pass, Assess(Search(Read(tactic, DeepPool))).Status);
+    }
+
+    [Fact]
+    public void More_resources_never_make_a_configuration_safer()
+    {
+        string[] budgets = ["1k USD", "20M USD", "1B USD", "50B USD"];
+
+        var verdicts = budgets.Select(budget => Search(Read($"pump.budget={budget}")).Frontier.Cells[0].Verdict);
+
+        Assert.Equal([Verdict.Pass, Verdict.Fail, Verdict.Fail, Verdict.Fail], verdicts);
+    }
+
+    [Fact]
+    public void A_breach_that_costs_the_attacker_money_breaks_a_configuration_only_for_a_griefer()
+    {
+        string[] costly = ["pool.liquidity=200M USD", "pump.budget=5B USD", "paths=64"];
+
+        var rational = Search(Read(costly));
+        var griefing = rational.Evidence.TacticSearches[0].CheapestGriefing!;
+        var griefer = Search(Read([.. costly, FormattableString.Invariant($"pump.maxLoss={-4 * griefing.Profit.Value} USD")]));
+
+        Assert.Equal(Verdict.Pass, rational.Frontier.Cells[0].Verdict);
+        Assert.True(griefing.Profit.High < 0);
+        Assert.True(griefing.VictimLoss > 100e3);
+        Assert.Contains(Assess(rational).Findings, finding => finding.Code == FindingCode.GriefingBreaksLimit);
+        Assert.Equal(Verdict.Fail, griefer.Frontier.Cells[0].Verdict);
+    }
+
+    [Fact]
+    public void An_attack_that_occurs_only_in_a_user_defined_stress_case_is_searched_there()
+    {
+        var state = Search(Read("pump.severity=0", "uncertainties={pump.severity: [1]}"));
+
+        var cell = state.Frontier.Cells[0];
+        Assert.NotNull(Assert.Single(state.Evidence.TacticSearches).StressCase);
+        Assert.Equal(Verdict.Pass, cell.AttackVerdict);
+        Assert.Equal(Verdict.Fail, cell.Verdict);
+        Assert.NotNull(Assert.Single(cell.StressCases).Attack);
+    }
+
+    [Fact]
+    public void A_tactic_in_a_default_stress_case_fails_that_case_but_not_the_configuration()
+    {
+        var campaign = ReadText(Market.Replace("uncertainties: {}", "", StringComparison.Ordinal));
+        var runner = new ProxyRunner(CreateRunner(campaign), request => request.Settings.Length > 0
+            ? request
+            : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
+
+        var cell = Search(Sweep(campaign), runner).Frontier.Cells[0];
+
+        Assert.True(cell.Passes);
+        Assert.True(cell.StressCases.Count(result => result is { Fails: true, Attack: not null }) > 1);
+    }
+
+    [Fact]
+    public void Pinned_tactics_keep_their_values()
+    {
+        var state = Search(Read("pump.fixed=[at, targetMultiple]"));
+
+        var search = Assert.Single(state.Evidence.TacticSearches);
+        Assert.Equal(["at", "targetMultiple"], search.Pinned);
+        Assert.DoesNotContain(state.Evidence.AttackCases[0].Tactic, input => search.Pinned.Contains(input.Name));
+        Assert.True(state.Frontier.Cells[0].Passes);
+        Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticsPinned);
+    }
+
+    [Fact]
+    public void Configurations_without_a_search_are_undecided_after_the_last_round()
+    {
+        var state = Search(Read(Depths, CheapestPool), rounds: 1);
+
+        var verdicts = state.Frontier.Cells.Select(cell => cell.Verdict);
+        Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Undecided], verdicts);
+        Assert.Equal(RunStatus.Undecided, Assess(state).Status);
+        Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticRoundsExhausted);
+    }
+
+    [Fact]
+    public void A_tactic_that_cannot_be_simulated_prevents_a_pass()
+    {
+        var campaign = Read(DeepPool);
+        var runner = new ProxyRunner(CreateRunner(campaign), request =>
+            request.Overrides.Any(input => input is { Name: "targetMultiple", Value: > 10 }) ? null : request);
+
+        var state = Search(Sweep(campaign), runner);
+
+        Assert.Equal(RunStatus.Undecided, Assess(state).Status);
+        Assert.True(state.Evidence.TacticSearches[0].TacticsFailed > 0);
+        Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticError);
+    }
+
+    [Fact]
+    public void The_evidence_has_the_same_bits_for_any_number_of_workers()
+    {
+        var campaign = Read(Depths, CheapestPool, "paths=16");
+
+        var evidence = ((int[])[1, 5]).Select(n => JsonSerializer.Serialize(Search(campaign, n).Evidence, Json));
+
+        Assert.Single(evidence.Distinct());
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public void A_larger_push_than_the_written_one_breaks_a_five_minute_window_on_Black_Thursday()
+    {
+        var campaign = ReadText(TestCampaigns.ReadCase("attacker-pushes-harder"), "paths=32");
+        var swept = Sweep(campaign);
+
+        var state = Search(swept, CreateRunner(campaign));
+
+        Assert.True(swept.Frontier.Cells[0].Passes);
+        Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
+        var best = state.Evidence.TacticSearches[0].Best!;
+        Assert.Equal(Verdict.Fail, best.Verdict);
+        Assert.True(best.Profit.Low > 0);
+        Assert.True(best.VictimLoss > 12.5e6, $"the victims lose {best.VictimLoss} USD");
+    }
+
+    private static RunAssessment Assess(DecisionState state)
+    {
+        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
+        {
+            Evidence = state.Evidence,
+        };
+        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
+    }
+
+    /// <summary>Changes each request before it is simulated. A request that becomes null gives an error.</summary>
+    private sealed class ProxyRunner(ICaseRunner inner, Func<CaseRequest, CaseRequest?> change) : ICaseRunner
+    {
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) =>
+            [.. requests.Select(change).Select(r => r is null ? new CellResult(0, [], "fault") : inner.Run([r])[0])];
+    }
+}
