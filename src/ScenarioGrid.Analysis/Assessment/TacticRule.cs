@@ -68,7 +68,12 @@ internal sealed class TacticRule : IFindingRule
 
     private static Finding Describe(FindingCode code, FindingSeverity severity, AttackCaseResult result)
     {
-        var finding = new Finding(code, severity) { Subject = result.Attack, Parent = result.StressCase, Cell = result.Cell };
+        var finding = new Finding(code, severity)
+        {
+            Subject = result.Attack,
+            Parent = result.StressCase,
+            Cell = result.Cell,
+        };
         return result.Error is not null
             ? finding
             : finding.With("capital", result.Capital)

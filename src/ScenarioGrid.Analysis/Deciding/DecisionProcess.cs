@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -42,5 +43,6 @@ public static class DecisionProcess
     /// </summary>
     private static IDecisionStep[] CreateSteps() =>
     [
+        new TacticStep(),
     ];
 }

@@ -12,8 +12,8 @@ public static class AttackReplay
 {
     /// <summary>Returns the arguments that follow <c>run FILE</c>, without quotes for a shell.</summary>
     /// <remarks>
-    /// They select the configuration, pin the tactic and choose the paths on which it was confirmed. A tactic of a stress
-    /// case appears in that stress case of the new run.
+    /// They select the configuration, pin the tactic and choose the paths on which it was confirmed. A tactic of a
+    /// stress case appears in that stress case of the new run.
     /// </remarks>
     /// <param name="campaign">The campaign, including the cells that were added after the sweep.</param>
     /// <param name="attack">The result of the tactic.</param>
@@ -64,7 +64,8 @@ public static class AttackReplay
         }
 
         var settings = new CellGrid(sweep, campaign.Seed).Settings(cell);
-        var levels = sweep.Axes.Zip(settings, (axis, value) => $"{axis.Name}: [{CellFilter.FormatExactly(axis, value)}]");
+        var levels = sweep.Axes.Zip(
+            settings, (axis, value) => $"{axis.Name}: [{CellFilter.FormatExactly(axis, value)}]");
         return [$"sweep={{{string.Join(", ", levels)}}}", "presets=", "current="];
     }
 }

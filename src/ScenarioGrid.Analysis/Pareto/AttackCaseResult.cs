@@ -31,7 +31,9 @@ public sealed record AttackCaseResult(
     /// <summary>The number that was added to the campaign's seed to obtain the paths.</summary>
     public uint SeedOffset { get; init; }
 
-    /// <summary>True if the horizon cuts off the tactic in the file but not this one, so the attack is tested.</summary>
+    /// <summary>
+    /// True if the horizon cuts off the tactic in the file but not this one, so the attack is tested.
+    /// </summary>
     public bool ReplacesLateTactic { get; init; }
 
     /// <summary>The reason why the tactic was evaluated in this cell.</summary>

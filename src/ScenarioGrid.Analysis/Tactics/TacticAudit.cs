@@ -19,7 +19,9 @@ public sealed record TacticAudit(int Paths)
 
     /// <summary>Searches the tactics of every attack against one configuration.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="settings">The values of the swept axes. For a stress case, those of the uncertainties follow.</param>
+    /// <param name="settings">
+    /// The values of the swept axes. For a stress case, those of the uncertainties follow.
+    /// </param>
     /// <param name="runner">The executor of cases of the campaign.</param>
     /// <returns>
     /// One result per attack that takes place, with cell number 0. An attack breaks the configuration if the verdict of

@@ -24,7 +24,7 @@ internal sealed class TacticBudget(DecisionState state)
         get
         {
             var evidence = state.Evidence;
-            var transferred = evidence.AttackCases.Where(result => result.Origin == AttackCaseOrigin.OtherConfiguration);
+            var transferred = evidence.AttackCases.Where(r => r.Origin == AttackCaseOrigin.OtherConfiguration);
             var spent = evidence.TacticSearches.Sum(search => search.PathsSimulated)
                 + transferred.Sum(result => 2L * result.Profit.Paths);
             var perCell = evidence.TacticSearches.Where(search => search.StressCase is null)
@@ -34,7 +34,9 @@ internal sealed class TacticBudget(DecisionState state)
         }
     }
 
-    /// <summary>Returns the effort of a search. A small sweep may exceed its share, so that a pass has meaning.</summary>
+    /// <summary>
+    /// Returns the effort of a search. A small sweep may exceed its share, so that a pass has meaning.
+    /// </summary>
     public SearchSize GetSize(AttackTarget target, int cellPaths)
     {
         var attacks = state.Campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);

@@ -5,7 +5,9 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
 
-/// <summary>The ways in which attackers challenge a cell. Each returns larger evidence, or null if it is done.</summary>
+/// <summary>
+/// The ways in which attackers challenge a cell. Each returns larger evidence, or null if it is done.
+/// </summary>
 internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
 {
     private readonly DecisionEvidence _evidence = state.Evidence;
@@ -61,7 +63,8 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var griefing = _evidence.TacticSearches.Select(search => search.CheapestGriefing).OfType<AttackCaseResult>();
         AttackCaseResult[] tactics =
             [.. GetFoundTactics().Concat(griefing).Where(t => t.Verdict != Verdict.Pass || t.StressCase is null)];
-        TacticTransfer[] transfers = [.. cells.DistinctBy(c => c.Index).SelectMany(cell => GetTransfers(cell, tactics))];
+        TacticTransfer[] transfers =
+            [.. cells.DistinctBy(c => c.Index).SelectMany(cell => GetTransfers(cell, tactics))];
         return transfers.Length == 0 ? null : AddTransfers(_evidence, transfers);
     }
 
@@ -97,7 +100,9 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     private IEnumerable<AttackCaseResult> GetFoundTactics() =>
         _evidence.AttackCases.Where(result => result is { Origin: AttackCaseOrigin.Search, Error: null });
 
-    /// <summary>Returns the tactics that a passing cell has not faced: first those of the base case, then the rest.</summary>
+    /// <summary>
+    /// Returns the tactics that a passing cell has not faced: first those of the base case, then the rest.
+    /// </summary>
     private List<TacticTransfer> GetTransfers(EvaluatedCell cell, IEnumerable<AttackCaseResult> tactics)
     {
         var transfers = new List<TacticTransfer>();
@@ -125,9 +130,10 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return inBaseCase.Count > 0 ? inBaseCase : transfers;
     }
 
-    private bool HasSearched(EvaluatedCell cell, int attack, bool inStressCase) => _evidence.TacticSearches.Any(search =>
-        search.Cell == cell.Index && search.Attack == state.Campaign.Instances[attack].Name
-        && (search.StressCase is not null) == inStressCase);
+    private bool HasSearched(EvaluatedCell cell, int attack, bool inStressCase) =>
+        _evidence.TacticSearches.Any(search => search.Cell == cell.Index
+            && search.Attack == state.Campaign.Instances[attack].Name
+            && (search.StressCase is not null) == inStressCase);
 
     private DecisionEvidence AddSearch(DecisionEvidence evidence, AttackTarget target)
     {

@@ -30,7 +30,7 @@ internal sealed class TacticConfirmation(TrialRunner runner)
             decided.AddRange(open.Where(IsFinal));
             var requests = open.Where(trial => !IsFinal(trial))
                 .Where(trial => !decided.Exists(other => other.ClearlyBreaks && other.Target == trial.Target))
-                .Select(trial => new TrialRequest(trial.Target, trial.Tactic, GetPaths(trial), TrialStage.Confirmation));
+                .Select(t => new TrialRequest(t.Target, t.Tactic, GetPaths(t), TrialStage.Confirmation));
             open = [.. runner.Run(requests).OfType<TacticTrial>()];
         }
 

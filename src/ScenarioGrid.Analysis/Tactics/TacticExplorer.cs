@@ -12,7 +12,9 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
 
     private readonly List<TacticTrial> _trials = [];
 
-    /// <summary>The dimensions that had no effect, each with the switches and choices under which it had none.</summary>
+    /// <summary>
+    /// The dimensions that had no effect, each with the switches and choices under which it had none.
+    /// </summary>
     private readonly HashSet<(int Dimension, string Choices)> _inert = [];
 
     /// <summary>Returns every distinct tactic that was tried, in the order of evaluation.</summary>
@@ -44,10 +46,11 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
     }
 
     /// <summary>
-    /// Returns the goals to pursue. Once a tactic pays, the search needs no cheaper breach. Until then, no tactic serves
-    /// the goal of harm that pays.
+    /// Returns the goals to pursue. Once a tactic pays, the search needs no cheaper breach. Until then, no tactic
+    /// serves the goal of harm that pays.
     /// </summary>
-    private IEnumerable<TacticGoal> SelectGoals() => [goals[0], goals[1].FindBest(_trials) is null ? goals[2] : goals[1]];
+    private IEnumerable<TacticGoal> SelectGoals() =>
+        [goals[0], goals[1].FindBest(_trials) is null ? goals[2] : goals[1]];
 
     private List<Move> GetMoves(Tactic centre, double step)
     {
@@ -55,7 +58,8 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
         foreach (var (index, dimension) in target.Space.Dimensions.Index())
         {
             var position = centre.Positions[index] ?? dimension.GetPosition(dimension.Written);
-            var neighbours = _inert.Contains((index, GetChoices(centre))) ? [] : dimension.GetNeighbours(position, step);
+            var isInert = _inert.Contains((index, GetChoices(centre)));
+            var neighbours = isInert ? [] : dimension.GetNeighbours(position, step);
             moves.AddRange(neighbours.Select(neighbour => new Move(index, centre.With(index, neighbour))));
         }
 
@@ -93,7 +97,8 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
 
     private IReadOnlyList<TacticTrial?> Run(IReadOnlyList<Tactic> tactics)
     {
-        var trials = runner.Run(tactics.Select(tactic => new TrialRequest(target, tactic, size.Paths, TrialStage.Search)));
+        var requests = tactics.Select(tactic => new TrialRequest(target, tactic, size.Paths, TrialStage.Search));
+        var trials = runner.Run(requests);
         _trials.AddRange([.. trials.OfType<TacticTrial>().Except(_trials)]);
         return trials;
     }

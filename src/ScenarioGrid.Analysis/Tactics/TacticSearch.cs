@@ -9,7 +9,9 @@ namespace ScenarioGrid.Analysis.Tactics;
 internal static class TacticSearch
 {
     /// <summary>Explores the tactics and confirms the most dangerous ones on fresh paths.</summary>
-    /// <returns>The summary, and the confirmed tactic that decides the verdict, which is null if all are pinned.</returns>
+    /// <returns>
+    /// The summary, and the confirmed tactic that decides the verdict, which is null if all are pinned.
+    /// </returns>
     public static (TacticSearchResult Summary, AttackCaseResult? Deciding) Run(
         AttackTarget target, SearchSize size, ICaseRunner cases)
     {
@@ -87,7 +89,7 @@ internal static class TacticSearch
     {
         var valid = trials.Where(trial => !trial.HasError).ToArray();
         var mostProfitable = goals[0].FindBest(valid)
-            ?? valid.OrderByDescending(trial => trial.IsAttempted).ThenByDescending(t => t.Profit.Value).FirstOrDefault();
+            ?? valid.MaxBy(trial => (trial.IsAttempted, trial.Profit.Value));
         TacticTrial?[] leaders = [mostProfitable, goals[1].FindBest(valid), goals[2].FindBest(valid)];
         var finalists = leaders.OfType<TacticTrial>().Select(trial => trial.Tactic);
 

@@ -59,7 +59,9 @@ internal sealed class TacticSpace
     /// <summary>True if a search may turn off the attacker's own test of profitability.</summary>
     public bool HasGate { get; }
 
-    /// <summary>The loss that the attacker accepts in USD. It is infinite for an attacker who is not rational.</summary>
+    /// <summary>
+    /// The loss that the attacker accepts in USD. It is infinite for an attacker who is not rational.
+    /// </summary>
     public double MaxLoss { get; }
 
     /// <summary>The reason why the space is incomplete, such as a defect of a plug-in, or null.</summary>
@@ -130,7 +132,8 @@ internal sealed class TacticSpace
             }
 
             var permitted = ranges.Select(range => Restrict(range, parameter));
-            _dimensions.Add(new TacticDimension(permitted, _values[index], parameter.Unit is null, parameter.IsInteger));
+            var isChoice = parameter.Unit is null;
+            _dimensions.Add(new TacticDimension(permitted, _values[index], isChoice, parameter.IsInteger));
         }
     }
 
@@ -200,7 +203,7 @@ internal sealed class TacticSpace
     /// <summary>Returns the attack before the first tick, and the time between the blocks of its chain.</summary>
     private (Attack Attack, double BlockSeconds) Start(double[] values)
     {
-        var specs = _campaign.Instances.Select((spec, index) => index == _attack ? spec with { Values = values } : spec);
+        var specs = _campaign.Instances.Select((spec, i) => i == _attack ? spec with { Values = values } : spec);
         var plan = new ScenarioPlan(_campaign with { Instances = [.. specs] }, Vec.MaxWidth);
         var instances = ScenarioFactory.CreateInstances(plan);
         ScenarioFactory.StartBlock(plan, _settings, instances, 0, null);

@@ -5,10 +5,12 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
 
-/// <summary>Constraint generation: searches tactics against the recommendation until it survives its own search.</summary>
+/// <summary>
+/// Constraint generation: searches tactics against the recommendation until it survives its own search.
+/// </summary>
 /// <remarks>
-/// Each call adds one piece of evidence, after which the rule chooses again. The current configuration comes first, then
-/// the recommended one and the next step towards it, and then the other configurations that reports name.
+/// Each call adds one piece of evidence, after which the rule chooses again. The current configuration comes first,
+/// then the recommended one and the next step towards it, and then the other configurations that reports name.
 /// </remarks>
 /// <param name="maxRounds">The number of configurations that searches may refute before the rest is undecided.</param>
 internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : IDecisionStep
@@ -44,7 +46,7 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
             }
         }
 
-        var options = (recommendation?.Options ?? []).Select(option => option.Cell).Where(cell => cell.Passes).ToArray();
+        var options = (recommendation?.Options ?? []).Select(option => option.Cell).Where(c => c.Passes).ToArray();
         var mayAffordSearch = new TacticBudget(state).AllowsOptionalSearch;
         return challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
             ?? options.Where(_ => mayAffordSearch).Select(challenge.SearchBaseCase).FirstOrDefault(e => e is not null);

@@ -9,7 +9,9 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <param name="Positions">The tactic, relative to the ranges that the configuration allows.</param>
 internal sealed record TacticTransfer(AttackTarget Target, IReadOnlyList<TacticPosition> Positions)
 {
-    /// <summary>Tries each tactic with the gate on and off, and returns the result that is worse for the defender.</summary>
+    /// <summary>
+    /// Tries each tactic with the gate on and off, and returns the result that is worse for the defender.
+    /// </summary>
     /// <remarks>
     /// Only a tactic that breaches a limit on the first paths gets more. Any other counts as passed, because a
     /// configuration that is then chosen gets a search of its own.

@@ -98,7 +98,9 @@ internal sealed class TacticTrial
     /// <summary>True if the tactic breaks the configuration, and more paths are not expected to change that.</summary>
     public bool ClearlyBreaks => Verdict == Verdict.Fail && (Pays || Paths >= Target.Paths);
 
-    /// <summary>True if the tactic may break the configuration, because it is acceptable and breaches a limit.</summary>
+    /// <summary>
+    /// True if the tactic may break the configuration, because it is acceptable and breaches a limit.
+    /// </summary>
     public bool IsSuspected => IsAttempted && IsAcceptable && Margin < 0;
 
     private IEnumerable<LimitVerdict> CountedLimits => Limits.Where((_, i) => !Target.IgnoredLimits.Contains(i));

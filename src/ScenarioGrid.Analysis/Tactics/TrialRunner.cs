@@ -73,7 +73,8 @@ internal sealed class TrialRunner(ICaseRunner runner)
         var paths = splits ? CaseSimulator.RoundPaths(target.Campaign, request.Paths) : request.Paths;
         var seedOffset = request.Stage == TrialStage.Search ? target.SeedOffset : unchecked(target.SeedOffset + 1);
         var values = string.Join(' ', overrides.Select(input => BitConverter.DoubleToInt64Bits(input.Value)));
-        var key = string.Join('|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, values);
+        var key = string.Join(
+            '|', target.Cell, target.AttackIndex, target.StressCase, paths, seedOffset, splits, values);
         return new PreparedTrial(request, key, new CaseRequest(target.Settings, paths)
         {
             Overrides = overrides,

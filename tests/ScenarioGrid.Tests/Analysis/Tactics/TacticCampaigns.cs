@@ -55,7 +55,8 @@ internal static class TacticCampaigns
     public static DecisionState Search(Campaign campaign, int workers = 2, int rounds = TacticStep.DefaultMaxRounds) =>
         Search(Sweep(campaign), CreateRunner(campaign, workers), rounds);
 
-    public static DecisionState Search(DecisionState state, ICaseRunner runner, int rounds = TacticStep.DefaultMaxRounds)
+    public static DecisionState Search(
+        DecisionState state, ICaseRunner runner, int rounds = TacticStep.DefaultMaxRounds)
     {
         var step = new TacticStep(rounds);
         while (step.Advance(state, runner) is { } evidence)

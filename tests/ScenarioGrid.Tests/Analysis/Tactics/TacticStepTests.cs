@@ -103,7 +103,8 @@ public sealed class TacticStepTests
 
         var rational = Search(Read(costly));
         var griefing = rational.Evidence.TacticSearches[0].CheapestGriefing!;
-        var griefer = Search(Read([.. costly, FormattableString.Invariant($"pump.maxLoss={-4 * griefing.Profit.Value} USD")]));
+        var maxLoss = FormattableString.Invariant($"pump.maxLoss={-4 * griefing.Profit.Value} USD");
+        var griefer = Search(Read([.. costly, maxLoss]));
 
         Assert.Equal(Verdict.Pass, rational.Frontier.Cells[0].Verdict);
         Assert.True(griefing.Profit.High < 0);
