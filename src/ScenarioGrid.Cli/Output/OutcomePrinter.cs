@@ -3,25 +3,24 @@ using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints the results of a run: verdict, limits, Pareto frontier and recommendation.</summary>
+/// <summary>Prints the results of a run, as its decision memo or in a format for programs.</summary>
 internal static class OutcomePrinter
 {
-    private const int MaxFrontierRows = 15;
     private const int MaxFailedCells = 5;
     private const int MaxMeasureTables = 3;
 
-    /// <summary>Prints the results as tables, or in the format json, jsonl or csv.</summary>
-    public static void Print(RunOutcome outcome, string output, Terminal terminal)
+    /// <summary>Prints the memo, or the results in the format json, jsonl or csv.</summary>
+    public static void Print(RunOutcome outcome, string? runFolder, string output, Terminal terminal)
     {
         switch (output)
         {
@@ -37,7 +36,7 @@ internal static class OutcomePrinter
 
                 break;
             default:
-                PrintTables(outcome, terminal);
+                PrintSummary(outcome, runFolder, terminal);
                 break;
         }
     }
@@ -53,44 +52,61 @@ internal static class OutcomePrinter
         _ => StyledText.Yellow("? undecided"),
     };
 
-    private static void PrintTables(RunOutcome outcome, Terminal terminal)
+    /// <summary>Prints the memo, shortened to one screen.</summary>
+    private static void PrintSummary(RunOutcome outcome, string? runFolder, Terminal terminal)
     {
-        var campaign = outcome.Campaign;
-        var frontier = outcome.Frontier;
-        terminal.WriteParagraph(StyledText.Bold(outcome.Provenance.Run) + string.Create(CultureInfo.InvariantCulture,
-            $"  {frontier.Cells.Count}/{outcome.Grid.Count} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
-            + $"sha256 {outcome.Provenance.ResultHash[..16]}"));
+        var memo = DecisionMemo.Create(new ReportData(outcome), runFolder);
+        Print(new ConsoleMemo(memo, outcome.Provenance.Run, terminal.Width).LayOutSummary(), terminal);
+    }
+
+    /// <summary>Prints the whole memo, its appendix and the errors of cells.</summary>
+    /// <param name="outcome">The run.</param>
+    /// <param name="runFolder">The path of the run folder for use in commands, or null.</param>
+    /// <param name="terminal">The output.</param>
+    public static void PrintDetails(RunOutcome outcome, string? runFolder, Terminal terminal)
+    {
         var data = new ReportData(outcome);
+        var memo = DecisionMemo.Create(data, runFolder);
+        Print(new ConsoleMemo(memo, outcome.Provenance.Run, terminal.Width).LayOutDetails(), terminal);
         Terminal.WriteLine();
-        terminal.WriteParagraph(StyledText.Bold(VerdictText.GetHeadline(data)));
-        foreach (var sentence in FeedbackText.GetSentences(data))
+        terminal.WriteParagraph(StyledText.Bold("Appendix"));
+        foreach (var sentence in MemoAppendix.GetSentences(data, memo))
         {
-            terminal.WriteParagraph(sentence);
+            terminal.WriteItem("- ", sentence);
         }
 
-        foreach (var cell in data.CellsWithLimitTables)
-        {
-            PrintLimits(data, cell, terminal);
-        }
-
-        foreach (var table in PassiveBorrowerText.GetTables(data))
+        foreach (var table in MemoAppendix.GetTables(data))
         {
             terminal.WriteTable(table);
         }
 
-        if (frontier.Recommendation is { } chosen)
-        {
-            PrintFrontier(outcome, chosen, terminal);
-            PrintRecommendation(data, chosen, terminal);
-        }
-        else
+        if (outcome.Campaign.Objectives.Count == 0)
         {
             PrintMeasures(outcome, terminal);
         }
 
-        PrintFailed(outcome.Provenance.Run, outcome.Grid, frontier.Failed.Take(MaxFailedCells), terminal);
-        PrintOmittedCount("Failed cells", frontier.Failed.Count - MaxFailedCells);
+        var failed = outcome.Frontier.Failed;
+        PrintFailed(outcome.Provenance.Run, outcome.Grid, failed.Take(MaxFailedCells), terminal);
+        PrintOmittedCount("Failed cells", failed.Count - MaxFailedCells);
     }
+
+    private static void Print(IEnumerable<TextSpan[]> lines, Terminal terminal)
+    {
+        foreach (var line in lines)
+        {
+            terminal.WriteUnwrapped(line.Aggregate((StyledText)"", (text, span) => text + ToStyledText(span)));
+        }
+    }
+
+    private static StyledText ToStyledText(TextSpan span) => span switch
+    {
+        { Verdict: Verdict.Pass } => StyledText.Green(span.Text),
+        { Verdict: Verdict.Fail } => StyledText.Red(span.Text),
+        { Verdict: Verdict.Undecided } => StyledText.Yellow(span.Text),
+        { Emphasis: TextEmphasis.Strong } => StyledText.Bold(span.Text),
+        { Emphasis: TextEmphasis.Faint } => StyledText.Faint(span.Text),
+        _ => span.Text,
+    };
 
     /// <summary>Prints the error and the settings of each failed cell, and the command that replays it.</summary>
     public static void PrintFailed(string run, CellGrid grid, IEnumerable<CellResult> cells, Terminal terminal)
@@ -107,79 +123,6 @@ internal static class OutcomePrinter
     public static string FormatSettings(CellGrid grid, double[] settings) => grid.Axes.Count == 0
         ? "nothing is swept"
         : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.FormatValue(settings[i])}"));
-
-    private static void PrintLimits(ReportData data, EvaluatedCell cell, Terminal terminal)
-    {
-        var outcome = data.Outcome;
-        if (cell.Limits.Length == 0)
-        {
-            return;
-        }
-
-        Terminal.WriteLine();
-        var result = outcome.Results.First(r => r.Cell == cell.Index);
-        var rows = outcome.Campaign.Limits.Select((limit, i) =>
-        {
-            var estimate = GetEstimate(outcome.Campaign, result, limit.Measure, limit.Statistic);
-            var unit = outcome.Campaign.GetUnit(limit.Measure, limit.Statistic);
-            var interval = (estimate.HasData ? ReportData.FormatInterval(estimate, unit) : "")
-                + ReportData.DescribePathCount(estimate, result)
-                + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
-            return (IReadOnlyList<StyledText>)
-                [limit.Text, FormatValue(estimate.Value, unit), interval, FormatVerdict(cell.Limits[i].Verdict)];
-        }).ToList();
-        var role = data.Recommendation is { Passes: true } ? "recommended cell" : "closest to passing";
-        var name = data.Recommendation?.Cell.Index == cell.Index ? role : cell.Title;
-        terminal.WriteTable([$"LIMIT ({name})", "VALUE", "95 % INTERVAL", "VERDICT"], rows);
-    }
-
-    private static void PrintFrontier(RunOutcome outcome, Recommendation chosen, Terminal terminal)
-    {
-        var frontier = outcome.Frontier;
-        var members = frontier.Cells.Where((_, i) => frontier.IsOnFrontier[i]).ToList();
-
-        // The recommended cell is always shown, even if a cell that violates a limit dominates it.
-        var others = members.Where(m => m.Index != chosen.Cell.Index).ToList();
-        var shown = others.Take(MaxFrontierRows - 1).Append(chosen.Cell).OrderBy(m => m.Index).ToList();
-        var hidden = others.Count - (MaxFrontierRows - 1);
-        Terminal.WriteLine();
-        var scope = outcome.Campaign.Limits.Count > 0 ? " (base case, ignoring limits)" : " (base case)";
-        var role = chosen.Passes ? "the recommended cell" : "the cell closest to passing";
-        var legend = others.Count == members.Count ? $"{role}, which is not one of them" : role;
-        terminal.WriteParagraph("Pareto frontier" + scope
-            + $": {members.Count} of {frontier.Cells.Count} cells"
-            + (hidden > 0 ? $", {hidden} of them not shown" : "")
-            + $". ◆ marks {legend}.");
-        var isNamed = shown.Exists(m => m.Name is not null);
-        var headings = new List<string> { "", "CELL" };
-        headings.AddRange(isNamed ? ["NAME"] : []);
-        headings.AddRange(outcome.Grid.Axes.Select(a => a.Name));
-        headings.AddRange(outcome.Campaign.Objectives.Select(o => o.Text(outcome.Campaign)));
-        var rows = shown.Select(m => (IReadOnlyList<StyledText>)
-        [
-            m.Index == chosen.Cell.Index ? StyledText.Green("◆") : " ",
-            m.Index.ToString(CultureInfo.InvariantCulture),
-            .. isNamed ? [m.Name ?? ""] : Array.Empty<string>(),
-            .. outcome.Grid.Axes.Select((a, i) => a.FormatValue(m.Settings[i])),
-            .. outcome.Campaign.Objectives.Select((o, i) =>
-                FormatValue(m.Objectives[i].Value, outcome.Campaign.GetUnit(o.Measure, o.Statistic))),
-        ]);
-        terminal.WriteTable(headings, rows, keyColumns: 2);
-    }
-
-    private static void PrintRecommendation(ReportData data, Recommendation chosen, Terminal terminal)
-    {
-        var outcome = data.Outcome;
-        var settings = FormatSettings(outcome.Grid, chosen.Cell.Settings);
-        Terminal.WriteLine();
-        var heading = (chosen.Passes, HasUndecided: data.Assessment.Counts.Undecided > 0) switch
-        {
-            (Passes: true, _) => StyledText.Bold($"Recommended: {chosen.Cell.Title}"),
-            (_, HasUndecided: true) => StyledText.Yellow($"Undecided; closest to passing: {chosen.Cell.Title}"),
-            _ => StyledText.Red($"No cell meets every limit; closest: {chosen.Cell.Title}"),
-        };
-        terminal.WriteParagraph(heading + $" ({settings})");
-    }
 
     private static void PrintMeasures(RunOutcome outcome, Terminal terminal)
     {

@@ -33,18 +33,26 @@ internal static class RunCompletion
         }
 
         outcome ??= await RunCancellableAsync(() => StoredRun.Analyse(folder, withSeries: false), stop);
-        OutcomePrinter.Print(outcome, output, terminal);
+        OutcomePrinter.Print(outcome, GetShortPath(folder), output, terminal);
         return ExitCode.FromStatus(new ReportData(outcome).Assessment.Status);
     }
 
-    /// <summary>Prints the location of the report and suggests the next commands.</summary>
+    /// <summary>Prints the locations of the report and the forum post, or how to query a large run.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {
         terminal.WriteMessage(folder.IsLarge
             ? $"{message}; folder: {folder.FullPath}"
-            : $"{message}; report: {Path.Combine(folder.FullPath, "report.html")}");
-        terminal.WriteMessage($"next: scenariogrid show {folder.Id}, or: scenariogrid verify {folder.Id}, or: "
-            + $"scenariogrid query {folder.Id} \"select ...\"");
+            : $"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
+        terminal.WriteMessage(folder.IsLarge
+            ? $"next: scenariogrid query {folder.Id} \"select ...\""
+            : $"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
+    }
+
+    /// <summary>Returns the path of a run, relative to the working directory if the run lies within it.</summary>
+    public static string GetShortPath(RunFolder folder)
+    {
+        var relative = Path.GetRelativePath(Environment.CurrentDirectory, folder.FullPath);
+        return relative.StartsWith("..", StringComparison.Ordinal) ? folder.FullPath : relative;
     }
 
     /// <summary>Summarises a large run and prints the summary.</summary>

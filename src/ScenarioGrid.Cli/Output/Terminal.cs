@@ -43,6 +43,9 @@ internal sealed class Terminal
     /// <summary>Whether standard error is a terminal that can show a progress bar.</summary>
     public bool CanShowProgress { get; }
 
+    /// <summary>The number of characters in a line of the screen. It is unlimited for redirected output.</summary>
+    public int Width => _screen?.Profile.Width ?? int.MaxValue;
+
     /// <summary>Writes a line to standard output without wrapping, for a path, a URL or other text to copy.</summary>
     public static void WriteLine(string text = "") => Console.Out.WriteLine(StyledText.Sanitise(text));
 
@@ -132,6 +135,18 @@ internal sealed class Terminal
 
         _screen.Write(text.ToRenderable(_useStyles));
         _screen.WriteLine();
+    }
+
+    /// <summary>Writes a line that is already laid out, or a command that must stay on one line.</summary>
+    public void WriteUnwrapped(StyledText text)
+    {
+        if (_screen is null || text.ToString().Length > Width)
+        {
+            Console.Out.WriteLine(text.ToString());
+            return;
+        }
+
+        WriteParagraph(text);
     }
 
     /// <summary>Writes a label and a text, whose wrapped lines are indented by the width of the label.</summary>

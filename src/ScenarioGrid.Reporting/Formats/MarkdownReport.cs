@@ -1,14 +1,12 @@
-using System.Globalization;
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>
-/// A short Markdown summary for a forum post, with the verdict, limits, recommendation and provenance.
-/// </summary>
+/// <summary>The decision memo as a forum post, in the Markdown that Discourse and GitHub both render.</summary>
 [ReportFormat("md")]
 internal sealed class MarkdownReport : ReportFormat
 {
@@ -17,90 +15,68 @@ internal sealed class MarkdownReport : ReportFormat
     public override void Write(RunOutcome outcome, Stream to)
     {
         var data = new ReportData(outcome);
-        using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
-        writer.WriteLine($"## {Escape(data.Campaign.Name)}\n");
-        if (data.Campaign.Description.Length > 0)
+        var memo = DecisionMemo.Create(data);
+        List<string> paragraphs =
+        [
+            $"## {Escape(data.Campaign.Name)}",
+            $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
+            Escape(string.Join(' ', memo.Verdict)),
+            .. memo.Warnings.Select(warning => $"> **Warning:** {Escape(warning)}"),
+            $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
+        ];
+        paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));
+        if (data.Cells.Count > 0)
         {
-            writer.WriteLine($"{Escape(data.Campaign.Description)}\n");
+            paragraphs.Add($"![Results by configuration]({DecisionMemo.ChartFileName}.png)");
         }
 
-        writer.WriteLine($"**{Escape(VerdictText.GetHeadline(data))}**\n");
-        WriteLimits(data, writer);
-        WritePassiveBorrowers(data, writer);
-        writer.Write(outcome.Service is { } service ? $"{Escape(ServiceText.Describe(service))}\n\n" : "");
-        WriteFeedback(data, writer);
-        writer.WriteLine($"{Escape(string.Join(' ', TimeStepText.DescribeGrid(data.Campaign)))}\n");
-
-        var run = outcome.Provenance;
-        writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{data.Outcome.Results.Count} cells x {data.Campaign.PathsText} paths, seed {data.Campaign.Seed}, "
-            + $"run `{EscapeCode(run.Run)}`, engine {Escape(run.Engine)}, "
-            + $"input `{ShortenHash(run.InputHash)}`, results `{ShortenHash(run.ResultHash)}`."));
+        paragraphs.AddRange(memo.BlocksAfterChart.SelectMany(Format));
+        paragraphs.Add("<details>\n<summary>Appendix</summary>");
+        paragraphs.Add(string.Join('\n', MemoAppendix.GetSentences(data, memo).Select(text => $"- {Escape(text)}")));
+        paragraphs.AddRange(MemoAppendix.GetTables(data).SelectMany(Format));
+        paragraphs.Add("</details>\n");
+        to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs)));
     }
 
-    private static void WriteLimits(ReportData data, StreamWriter writer)
+    private static IEnumerable<string> Format(MemoBlock block)
     {
-        if (data.Reported is null || data.Campaign.Limits.Count == 0)
+        yield return $"### {block.Title}";
+        foreach (var table in block.Tables)
         {
-            return;
+            var rows = table.Rows.Select(row => row.Values.Select(Format));
+            yield return FormatTable(table.Columns, rows);
         }
 
-        foreach (var cell in data.CellsWithLimitTables)
+        if (block.Notes.Count > 0)
         {
-            var heading = cell.Index == data.Reported.Index ? "limit" : "limit (current configuration)";
-            writer.WriteLine($"| {heading} | value | 95 % interval | verdict |\n|---|--:|--:|---|");
-            foreach (var line in VerdictText.GetLimitRows(data, cell))
-            {
-                WriteRow([line.Text, line.Value, line.Interval, ReportData.FormatVerdict(line.Verdict)], writer);
-            }
-
-            writer.WriteLine();
+            yield return string.Join('\n', block.Notes.Select(Format));
         }
     }
 
-    private static void WritePassiveBorrowers(ReportData data, StreamWriter writer)
+    private static IEnumerable<string> Format(FormattedTable table)
     {
-        foreach (var table in PassiveBorrowerText.GetTables(data))
-        {
-            writer.WriteLine($"{Escape(table.Caption)}\n");
-            WriteRow(table.Headings, writer);
-            writer.WriteLine("|---|--:|--:|");
-            foreach (var row in table.Rows)
-            {
-                WriteRow(row, writer);
-            }
-
-            writer.WriteLine();
-        }
+        var columns = table.Headings.Select((heading, index) => new MemoColumn(heading, index >= table.TextColumns));
+        return [$"**{Escape(table.Caption)}**", FormatTable([.. columns], table.Rows.Select(row => row.Select(Escape)))];
     }
 
-    private static void WriteFeedback(ReportData data, StreamWriter writer)
+    private static string Format(MemoValue value) =>
+        value.Verdict == Verdict.Fail ? $"**{Escape(value.Text)}**" : Escape(value.Text);
+
+    private static string Format(MemoNote note)
     {
-        var sentences = FeedbackText.GetSentences(data).ToList();
-        if (sentences.Count == 0)
-        {
-            return;
-        }
-
-        writer.WriteLine($"{Escape(string.Join(' ', sentences))}\n");
-        WriteRow(FeedbackText.Headings, writer);
-        writer.WriteLine("|---|---|--:|--:|--:|--:|--:|");
-        foreach (var (_, texts) in FeedbackText.GetRows(data))
-        {
-            WriteRow(texts, writer);
-        }
-
-        writer.WriteLine();
+        // A command on one line cannot end its fence, because the line does not start with a backtick.
+        var command = note.Command is null ? "" : $"\n  ```sh\n  {note.Command.ReplaceLineEndings(" ")}\n  ```";
+        return $"- **{note.Label}:** {Escape(note.Text)}{command}";
     }
 
-    private static void WriteRow(IEnumerable<string> cells, StreamWriter writer) =>
-        writer.WriteLine($"| {string.Join(" | ", cells.Select(Escape))} |");
+    private static string FormatTable(IReadOnlyList<MemoColumn> columns, IEnumerable<IEnumerable<string>> rows)
+    {
+        var headings = columns.Select(column => Escape(column.Heading));
+        var alignments = columns.Select(column => column.IsNumeric ? "--:" : "---");
+        return string.Join('\n', rows.Prepend(alignments).Prepend(headings).Select(row => $"| {string.Join(" | ", row)} |"));
+    }
 
-    private static string ShortenHash(string hash) => EscapeCode(hash[..Math.Min(12, hash.Length)]);
-
-    private static string EscapeCode(string text) => text.Replace('`', '\'');
-
-    /// <summary>Escapes text so that none of it is interpreted as Markdown or HTML.</summary>
+    /// <summary>Escapes text so that none of it is interpreted as Markdown, HTML or a formula.</summary>
     private static string Escape(string text)
     {
         var escaped = new StringBuilder();
@@ -112,7 +88,7 @@ internal sealed class MarkdownReport : ReportFormat
                 '>' => "&gt;",
                 '&' => "&amp;",
                 '\n' or '\r' or '\t' => " ",
-                '\\' or '`' or '*' or '_' or '[' or ']' or '#' or '|' or '~' or '!' => $"\\{character}",
+                '\\' or '`' or '*' or '_' or '[' or ']' or '#' or '|' or '~' or '!' or '$' => $"\\{character}",
                 _ => character.ToString(),
             });
         }

@@ -14,6 +14,10 @@ public static class Prose
     public static string Capitalise(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
+    /// <summary>Shortens a text to its first words, followed by an ellipsis.</summary>
+    public static string Shorten(string text, int maxWords) =>
+        text.Split(' ') is var words && words.Length > maxWords ? string.Join(' ', words[..maxWords]) + "\u2026" : text;
+
     /// <summary>Returns a number followed by a regular noun, such as "1 cell" or "3 cells".</summary>
     public static string Count(long number, string noun) =>
         FormattableString.Invariant($"{number} {noun}{(number == 1 ? "" : "s")}");

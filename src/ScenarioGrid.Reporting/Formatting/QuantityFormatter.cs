@@ -10,6 +10,9 @@ public static class QuantityFormatter
     private const double Hour = 3600;
     private const double Day = 86_400;
 
+    /// <summary>The largest count of a unit of time that is preferred to a fraction of a larger unit.</summary>
+    private const int MaxCount = 200;
+
     /// <summary>The usual number of significant digits.</summary>
     private const int Digits = 2;
 
@@ -32,11 +35,11 @@ public static class QuantityFormatter
             : (first, second);
     }
 
-    /// <summary>Formats a duration, preferring the largest unit in which it is an integer.</summary>
+    /// <summary>Formats a duration, preferring the largest unit in which it is a small integer.</summary>
     public static string FormatDuration(double seconds)
     {
         var unit = TimeUnits.FirstOrDefault(
-            t => seconds >= t.Seconds && IsInteger(seconds / t.Seconds), ChooseTimeUnit(seconds));
+            t => seconds / t.Seconds is >= 1 and <= MaxCount and var count && IsInteger(count), ChooseTimeUnit(seconds));
         return FormatDuration(seconds, unit, PreciseDigits);
     }
 

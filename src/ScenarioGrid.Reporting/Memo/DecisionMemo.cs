@@ -60,12 +60,30 @@ public sealed record DecisionMemo
         new[] { Options, Failures, Assumptions, Method, Reproduction }.Where(block => !block.IsEmpty);
 
     /// <summary>Creates the memo of a run.</summary>
-    public static DecisionMemo Create(ReportData data) => new()
+    /// <param name="data">The run.</param>
+    /// <param name="runFolder">
+    /// The path of the run folder for use in commands. Without it, the memo does not depend on the machine, and its
+    /// commands run in the run folder.
+    /// </param>
+    public static DecisionMemo Create(ReportData data, string? runFolder = null)
     {
-        Status = data.Assessment.Status,
-        Title = VerdictText.GetHeadline(data),
-        Scope = $"{data.Campaign.PathsText} paths",
-        Verdict = [],
-        OtherFindings = [.. FindingText.GetSentences(data, data.Assessment.Findings)],
-    };
+        var context = new MemoContext(data, runFolder);
+        var verdict = new MemoVerdict(context);
+        return new DecisionMemo
+        {
+            Status = context.Status,
+            Title = verdict.GetTitle(),
+            Scope = MethodBlock.GetScope(context),
+            Verdict = verdict.GetSentences(),
+            Warnings = MemoWarnings.GetWarnings(context),
+            Parameters = ParametersBlock.Create(context),
+            Impact = new ImpactBlock(context).Create(),
+            Options = OptionsBlock.Create(context),
+            Failures = new FailuresBlock(context).Create(),
+            Assumptions = AssumptionsBlock.Create(context),
+            Method = MethodBlock.Create(context),
+            Reproduction = MethodBlock.CreateReproduction(context),
+            OtherFindings = MemoWarnings.GetOtherFindings(context),
+        };
+    }
 }

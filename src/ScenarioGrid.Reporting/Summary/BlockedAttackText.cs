@@ -52,7 +52,7 @@ internal static class BlockedAttackText
             ? $"Set {attack.Name}.budget to the capital that you assume an attacker has"
             : $"Raise {attack.Name}.budget to test it";
         return HasCostAndGain(finding)
-            ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}, but it needs more capital than "
+            ? $"it would cost {FormatCost(finding)} and gain {FormatGain(finding)}. It needs more capital than "
                 + $"its budget. {remedy}"
             : $"it needs more capital than its budget. {remedy}";
     }
@@ -68,7 +68,7 @@ internal static class BlockedAttackText
         var holdTime = attack.Kind.IndexOf(WellKnownNames.Parameters.HoldTime) is >= 0 and var parameter
             ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{costAndGain} with the price held for {QuantityFormatter.FormatDuration(holdTime)}. "
+            ? $"{costAndGain}. The price is held for {QuantityFormatter.FormatDuration(holdTime)}. "
                 + $"A different {attack.Name}.holdTime may cost less"
             : costAndGain;
     }

@@ -6,7 +6,7 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>Writes the caveats among a run's findings as sentences.</summary>
-/// <remarks>Findings about the status, limits and stress cases are covered by the headline and the tables.</remarks>
+/// <remarks>The verdict and the tables of the memo cover the status, limits, stress cases and attacks.</remarks>
 internal static class FindingText
 {
     private const int MaxTermsNamed = 4;
@@ -37,7 +37,6 @@ internal static class FindingText
                 PassiveBorrowerText.DescribeReliance(data, findings),
             FindingCode.PassiveBorrowersError => PassiveBorrowerText.DescribeError(data, finding),
             FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
-            FindingCode.AdjacentFailure => DescribeAdjacentFailure(data, finding),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.AttackBadDebt =>
@@ -50,15 +49,6 @@ internal static class FindingText
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
-    }
-
-    private static string DescribeAdjacentFailure(ReportData data, Finding finding)
-    {
-        var recommendation = data.Recommendation!;
-        var neighbour = recommendation.Steps.First(step => step.Neighbour.Index == finding.Cell).Neighbour;
-        var differences = ConfigurationText.DescribeDifferences(data, neighbour, recommendation.Cell);
-        return $"The recommendation is close to a limit: with {differences}, "
-            + $"{ConfigurationText.DescribeViolation(data.Campaign, neighbour.Limits)}.";
     }
 
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)
@@ -74,14 +64,14 @@ internal static class FindingText
     {
         var sum = campaign.Measures[campaign.IndexOfMeasure(terms[0].Parent!)];
         var named = terms.Take(MaxTermsNamed)
-            .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}")
+            .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}.")
             .ToList();
         if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0 || sum.Offset != 0)
         {
-            named.Add("other terms add the rest");
+            named.Add("Other terms add the rest.");
         }
 
-        return $"Breakdown of average {sum.Port.DisplayName} in the base case: {Prose.List(named)}.";
+        return $"Breakdown of average {sum.Port.DisplayName} in the base case. {string.Join(' ', named)}";
     }
 
     private static string FormatMean(Finding finding, UnitInfo unit)
@@ -102,7 +92,7 @@ internal static class FindingText
         + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribeRecovery(IReadOnlyList<Finding> findings) =>
-        $"Prices recover after {FormatNames([.. findings.Select(finding => finding.Subject!)])}, which can hide the "
+        $"Prices recover after {FormatNames([.. findings.Select(finding => finding.Subject!)])}. This can hide the "
         + "bad debt of accounts that were not liquidated in time. Also run the campaign with recovery: 0s.";
 
     private static string DescribeRefill(IReadOnlyList<Finding> findings) =>
@@ -114,10 +104,10 @@ internal static class FindingText
     {
         var shocks = findings.GroupBy(finding => finding.Code, finding => finding.Subject!).Select(group =>
         {
-            var shock = group.Key == FindingCode.NoChainHalt ? "a halt of" : "a withdrawal of liquidity from";
-            return $"{shock} {FormatNames([.. group])}";
+            var shock = group.Key == FindingCode.NoChainHalt ? "A halt of" : "A withdrawal of liquidity from";
+            return $"{shock} {FormatNames([.. group])}.";
         });
-        return $"Not simulated: {Prose.List(shocks)}.";
+        return string.Join(' ', shocks);
     }
 
     private static string FormatNames(List<string> names)
@@ -138,8 +128,8 @@ internal static class FindingText
             var axis = data.Axes.First(axis => axis.Name == finding.Subject);
             var side = finding.Code == FindingCode.OptimumAtLowestValue ? "below" : "above";
             var value = ConfigurationText.FormatValue(axis, finding.Figures["value"]);
-            return $"{ConfigurationText.DescribeAxis(axis)} {side} {value}";
+            return $"Try {ConfigurationText.DescribeAxis(axis)} {side} {value}.";
         });
-        return $"A better configuration may lie outside the swept range: {Prose.List(boundaries)}.";
+        return $"A better configuration may lie outside the swept range. {string.Join(' ', boundaries)}";
     }
 }

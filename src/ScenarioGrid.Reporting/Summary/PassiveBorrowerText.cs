@@ -9,8 +9,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The sentences and tables that compare a run with its result for passive borrowers.</summary>
 public static class PassiveBorrowerText
 {
-    private const int MaxSubjectsNamed = 3;
-
     /// <summary>Returns a table of objectives and limits for each cell that has a result with passive borrowers.
     /// </summary>
     public static IEnumerable<FormattedTable> GetTables(ReportData data) => data.Outcome.Passive
@@ -28,14 +26,10 @@ public static class PassiveBorrowerText
     /// <summary>Describes the limits and stress cases that one cell passes only with uncalibrated behaviour.</summary>
     internal static string DescribeReliance(ReportData data, IReadOnlyList<Finding> findings)
     {
-        var subjects = findings.Take(MaxSubjectsNamed).Select(finding => DescribeSubject(data, finding)).ToList();
-        if (findings.Count > MaxSubjectsNamed)
-        {
-            subjects.Add(FormattableString.Invariant($"{findings.Count - MaxSubjectsNamed} more"));
-        }
-
-        return $"{Prose.Capitalise(Name(data, findings[0].Cell!.Value))} passes {Prose.List(subjects)} only because of "
-            + "borrower behaviour that is not calibrated.";
+        var name = Name(data, findings[0].Cell!.Value);
+        var others = findings.Count > 1 ? $" The same applies to {Prose.Count(findings.Count - 1, "more result")}." : "";
+        return $"The result of {name} relies on uncalibrated behaviour. "
+            + $"With passive borrowers, it does not pass {DescribeSubject(data, findings[0])}.{others}";
     }
 
     /// <summary>Describes the lenders whose behaviour is not calibrated.</summary>
@@ -50,16 +44,12 @@ public static class PassiveBorrowerText
         return $"With passive borrowers, {Name(data, finding.Cell!.Value)} could not be computed: {error}";
     }
 
-    private static string Name(ReportData data, long cell)
+    private static string Name(ReportData data, long cell) => cell switch
     {
-        var title = FormattableString.Invariant($"cell {cell}");
-        if (data.Campaign.Current == cell)
-        {
-            return $"{title} (current)";
-        }
-
-        return data.Recommendation?.Cell.Index == cell ? $"{title} ({data.ChoiceName})" : title;
-    }
+        _ when data.Campaign.Current == cell => "the current configuration",
+        _ when data.Outcome.Grid.Count == 1 => "the scenario",
+        _ => data.Recommendation is { Passes: true } ? "the recommended configuration" : "the reported configuration",
+    };
 
     private static string DescribeSubject(ReportData data, Finding finding)
     {
@@ -70,8 +60,8 @@ public static class PassiveBorrowerText
 
         var limit = data.Campaign.Limits.First(limit => limit.Text == finding.Subject);
         var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
-        var value = DisplayUnit.Format(finding.GetFigure("value") ?? double.NaN, unit);
-        return $"the limit {limit.Text} ({value} with passive borrowers)";
+        var value = Figures.Format(finding.GetFigure("value") ?? double.NaN, unit, limit.Limit);
+        return $"the limit {limit.Text} ({value})";
     }
 
     private static IEnumerable<string[]> GetObjectiveRows(ReportData data, PassiveComparison comparison) =>
@@ -88,7 +78,8 @@ public static class PassiveBorrowerText
         {
             var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
             string Format(Estimate estimate, EvaluatedCell cell) =>
-                $"{DisplayUnit.Format(estimate.Value, unit)} {ReportData.FormatVerdict(cell.Limits[i].Verdict)}";
+                $"{Figures.Format(estimate.Value, unit, limit.Limit)} "
+                + ReportData.FormatVerdict(cell.Limits[i].Verdict);
 
             var assumed = data.GetEstimate(comparison.Assumed.Index, limit.Measure, limit.Statistic)!.Value;
             var passive = comparison.GetEstimate(data.Campaign, limit);

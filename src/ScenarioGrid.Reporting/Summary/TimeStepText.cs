@@ -10,7 +10,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The sentences and tables that describe the check of the time step.</summary>
 public static class TimeStepText
 {
-    private const int MaxSubjectsNamed = 3;
+    private const int MaxCaseWords = 6;
 
     /// <summary>
     /// Returns the sentences that open a report if its results depend on the time step or could not be checked.
@@ -24,15 +24,17 @@ public static class TimeStepText
 
         if (check.Cases.FirstOrDefault(c => c.Error is not null) is { } failed)
         {
-            yield return $"The time step could not be checked in {DescribeCase(failed)}: {failed.Error}.";
+            yield return $"The time step could not be checked in {DescribeCase(campaign, failed)}. "
+                + $"{Prose.Capitalise(failed.Error!)}.";
         }
 
         var verdicts = check.Cases.SelectMany(c => DescribeChangedVerdicts(campaign, c));
         var means = check.Cases.SelectMany(c => DescribeChangedMeans(campaign, c));
-        if (verdicts.Concat(means).ToList() is [_, ..] changes)
+        if (verdicts.Concat(means).ToList() is [var first, .. var others])
         {
-            yield return $"The results depend on the time step. At {DescribeStep(campaign, check)}, "
-                + $"{ListFirst(changes, "results change")}. Run the campaign again with {GetAdvice(campaign, check)}.";
+            var subject = others.Count == 0 ? "One result changes" : $"{others.Count + 1} results change";
+            yield return $"{subject} at {DescribeStep(campaign, check)}. {first} "
+                + $"Run the campaign again with {GetAdvice(campaign, check)}.";
         }
     }
 
@@ -50,17 +52,21 @@ public static class TimeStepText
             yield break;
         }
 
-        var result = GetWarnings(campaign, assessment).Any() ? "" : ", with no material difference";
+        var result = GetWarnings(campaign, assessment).Any() ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
-            + $"{DescribeStep(campaign, check)}{result}."
+            + $"{DescribeStep(campaign, check)}.{result}"
             + (campaign.RareEvent is null ? "" : " These paths are too few to contain the rare event.");
-        var unresolved = assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved);
-        if (unresolved.Select(finding => finding.Subject!).Distinct().ToList() is [_, ..] limits)
+        foreach (var sentence in GetUnresolved(campaign, assessment))
         {
-            yield return $"At that step, the paths move towards violating {ListFirst(limits, "limits")}, but within "
-                + $"sampling error. To confirm the verdict, run the campaign with {GetAdvice(campaign, check)}.";
+            yield return sentence;
         }
     }
+
+    /// <summary>Returns a warning if a shorter tick may change a verdict, although the check cannot show it.</summary>
+    internal static IEnumerable<string> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
+        assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved).Take(1).Select(finding =>
+            $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error. "
+            + $"To confirm the verdict, run the campaign with {GetAdvice(campaign, assessment.TimeStep!)}.");
 
     /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
     internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings
@@ -72,7 +78,7 @@ public static class TimeStepText
     internal static IEnumerable<FormattedTable> GetTables(Campaign campaign, RunAssessment assessment) =>
         (assessment.TimeStep?.Cases ?? [])
         .Where(result => result.Means.Count > 0)
-        .Select(result => CreateTable(campaign, Prose.Capitalise(DescribeCase(result)), result.Means));
+        .Select(result => CreateTable(campaign, Prose.Capitalise(DescribeCase(campaign, result)), result.Means));
 
     /// <summary>Returns a table of the means on both grids.</summary>
     public static FormattedTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
@@ -110,15 +116,16 @@ public static class TimeStepText
             if (comparison.FineVerdict != comparison.Verdict)
             {
                 var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
-                var (value, fineValue) = QuantityFormatter.FormatPair(comparison.Value, comparison.FineValue, unit);
+                var value = Figures.Format(comparison.Value, unit, limit.Limit);
+                var fineValue = Figures.Format(comparison.FineValue, unit, limit.Limit);
                 var verb = comparison.FineVerdict switch
                 {
                     Verdict.Pass => "passes",
                     Verdict.Fail => "fails",
                     _ => "is undecided",
                 };
-                yield return $"the limit {limit.Text} {verb} in {DescribeCase(result)} "
-                    + $"(about {fineValue} instead of {value})";
+                yield return $"The limit {limit.Text} {verb} in {DescribeCase(campaign, result)}. "
+                    + $"The value is about {fineValue} instead of {value}.";
             }
         }
     }
@@ -127,11 +134,12 @@ public static class TimeStepText
         result.Means.Where(mean => mean.IsMaterial).Select(mean =>
         {
             var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
-            return $"the mean of {mean.Measure} in {DescribeCase(result)} is {fine} instead of {coarse}";
+            return $"Mean {mean.Measure} is {fine} instead of {coarse} in {DescribeCase(campaign, result)}.";
         });
 
-    private static string DescribeCase(CheckedCase result) =>
-        FormattableString.Invariant($"cell {result.Cell}") + (result.StressCase is { } name ? $" under {name}" : "");
+    private static string DescribeCase(Campaign campaign, CheckedCase result) =>
+        (result.Cell == campaign.Current ? "the current configuration" : "the selected configuration")
+        + (result.StressCase is { } name ? $" under {Prose.Shorten(name, MaxCaseWords)}" : "");
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)
     {
@@ -165,10 +173,4 @@ public static class TimeStepText
 
     private static UnitInfo GetUnit(Campaign campaign, MeanComparison mean) =>
         campaign.GetUnit(campaign.IndexOfMeasure(mean.Measure), "mean");
-
-    private static string ListFirst(List<string> items, string ending)
-    {
-        var rest = FormattableString.Invariant($"{items.Count - (MaxSubjectsNamed - 1)} more {ending}");
-        return Prose.List(items.Count <= MaxSubjectsNamed ? items : [.. items[..(MaxSubjectsNamed - 1)], rest]);
-    }
 }

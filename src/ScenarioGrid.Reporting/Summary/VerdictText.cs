@@ -91,16 +91,17 @@ public static class VerdictText
         };
     }
 
-    private static string DescribeIncomplete(CellCounts counts)
+    /// <summary>Returns the reason for <see cref="RunStatus.Incomplete"/>.</summary>
+    internal static string DescribeIncomplete(CellCounts counts)
     {
         if (counts.Done < counts.Total)
         {
-            return Invariant($"{counts.Done} of {counts.Total} cells have a result");
+            return Invariant($"{counts.Done} of {counts.Total} configurations have a result");
         }
 
         return counts.Errors > 0
-            ? Invariant($"{counts.Errors} of {counts.Total} cells could not be computed")
-            : "every cell has a result, but the run has not finished";
+            ? Invariant($"{counts.Errors} of {counts.Total} configurations could not be computed")
+            : "every configuration has a result, but the run has not finished";
     }
 
     private static string ListUntestedAttacks(RunAssessment assessment) => Prose.List(assessment.Findings

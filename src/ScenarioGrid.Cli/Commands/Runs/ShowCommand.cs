@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -15,15 +16,32 @@ internal static class ShowCommand
         var run = new RunInput();
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
-        var command = new Command("show", "Show the verdict, frontier and recommendation of a run.\n\n"
+        var details = new Option<bool>("--details")
+        {
+            Description = "Print the whole memo and its appendix, including the Pareto frontier",
+        };
+        var command = new Command("show", "Show the verdict and recommendation of a run.\n\n"
             + "Example: scenariogrid show oracle-window-01" + ClusterOption.RunHelp);
         run.AddTo(command);
-        CommonOptions.AddTo(command, output, noColor);
+        CommonOptions.AddTo(command, details, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
+            var format = parsed.GetValue(output)!;
+            CommonOptions.Require(
+                !parsed.GetValue(details) || format == "table", $"--details cannot be used with --output {format}");
             using var folder = await run.OpenAsync(parsed, terminal, stop);
-            await RunCompletion.ShowAsync(folder, null, parsed.GetValue(output)!, terminal, stop);
+            if (parsed.GetValue(details) && !folder.IsLarge)
+            {
+                var outcome = await RunCompletion.RunCancellableAsync(
+                    () => StoredRun.Analyse(folder, withSeries: false), stop);
+                OutcomePrinter.PrintDetails(outcome, RunCompletion.GetShortPath(folder), terminal);
+            }
+            else
+            {
+                await RunCompletion.ShowAsync(folder, null, format, terminal, stop);
+            }
+
             WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });

@@ -1,0 +1,128 @@
+using System.Globalization;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Reporting.Formatting;
+
+/// <summary>The formatting of a memo's figures, with three significant digits unless a limit requires more.</summary>
+internal static class Figures
+{
+    private const int Digits = 3;
+    private const int MaxDigits = 17;
+    private const double Cent = 0.01;
+
+    /// <summary>Formats a value so that it is never rounded across or onto one of the limits.</summary>
+    /// <remarks>A share is also never rounded onto 100 %.</remarks>
+    public static string Format(double value, UnitInfo unit, params double[] limits)
+    {
+        if (!double.IsFinite(value))
+        {
+            return DisplayUnit.Format(value, unit);
+        }
+
+        if (unit == Usd.Info && value is > 0 and < Cent && !limits.Any(limit => limit is >= 0 and < Cent))
+        {
+            return "< 0.01 USD";
+        }
+
+        double[] bounds = IsShare(unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
+        return FormatUntil(value, unit, shown => bounds.All(
+            limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
+    }
+
+    /// <summary>Formats a limit with as many digits as it has.</summary>
+    public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
+        ? FormatUntil(value, unit, shown => Axis.IsSame(shown, value))
+        : DisplayUnit.Format(value, unit);
+
+    /// <summary>Formats an amount of money.</summary>
+    public static string FormatDollars(double value) => Format(value, Usd.Info);
+
+    /// <summary>Formats a difference with its sign. That of two shares is in percentage points.</summary>
+    public static string FormatChange(double difference, UnitInfo unit)
+    {
+        if (!double.IsFinite(difference))
+        {
+            return "";
+        }
+
+        var size = Math.Abs(difference);
+        if (size == 0 || (unit == Usd.Info && size < Cent))
+        {
+            return "0";
+        }
+
+        var points = FormatNumber(QuantityFormat.Rounded(100 * size, Digits));
+        var pointsText = $"{points} point{(points == "1" ? "" : "s")}";
+        return (difference < 0 ? "-" : "+") + (IsShare(unit) ? pointsText : Format(size, unit));
+    }
+
+    /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
+    public static string FormatInterval(Estimate estimate, UnitInfo unit, double[] limits)
+    {
+        var low = Format(estimate.Low, unit, limits);
+        var high = Format(estimate.High, unit, limits);
+        return (estimate.Low, estimate.High) switch
+        {
+            _ when !estimate.HasData => "not observed",
+            (double.NegativeInfinity, double.PositiveInfinity) => "too few paths",
+            (double.NegativeInfinity, _) => $"at most {high}",
+            (_, double.PositiveInfinity) => $"at least {low}",
+            _ when estimate.Low == estimate.High => "no variation",
+            _ => low == high ? $"about {low}" : Join(low, "to", high),
+        };
+    }
+
+    /// <summary>Joins two figures, as in "55.2M → 12.9M USD". A unit that both share is written once.</summary>
+    public static string Join(string first, string separator, string second)
+    {
+        var unitStart = first.LastIndexOf(' ');
+        var isSameUnit = unitStart > 0 && !char.IsAsciiDigit(first[unitStart + 1]) && char.IsAsciiDigit(first[0])
+            && second.EndsWith(first[unitStart..], StringComparison.Ordinal);
+        return $"{(isSameUnit ? first[..unitStart] : first)} {separator} {second}";
+    }
+
+    private static bool IsShare(UnitInfo unit) => unit.IsCompatibleWith(Fraction.Info);
+
+    private static string FormatUntil(double value, UnitInfo unit, Func<double, bool> isAccurate)
+    {
+        for (var digits = Digits; ; digits++)
+        {
+            var (text, shown) = Round(value, unit, digits);
+            if (digits == MaxDigits || isAccurate(shown))
+            {
+                return text;
+            }
+        }
+    }
+
+    /// <summary>Returns the text of a rounded value and the value in base units that the text denotes.</summary>
+    private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits)
+    {
+        if (DisplayUnit.IsTinyShare(value, unit) && value >= 1e-11)
+        {
+            var (text, shown) = Round(1 / value, Count.Info, digits);
+            return ($"1 in {text}", 1 / shown);
+        }
+
+        var display = ChooseUnit(QuantityFormat.Rounded(value, digits), unit);
+        var number = QuantityFormat.Rounded(value / display.Factor, digits);
+        var hasMagnitude = display.Factor >= 1e3 && unit.Symbol != "s";
+        return ($"{FormatNumber(number)}{(hasMagnitude ? "" : " ")}{display.Name}".TrimEnd(), number * display.Factor);
+    }
+
+    private static DisplayUnit ChooseUnit(double value, UnitInfo unit) => DisplayUnit.Choose(unit, [value]) switch
+    {
+        { Name: "bps" } => new DisplayUnit(0.01, "%"),
+        { Name: "ms" } when Math.Abs(value) >= 0.1 => new DisplayUnit(1, "s"),
+        var display => display,
+    };
+
+    private static string FormatNumber(double number) => Math.Abs(number) switch
+    {
+        0 => "0",
+        >= 1e-4 and < 1e15 => number.ToString("R", CultureInfo.InvariantCulture),
+        _ => number.ToString("0.################e0", CultureInfo.InvariantCulture),
+    };
+}

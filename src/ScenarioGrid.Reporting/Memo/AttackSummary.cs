@@ -1,0 +1,137 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The best response of each attack to the configurations of a memo.</summary>
+internal sealed class AttackSummary
+{
+    private readonly MemoContext _context;
+    private readonly List<Response> _responses;
+
+    public AttackSummary(MemoContext context)
+    {
+        _context = context;
+        var attacks = context.Campaign.Instances.Where(instance => instance.Kind.IsAttack);
+        _responses = [.. attacks.SelectMany(attack => context.Cells.Select(cell => FindResponse(attack, cell)))];
+    }
+
+    private IEnumerable<Response> Successful => _responses.Where(response => response.Best is not null)
+        .OrderBy(response => MemoContext.Rank(response.Best!.Verdict));
+
+    /// <summary>Returns the table of the tactics that are profitable or breach a limit.</summary>
+    public IReadOnlyList<MemoTable> CreateTable()
+    {
+        var table = new TableBuilder<Response>(Successful);
+        table.AddText("Best attack", response => response.Attack.Name);
+        table.AddText("Against", response => _context.GetRole(response.Cell).ToLowerInvariant());
+        table.AddText("Case", response => response.Best!.StressCase ?? "base");
+        table.AddFigures("Capital", response => Figures.FormatDollars(response.Best!.Capital));
+        table.AddFigures("Profit", response => Figures.FormatDollars(response.Best!.Profit.Value));
+        table.AddFigures("Victim's loss", response => Figures.FormatDollars(response.Best!.VictimLoss));
+        table.Add(new MemoColumn("Limits"), response => MemoContext.FormatVerdict(response.Best!.Verdict));
+        return table.Build();
+    }
+
+    /// <summary>Describes the searches that found no profitable tactic, and the cheapest griefing attacks.</summary>
+    public IEnumerable<MemoNote> GetNotes()
+    {
+        foreach (var response in _responses.Where(response => response is { Best: null, TacticsTried: > 0 }))
+        {
+            var tactics = Prose.Count(response.TacticsTried, "tactic");
+            var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
+            yield return new MemoNote("Attack", $"{response.Attack.Name}: no profitable attack among {tactics}{against}.");
+        }
+
+        foreach (var response in _responses)
+        {
+            var tactics = response.Searches.Select(search => search.CheapestGriefing).OfType<AttackCaseResult>();
+            if (tactics.MaxBy(tactic => tactic.Profit.Value) is { } cheapest)
+            {
+                yield return DescribeGriefing(response, cheapest);
+            }
+        }
+    }
+
+    /// <summary>Describes the tactic of each row of the table, with the command that replays it.</summary>
+    public IEnumerable<MemoNote> GetTactics() => Successful.Select(response =>
+    {
+        var settings = string.Join(", ", response.Best!.Tactic.Select(input => Format(response.Attack, input)));
+        return new MemoNote("Tactic", $"{response.Attack.Name} against {_context.Name(response.Cell)}. {settings}.")
+        {
+            Command = GetReplayCommand(response.Best),
+        };
+    });
+
+    /// <summary>Returns a sentence for each attack whose tactics were pinned or not fully searched.</summary>
+    public IEnumerable<string> GetUntested()
+    {
+        foreach (var response in _responses.Where(response => response.Cell == _context.Cells[^1]))
+        {
+            var attack = response.Attack;
+            var isPinned = attack.Kind.Tactics.All(attack.PinnedTactics.Contains);
+            if (isPinned || response.TacticsTried == 0)
+            {
+                yield return $"Other tactics of {attack.Name} ({(isPinned ? "pinned" : "not searched")}).";
+            }
+            else if (attack.PinnedTactics.Count > 0)
+            {
+                yield return $"Other values of {Prose.List(attack.PinnedTactics)} in {attack.Name} (pinned).";
+            }
+
+            if (response.Searches.Sum(search => search.TacticsFailed) is > 0 and var failed)
+            {
+                yield return $"{Prose.Count(failed, "tactic")} of {attack.Name} (simulation error).";
+            }
+        }
+    }
+
+    private Response FindResponse(InstanceSpec attack, EvaluatedCell cell)
+    {
+        var searches = _context.Data.Outcome.Evidence.TacticSearches
+            .Where(search => search.Cell == cell.Index && search.Attack == attack.Name).ToList();
+        var best = cell.AttackCases.Where(tactic => tactic.Attack == attack.Name && tactic.Verdict != Verdict.Pass)
+            .Concat(searches.Select(search => search.Best).OfType<AttackCaseResult>())
+            .Where(tactic => tactic.Criteria.Length > 0 && (tactic.Verdict != Verdict.Pass || tactic.Profit.Value > 0))
+            .MinBy(tactic => (MemoContext.Rank(tactic.Verdict), tactic.StressCase is not null, -tactic.Profit.Value));
+        return new Response(attack, cell, searches, best);
+    }
+
+    private MemoNote DescribeGriefing(Response response, AttackCaseResult tactic)
+    {
+        var loss = -tactic.Profit.Value;
+        var factor = Figures.Format(tactic.VictimLoss / loss, Number.Info);
+        var text = $"{response.Attack.Name} can break {_context.Name(response.Cell)} in "
+            + $"{MemoContext.NameCase(tactic.StressCase)} at a loss of {Figures.FormatDollars(loss)}. "
+            + $"Victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
+        return new MemoNote("Griefing", text) { Command = GetReplayCommand(tactic) };
+    }
+
+    private string GetReplayCommand(AttackCaseResult tactic) =>
+        _context.GetRunCommand(AttackReplay.GetArguments(_context.Campaign, tactic));
+
+    /// <summary>Formats one input of a tactic. An input that is not a parameter is a time in the schedule.</summary>
+    private static string Format(InstanceSpec attack, InputOverride input)
+    {
+        var value = attack.Kind.IndexOf(input.Name) is >= 0 and var parameter
+            ? ReportData.ParameterText(attack.Kind.Parameters[parameter], input.Value)
+            : Figures.Format(input.Value, Second.Info);
+        return $"{input.Name} {value}";
+    }
+
+    /// <param name="Attack">The attack.</param>
+    /// <param name="Cell">The configuration.</param>
+    /// <param name="Searches">The searches against it, in any case.</param>
+    /// <param name="Best">The worst tactic for the configuration, or null if none is profitable or breaks it.</param>
+    private sealed record Response(
+        InstanceSpec Attack, EvaluatedCell Cell, IReadOnlyList<TacticSearchResult> Searches, AttackCaseResult? Best)
+    {
+        public int TacticsTried => Searches.Sum(search => search.TacticsTried);
+    }
+}

@@ -1,0 +1,180 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The layout of a memo for a terminal, either in full or shortened to one screen.</summary>
+public sealed class ConsoleMemo
+{
+    /// <summary>The maximum number of characters in a line.</summary>
+    public const int MaxWidth = 100;
+
+    /// <summary>The maximum number of lines of the summary. Two closing messages bring it to 35.</summary>
+    public const int MaxLines = 33;
+
+    private const int MinWidth = 72;
+    private const int LabelWidth = 17;
+
+    private readonly DecisionMemo _memo;
+    private readonly string _run;
+    private readonly int _width;
+    private readonly TextLayout _layout;
+    private readonly Section _warnings;
+    private readonly List<Section> _sections;
+
+    /// <summary>Prepares the layout.</summary>
+    /// <param name="memo">The memo.</param>
+    /// <param name="run">The ID of the run.</param>
+    /// <param name="width">The width of the terminal.</param>
+    public ConsoleMemo(DecisionMemo memo, string run, int width = MaxWidth)
+    {
+        _memo = memo;
+        _run = run;
+        _width = Math.Clamp(width, MinWidth, MaxWidth);
+        _layout = new TextLayout(_width);
+        var warnings = new MemoBlock("warnings", "", [], [.. memo.Warnings.Select(w => new MemoNote("Warning", w))]);
+        _warnings = new Section(warnings, null);
+        var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart);
+        _sections = [.. blocks.SelectMany(block => block.Tables.Append(null).Select(t => new Section(block, t)))];
+    }
+
+    /// <summary>Returns the lines of the whole memo. Only commands can exceed the width.</summary>
+    public IReadOnlyList<TextSpan[]> LayOutDetails()
+    {
+        List<TextSpan[]> lines = [.. LayOutVerdict(), .. LayOut(_warnings, _warnings.Count, isSummary: false)];
+        foreach (var block in _sections.Where(section => section.Count > 0).GroupBy(section => section.Block))
+        {
+            lines.AddRange([], [new TextSpan(block.Key.Title, TextEmphasis.Strong)]);
+            lines.AddRange(block.SelectMany(section => LayOut(section, section.Count, isSummary: false).Prepend([]))
+                .Skip(1));
+        }
+
+        return lines;
+    }
+
+    /// <summary>Returns at most <see cref="MaxLines"/> lines, with as many rows and notes as fit.</summary>
+    public IReadOnlyList<TextSpan[]> LayOutSummary()
+    {
+        var counts = _sections.Append(_warnings).ToDictionary(section => section, _ => 0);
+        foreach (var (section, target) in GetPriorities())
+        {
+            while (counts[section] < Math.Min(target, section.Count))
+            {
+                counts[section]++;
+                if (LayOutSummary(counts).Count > MaxLines)
+                {
+                    counts[section]--;
+                    break;
+                }
+            }
+        }
+
+        return LayOutSummary(counts);
+    }
+
+    /// <summary>Returns the order in which sections receive space, and the rows or notes that each may reach.</summary>
+    private IEnumerable<(Section Section, int Count)> GetPriorities()
+    {
+        IEnumerable<(Section, int)> Allow(MemoBlock block, bool isTable, int count) => _sections
+            .Where(section => section.Block == block && section.Table is not null == isTable)
+            .Select(section => (section, count));
+        IEnumerable<(Section, int)> Rows(MemoBlock block, int count) => Allow(block, isTable: true, count);
+        IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => Allow(block, isTable: false, count);
+
+        List<(Section, int)> order = [(_warnings, 2), .. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
+        order.AddRange([(_warnings, MaxLines), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
+        order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 1), .. Notes(_memo.Assumptions, 1)]);
+        order.AddRange([.. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2), .. Notes(_memo.Reproduction, 1)]);
+        order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Notes(_memo.Failures, 3)]);
+        order.AddRange([.. Rows(_memo.Assumptions, 2), .. Rows(_memo.Failures, 3), .. Rows(_memo.Options, 4)]);
+        return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
+    }
+
+    private List<TextSpan[]> LayOutSummary(Dictionary<Section, int> counts)
+    {
+        List<TextSpan[]> lines = [.. LayOutVerdict(), .. LayOut(_warnings, counts[_warnings], isSummary: true)];
+
+        // The notes of the later blocks are collected below their tables, which saves empty lines.
+        var shown = _sections.Where(section => counts[section] > 0).OrderBy(section => IsLateNotes(section) ? 1 : 0);
+        var hasLateNotes = false;
+        foreach (var section in shown)
+        {
+            if (section.Table is not null || (IsLateNotes(section) && !hasLateNotes))
+            {
+                lines.Add([]);
+            }
+
+            hasLateNotes = IsLateNotes(section);
+            lines.AddRange(LayOut(section, counts[section], isSummary: true));
+        }
+
+        var command = new TextSpan($"scenariogrid show {_run} --details");
+        lines.AddRange(_layout.LayOutParagraph(CreateLabel("Full memo"), command));
+        return lines;
+    }
+
+    private bool IsLateNotes(Section section) => section.Table is null && _memo.BlocksAfterChart.Contains(section.Block);
+
+    private List<TextSpan[]> LayOutVerdict()
+    {
+        var verdict = _memo.Status switch
+        {
+            RunStatus.Pass => Verdict.Pass,
+            RunStatus.Fail => Verdict.Fail,
+            _ => Verdict.Undecided,
+        };
+        var status = new TextSpan($"{VerdictText.Label(_memo.Status)}: ", TextEmphasis.Strong, verdict);
+        var noLabel = new TextSpan("");
+        return
+        [
+            .. _layout.LayOutParagraph(noLabel, new TextSpan($"{_run}: {_memo.Scope}", TextEmphasis.Faint)),
+            .. _layout.LayOutParagraph(status, new TextSpan(_memo.Title, TextEmphasis.Strong)),
+            .. _layout.LayOutParagraph(noLabel, new TextSpan(string.Join(' ', _memo.Verdict))),
+        ];
+    }
+
+    /// <summary>Lays out the first rows or notes of a section, and counts omitted ones that affect the decision.</summary>
+    private List<TextSpan[]> LayOut(Section section, int count, bool isSummary)
+    {
+        List<TextSpan[]> lines = section.Table is { } table
+            ? [.. _layout.LayOutTable(table, count)]
+            : [.. section.Block.Notes.Take(count).SelectMany(note => LayOut(note, section == _warnings, isSummary))];
+        var isDecisive = section == _warnings
+            || (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block));
+        if (isDecisive && count < section.Count)
+        {
+            var omitted = Prose.Count(section.Count - count, section == _warnings ? "more warning" : "more row");
+            lines.Add([new TextSpan($"({omitted} in the full memo)", TextEmphasis.Faint)]);
+        }
+
+        return lines;
+    }
+
+    private IEnumerable<TextSpan[]> LayOut(MemoNote note, bool isWarning, bool isSummary)
+    {
+        var label = isWarning ? new TextSpan($"{note.Label}: ", Verdict: Verdict.Undecided) : CreateLabel(note.Label);
+        var fits = note.Command?.Length <= _width - LabelWidth;
+        if (isSummary && fits && note == _memo.Reproduction.Notes[0])
+        {
+            return [[label, new TextSpan(note.Command!)]];
+        }
+
+        var lines = _layout.LayOutParagraph(label, new TextSpan(note.Text));
+        return note.Command is null || (isSummary && !fits)
+            ? lines
+            : lines.Append([new TextSpan(new string(' ', LabelWidth) + note.Command)]);
+    }
+
+    private static TextSpan CreateLabel(string text) => new($"{text} ".PadRight(LabelWidth), TextEmphasis.Faint);
+
+    /// <summary>One table of a block or, without a table, its notes.</summary>
+    private sealed class Section(MemoBlock block, MemoTable? table)
+    {
+        public MemoBlock Block => block;
+
+        public MemoTable? Table => table;
+
+        public int Count => table?.Rows.Count ?? block.Notes.Count;
+    }
+}

@@ -1,0 +1,106 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>An objective or a limit of a campaign, with its label and the formatting of its values.</summary>
+internal sealed class Criterion
+{
+    private readonly double[] _limitValues;
+
+    private Criterion(Campaign campaign, int measure, string statistic, int position)
+    {
+        Measure = measure;
+        Statistic = statistic;
+        Position = position;
+        Unit = campaign.GetUnit(measure, statistic);
+        Label = $"{Prose.Capitalise(MeasureLabels.Get(campaign, measure))}, {GetStatisticLabel(campaign)}";
+        _limitValues =
+            [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
+    }
+
+    /// <summary>The index of the measure in the campaign.</summary>
+    public int Measure { get; }
+
+    /// <summary>The name of the statistic, such as "p99".</summary>
+    public string Statistic { get; }
+
+    /// <summary>The index among the objectives or among the limits.</summary>
+    public int Position { get; }
+
+    public UnitInfo Unit { get; }
+
+    /// <summary>The measure followed by the statistic, such as "Bad debt, VaR 99".</summary>
+    public string Label { get; }
+
+    /// <summary>The limit, or null for an objective.</summary>
+    public LimitSpec? Limit { get; private init; }
+
+    /// <summary>True if higher values are better.</summary>
+    public bool IsHigherBetter { get; private init; }
+
+    /// <summary>False for a result that is only reported, of which no value is known to be the worst.</summary>
+    public bool HasDirection { get; private init; } = true;
+
+    /// <summary>True for a limit, and for an objective whose statistic also has a limit.</summary>
+    public bool IsLimited => _limitValues.Length > 0;
+
+    /// <summary>The limit with its sign, such as "&lt; 8M USD". It is empty for an objective.</summary>
+    public string LimitText => Limit is null ? "" : $"{Limit.Sign} {Figures.FormatExact(Limit.Limit, Unit)}";
+
+    /// <summary>Returns the objectives of a campaign.</summary>
+    public static Criterion[] FromObjectives(Campaign campaign) => [.. campaign.Objectives.Select((objective, index) =>
+        new Criterion(campaign, objective.Measure, objective.Statistic, index)
+        {
+            IsHigherBetter = objective.Maximise,
+            HasDirection = !objective.IsReportOnly || campaign.Measures[objective.Measure].Port.IsLoss,
+        })];
+
+    /// <summary>Returns the limits of a campaign.</summary>
+    public static Criterion[] FromLimits(Campaign campaign) => [.. campaign.Limits.Select((limit, index) =>
+        new Criterion(campaign, limit.Measure, limit.Statistic, index)
+        {
+            Limit = limit,
+            IsHigherBetter = limit.Sign[0] == '>',
+        })];
+
+    /// <summary>Formats a value without rounding it across a limit on the same statistic.</summary>
+    public string Format(double value) => Figures.Format(value, Unit, _limitValues);
+
+    /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
+    public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues);
+
+    /// <summary>Returns the estimate in a stress case, or NaN if there is no data.</summary>
+    public double GetValue(StressCaseResult result) =>
+        Limit is null ? result.Objectives[Position].Value : GetValue(result.Limits[Position]);
+
+    /// <summary>Recovers the estimate from a verdict of this limit, which holds it relative to the limit.</summary>
+    public double GetValue(LimitVerdict verdict)
+    {
+        var limit = Limit!.Limit;
+        var headroom = verdict.Margin * (limit == 0 ? 1 : Math.Abs(limit));
+        return verdict.HasData ? limit + (IsHigherBetter ? headroom : -headroom) : double.NaN;
+    }
+
+    /// <summary>Returns the stress case with the worst estimate, or null if none has data.</summary>
+    public StressCaseResult? FindWorstCase(EvaluatedCell cell) => cell.StressCases
+        .Where(result => !double.IsNaN(GetValue(result)))
+        .MinBy(result => IsHigherBetter ? GetValue(result) : -GetValue(result));
+
+    private string GetStatisticLabel(Campaign campaign)
+    {
+        var port = campaign.Measures[Measure].Port;
+        return Statistic switch
+        {
+            "prob" => "probability",
+            "mean" when port.IsEvent => "probability",
+            "p50" => "median",
+            ['e', 's', .. var percent] => $"ES {percent}",
+            ['p', '9', >= '0' and <= '9', ..] when port.IsLoss => $"VaR {Statistic[1..]}",
+            _ => Statistic,
+        };
+    }
+}

@@ -1,0 +1,165 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The limits and objectives in the base case, with the worst stress case in a column of its own.</summary>
+internal sealed class ImpactBlock(MemoContext context)
+{
+    private const string Arrow = "\u2192";
+
+    public MemoBlock Create()
+    {
+        if (context.Cells.Count == 0)
+        {
+            return MemoBlock.Empty;
+        }
+
+        var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
+        return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), [.. GetNotes()]);
+    }
+
+    private IReadOnlyList<MemoTable> CreateTable()
+    {
+        var limits = context.Limits.SelectMany(limit => new Row[] { new(limit, false), new(limit, true) })
+            .Where(row => !row.IsUnderAttack || context.Cells.Any(cell => IsBrokenByAttack(cell, row.Criterion)))
+            .OrderBy(row => context.Cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value)));
+        var objectives = context.Objectives.Where(objective => !objective.IsLimited);
+        var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
+        table.AddText("Measure", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
+        foreach (var cell in context.Cells)
+        {
+            table.AddFigures(context.GetRole(cell), row => FormatValue(cell, row));
+        }
+
+        var comparison = context.Cells.Count > 1 ? "Change" : "95 % interval";
+        table.AddFigures(comparison, FormatChangeOrInterval, isOptional: context.Cells.Count > 1);
+        var stressed = context.Cells.Where(cell => cell.StressCases.Count > 0).ToList();
+        var scope = stressed.Count == 1 && context.Cells.Count > 1 ? $"{context.GetRole(stressed[0])}, worst" : "Worst";
+        table.Add(new MemoColumn($"{scope} stress", IsNumeric: true), row => FormatWorstCase(stressed, row));
+        table.AddFigures("Limit", row => row.Criterion.LimitText);
+        table.Add(new MemoColumn("Verdict"), FormatVerdicts);
+        return table.Build();
+    }
+
+    /// <summary>Lists the measures of a campaign that has neither objectives nor limits, losses first.</summary>
+    private IReadOnlyList<MemoTable> CreateMeasureTable()
+    {
+        var campaign = context.Campaign;
+        var cell = context.Cells[0].Index;
+        var measures = Enumerable.Range(0, campaign.Measures.Count);
+        var table = new TableBuilder<int>(measures.OrderByDescending(measure => campaign.Measures[measure].Port.IsLoss));
+        table.AddText("Measure", measure => campaign.Measures[measure].Name);
+        foreach (var statistic in campaign.Statistics.Intersect(["mean", "p50", "p95", "p99", "es99"]))
+        {
+            table.AddFigures(statistic, measure => Figures.Format(
+                context.Data.GetEstimate(cell, measure, statistic)!.Value.Value, campaign.GetUnit(measure, statistic)));
+        }
+
+        return table.Build();
+    }
+
+    /// <summary>Notes the estimates that rest on only some of the paths, or on importance splitting.</summary>
+    private IEnumerable<MemoNote> GetNotes()
+    {
+        var cell = context.Cells[^1];
+        foreach (var criterion in context.Limits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label))
+        {
+            var estimate = context.GetEstimate(cell, criterion);
+            var basis = ReportData.DescribePathCount(estimate, context.Data.Results[cell.Index])
+                + context.Data.DescribeEffectiveSampleSize(criterion.Statistic, estimate);
+            if (basis.Length > 0)
+            {
+                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.");
+            }
+        }
+    }
+
+    private bool IsBrokenByAttack(EvaluatedCell cell, Criterion limit) =>
+        GetVerdict(cell, new Row(limit, IsUnderAttack: true)).Verdict != Verdict.Pass;
+
+    /// <summary>Returns the attacker's best response in the base case, or null if no attack is carried out.</summary>
+    private AttackCaseResult? FindAttack(EvaluatedCell cell, Criterion limit)
+    {
+        var responses = context.Data.Outcome.Evidence.TacticSearches
+            .Where(search => search.Cell == cell.Index).Select(search => search.Best).OfType<AttackCaseResult>();
+        return cell.AttackCases.Where(attack => attack.Verdict != Verdict.Pass).Concat(responses)
+            .Where(attack => attack is { StressCase: null, Criteria.Length: > 0 })
+            .MinBy(attack => (MemoContext.Rank(attack.Verdict), Evaluate(attack, limit).Margin));
+    }
+
+    private LimitVerdict Evaluate(AttackCaseResult attack, Criterion limit) =>
+        StressCaseVerdict.Evaluate(context.Campaign, attack.Criteria)[limit.Position];
+
+    private Estimate? GetEstimate(EvaluatedCell cell, Row row) => row.IsUnderAttack
+        ? FindAttack(cell, row.Criterion)?.Criteria[context.Objectives.Count + row.Criterion.Position]
+        : context.GetEstimate(cell, row.Criterion);
+
+    private string FormatValue(EvaluatedCell cell, Row row) =>
+        GetEstimate(cell, row) is { } estimate ? row.Criterion.Format(estimate.Value) : "none found";
+
+    private string FormatChangeOrInterval(Row row) => context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
+    {
+        [{ } only] => row.Criterion.FormatInterval(only),
+        [{ } from, { } to] => Figures.FormatChange(to.Value - from.Value, row.Criterion.Unit),
+        _ => "",
+    };
+
+    private static MemoValue FormatWorstCase(List<EvaluatedCell> cells, Row row)
+    {
+        if (row.IsUnderAttack || cells.Count == 0 || !row.Criterion.HasDirection)
+        {
+            return new MemoValue("");
+        }
+
+        var criterion = row.Criterion;
+        var cases = cells.ConvertAll(criterion.FindWorstCase);
+        var texts = cases.Select(result => criterion.Format(result is null ? double.NaN : criterion.GetValue(result)));
+        var fails = criterion.Limit is not null && cases[^1]?.Limits[criterion.Position].Verdict == Verdict.Fail;
+        return new MemoValue(
+            texts.Distinct().Aggregate((from, to) => Figures.Join(from, Arrow, to)), fails ? Verdict.Fail : null);
+    }
+
+    private MemoValue FormatVerdicts(Row row)
+    {
+        if (row.Criterion.Limit is null)
+        {
+            return new MemoValue("");
+        }
+
+        var verdicts = context.Cells.Select(cell => GetVerdict(cell, row)).Distinct().ToList();
+        return new MemoValue(string.Join($" {Arrow} ", verdicts.Select(value => value.Text)), verdicts[^1].Verdict);
+    }
+
+    /// <summary>Returns the verdict of one limit in the base case and in the stress cases.</summary>
+    private MemoValue GetVerdict(EvaluatedCell cell, Row row)
+    {
+        var limit = row.Criterion;
+        if (row.IsUnderAttack)
+        {
+            var attack = FindAttack(cell, limit);
+            var counts = attack is { Verdict: not Verdict.Pass };
+            return MemoContext.FormatVerdict(counts ? Evaluate(attack!, limit).Verdict : Verdict.Pass);
+        }
+
+        var verdict = cell.Limits[limit.Position].Verdict;
+        var stressVerdicts = cell.StressCases.Select(result => result.Limits[limit.Position].Verdict).ToList();
+        var failsUnderStress = stressVerdicts.Contains(Verdict.Fail);
+        return verdict switch
+        {
+            Verdict.Fail => MemoContext.FormatVerdict(verdict),
+            _ when failsUnderStress && cell.FailsRequiredCases => new MemoValue("fail (stress)", Verdict.Fail),
+            _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
+                MemoContext.FormatVerdict(Verdict.Undecided),
+            Verdict.Pass when failsUnderStress => new MemoValue("pass (base)", Verdict.Undecided),
+            _ => MemoContext.FormatVerdict(verdict),
+        };
+    }
+
+    /// <param name="Criterion">The objective or limit.</param>
+    /// <param name="IsUnderAttack">True for the result of the best tactic instead of the one in the file.</param>
+    private sealed record Row(Criterion Criterion, bool IsUnderAttack);
+}

@@ -1,0 +1,66 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The results that follow the memo in <c>summary.md</c> and in <c>show --details</c>.</summary>
+public static class MemoAppendix
+{
+    private const int MaxFrontierRows = 15;
+
+    /// <summary>Returns the remaining findings and the notes on feedback loops, service and the time step.</summary>
+    public static IEnumerable<string> GetSentences(ReportData data, DecisionMemo memo) =>
+    [
+        .. memo.OtherFindings,
+        .. FeedbackText.GetSentences(data),
+        .. data.Outcome.Service is { } service ? [ServiceText.Describe(service)] : Array.Empty<string>(),
+        .. TimeStepText.DescribeGrid(data.Campaign),
+        .. TimeStepText.GetNotes(data.Campaign, data.Assessment)
+            .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment)),
+    ];
+
+    /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>
+    public static IEnumerable<FormattedTable> GetTables(ReportData data)
+    {
+        var feedback = new FormattedTable(
+            "Liquidation feedback loops", FeedbackText.Headings,
+            [.. FeedbackText.GetRows(data).Select(row => row.Texts)], TextColumns: 2);
+        FormattedTable[] tables =
+            [CreateFrontier(new MemoContext(data, null)), .. PassiveBorrowerText.GetTables(data), feedback];
+        return tables.Where(table => table.Rows.Count > 0);
+    }
+
+    /// <summary>Lists the frontier. The configurations of the memo are listed even if they are dominated.</summary>
+    private static FormattedTable CreateFrontier(MemoContext context)
+    {
+        var data = context.Data;
+        var members = data.Cells.Where(cell => data.IsOnFrontier(cell.Index)).ToList();
+        var shown = context.Cells.Concat(members).DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
+        var hidden = members.Count - shown.Count(cell => data.IsOnFrontier(cell.Index));
+        var caption = $"Pareto frontier (base case, ignoring limits): {members.Count} of "
+            + Prose.Count(data.Cells.Count, "configuration") + (hidden > 0 ? $", {hidden} of them not shown" : "");
+
+        string[] CreateRow(EvaluatedCell cell)
+        {
+            var role = context.Cells.Any(other => other.Index == cell.Index) ? context.GetRole(cell) : null;
+            string?[] names = [role?.ToLowerInvariant(), data.IsOnFrontier(cell.Index) ? null : "dominated"];
+            return
+            [
+                $"{cell.Index}",
+                string.Join(", ", names.OfType<string>()),
+                .. cell.Settings.Select((value, axis) => context.FormatSetting(axis, value)),
+                .. context.Objectives.Select(objective => objective.Format(cell.Objectives[objective.Position].Value)),
+                MemoContext.FormatVerdict(cell).Text,
+            ];
+        }
+
+        string[] headings =
+        [
+            "--cell", "", .. data.Axes.Select((_, axis) => context.GetLabel(axis)),
+            .. context.Objectives.Select(objective => objective.Label), context.Limits.Count > 0 ? "Verdict" : "",
+        ];
+        var rows = members.Count == 0 || data.Cells.Count == 1 ? [] : shown.OrderBy(cell => cell.Index).ToList();
+        return new FormattedTable(caption, headings, [.. rows.Select(CreateRow)], TextColumns: 2);
+    }
+}

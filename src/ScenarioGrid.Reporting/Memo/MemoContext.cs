@@ -1,0 +1,157 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The configurations that a memo compares, and the names that all its blocks use.</summary>
+internal sealed class MemoContext
+{
+    /// <summary>The length to which a name from the campaign file is shortened within a sentence.</summary>
+    private const int MaxNameWords = 7;
+
+    public MemoContext(ReportData data, string? runFolder)
+    {
+        Data = data;
+        RunFolder = runFolder;
+        Objectives = Criterion.FromObjectives(Campaign);
+        Limits = Criterion.FromLimits(Campaign);
+        Current = Campaign.Current is { } current ? data.FindCell(current) : null;
+        Cells = [.. new[] { Current, data.Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index)];
+    }
+
+    public ReportData Data { get; }
+
+    public Campaign Campaign => Data.Campaign;
+
+    public RunStatus Status => Data.Assessment.Status;
+
+    /// <summary>The path of the run folder for use in commands, or null for commands that run in it.</summary>
+    public string? RunFolder { get; }
+
+    public IReadOnlyList<Criterion> Objectives { get; }
+
+    public IReadOnlyList<Criterion> Limits { get; }
+
+    /// <summary>The objective that decides, or null if there is none.</summary>
+    public Criterion? Primary => Data.Recommendation?.PrimaryObjective is { } index ? Objectives[index] : null;
+
+    /// <summary>The current configuration, or null if the campaign names none or it has no result.</summary>
+    public EvaluatedCell? Current { get; }
+
+    /// <summary>The current and then the reported configuration, each once. It is empty without any result.</summary>
+    public IReadOnlyList<EvaluatedCell> Cells { get; }
+
+    /// <summary>The reported configuration if it is not the current one, and otherwise null.</summary>
+    public EvaluatedCell? Proposed => Cells.FirstOrDefault(cell => cell.Index != Current?.Index);
+
+    /// <summary>True if results are missing or disputed, so that nothing may be recommended.</summary>
+    public bool IsUnreliable => Status is RunStatus.Incomplete or RunStatus.Disputed;
+
+    /// <summary>True if the run recommends adopting <see cref="Proposed"/>.</summary>
+    public bool RecommendsChange =>
+        !IsUnreliable && Proposed is not null && Data.Recommendation?.Action == RecommendedAction.Change;
+
+    /// <summary>Returns the findings with any of the given codes.</summary>
+    public IReadOnlyList<Finding> GetFindings(params FindingCode[] codes) =>
+        [.. Data.Assessment.Findings.Where(finding => codes.Contains(finding.Code))];
+
+    /// <summary>Returns the role of a configuration as a column heading, such as "Recommended".</summary>
+    public string GetRole(EvaluatedCell cell) => cell switch
+    {
+        _ when cell.Index == Current?.Index => "Current",
+        _ when Data.Outcome.Grid.Count == 1 => "Scenario",
+        _ when IsUnreliable => "Leading",
+        _ when RecommendsChange => "Recommended",
+        _ when Data.Recommendation is null => "Example",
+        _ => "Closest",
+    };
+
+    /// <summary>Names a configuration within a sentence, as in "the recommended configuration".</summary>
+    public string Name(EvaluatedCell cell) => GetRole(cell) is not "Scenario" and var role
+        ? $"the {role.ToLowerInvariant()} configuration"
+        : "the scenario";
+
+    /// <summary>Names a case within a sentence. Null is the base case.</summary>
+    public static string NameCase(string? stressCase) =>
+        stressCase is null ? "the base case" : $"stress case \"{Shorten(stressCase)}\"";
+
+    /// <summary>Shortens a text from the campaign file, so that the sentence that contains it stays short.</summary>
+    public static string Shorten(string text, int maxWords = MaxNameWords) => Prose.Shorten(text, maxWords);
+
+    /// <summary>Returns the label of a parameter, such as "TWAP window".</summary>
+    public string GetLabel(int axis) => Data.Axes[axis].Label;
+
+    /// <summary>Formats the value of a parameter.</summary>
+    public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
+
+    /// <summary>Returns the indices of the parameters in which two configurations differ.</summary>
+    public static IEnumerable<int> GetDifferences(EvaluatedCell cell, EvaluatedCell other) =>
+        Enumerable.Range(0, cell.Settings.Length).Where(axis => cell.Settings[axis] != other.Settings[axis]);
+
+    /// <summary>Lists the settings in which a configuration differs from another.</summary>
+    public string DescribeDifferences(EvaluatedCell cell, EvaluatedCell from) => string.Join(
+        ", ", GetDifferences(cell, from).Select(i => $"{GetLabel(i)} {FormatSetting(i, cell.Settings[i])}"));
+
+    /// <summary>Returns the base case estimate of an objective or limit.</summary>
+    public Estimate GetEstimate(EvaluatedCell cell, Criterion criterion) =>
+        Data.GetEstimate(cell.Index, criterion.Measure, criterion.Statistic) ?? Estimate.NoData;
+
+    /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
+    public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) =>
+        Limits.MinBy(limit => (Rank(verdicts[limit.Position].Verdict), verdicts[limit.Position].Margin))!;
+
+    /// <summary>Describes the tightest limit, as in "Bad debt, VaR 99: 12.3M USD (limit &lt; 12M USD)".</summary>
+    public string DescribeTightestLimit(IReadOnlyList<LimitVerdict> verdicts)
+    {
+        var limit = FindTightestLimit(verdicts);
+        return $"{limit.Label}: {limit.Format(limit.GetValue(verdicts[limit.Position]))} (limit {limit.LimitText})";
+    }
+
+    /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
+    public string? FormatChangeCost(EvaluatedCell cell)
+    {
+        var costs = Data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
+        var liquidatable = costs.Sum(cost => cost.Liquidatable);
+        var share = liquidatable > 0
+            ? $" ({Figures.Format(liquidatable / costs.Sum(cost => cost.Total), Fraction.Info)})"
+            : "";
+        return costs.Count == 0 ? null : Figures.FormatDollars(liquidatable) + share;
+    }
+
+    /// <summary>Returns the command that runs the stored campaign again with further arguments.</summary>
+    public string GetRunCommand(params IEnumerable<string> arguments)
+    {
+        var file = RunFolder is null ? "campaign.yaml" : Path.Combine(RunFolder, "campaign.yaml");
+        return ShellCommand.Format(["run", file, .. arguments]);
+    }
+
+    /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>
+    public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
+    {
+        { Limits.Length: 0 } => new MemoValue(""),
+        { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
+        { FailsRequiredCases: true } => new MemoValue("fail (stress)", Verdict.Fail),
+        { Passes: false } => FormatVerdict(cell.Verdict),
+        { IsTested: false } => new MemoValue("not tested", Verdict.Undecided),
+        _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
+            new MemoValue($"fails {Prose.Count(failed, "stress case")}", Verdict.Undecided),
+        _ => FormatVerdict(Verdict.Pass),
+    };
+
+    /// <summary>Returns "pass", "fail" or "undecided".</summary>
+    public static MemoValue FormatVerdict(Verdict verdict) => new(verdict.ToString().ToLowerInvariant(), verdict);
+
+    /// <summary>Returns a number that is smaller for a worse verdict.</summary>
+    public static int Rank(Verdict verdict) => verdict switch
+    {
+        Verdict.Fail => 0,
+        Verdict.Undecided => 1,
+        _ => 2,
+    };
+}

@@ -1,0 +1,64 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>Divides the findings of a run into the warnings below the verdict and those in the appendix.</summary>
+internal static class MemoWarnings
+{
+    /// <summary>The findings that a block of the memo presents in its own form.</summary>
+    private static readonly FindingCode[] CoveredCodes =
+    [
+        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour,
+    ];
+
+    /// <summary>Returns the warnings that qualify the verdict, most important first.</summary>
+    public static IReadOnlyList<string> GetWarnings(MemoContext context) =>
+    [
+        .. TimeStepText.GetWarnings(context.Campaign, context.Data.Assessment),
+        .. AssumptionsBlock.GetWarnings(context),
+        .. DescribeSingleStressCase(context),
+        .. GetSentences(context, finding => finding.Severity != FindingSeverity.Info),
+        .. TimeStepText.GetUnresolved(context.Campaign, context.Data.Assessment),
+        .. DescribeRangeEnds(context),
+    ];
+
+    /// <summary>Returns the findings that only help to interpret the result.</summary>
+    public static IReadOnlyList<string> GetOtherFindings(MemoContext context) =>
+        [.. GetSentences(context, finding => finding.Severity == FindingSeverity.Info)];
+
+    private static IEnumerable<string> GetSentences(MemoContext context, Func<Finding, bool> isSelected) =>
+        FindingText.GetSentences(
+            context.Data,
+            context.Data.Assessment.Findings.Where(isSelected).Where(finding => !CoveredCodes.Contains(finding.Code)));
+
+    /// <summary>
+    /// Describes the worst single stress case that breaks a proposed configuration. For the first configuration of the
+    /// memo, the verdict itself does so.
+    /// </summary>
+    private static IEnumerable<string> DescribeSingleStressCase(MemoContext context)
+    {
+        if (context.Cells is not [_, { Passes: true } cell])
+        {
+            yield break;
+        }
+
+        var failed = cell.StressCases.Where(result => result.Fails && result.Kind != StressCaseKind.Combined);
+        if (failed.MinBy(result => result.Limits.Min(limit => limit.Margin)) is { } worst)
+        {
+            yield return $"{Prose.Capitalise(context.Name(cell))} fails {MemoContext.NameCase(worst.Name)}. "
+                + $"{context.DescribeTightestLimit(worst.Limits)}.";
+        }
+    }
+
+    private static IEnumerable<string> DescribeRangeEnds(MemoContext context)
+    {
+        if (context.RecommendsChange && context.Data.Recommendation is { IsProvisional: true } recommendation)
+        {
+            var labels = MemoContext.Shorten(Prose.List(recommendation.ProvisionalAxes.Select(context.GetLabel)), 12);
+            yield return $"Provisional: the tested range of {labels} ends at the recommended value.";
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The current and the recommended value of each parameter, and the cost of changing.</summary>
+internal static class ParametersBlock
+{
+    public static MemoBlock Create(MemoContext context)
+    {
+        if (context.Cells.Count == 0)
+        {
+            return MemoBlock.Empty;
+        }
+
+        var first = context.Cells[0];
+        var last = context.Cells[^1];
+        var changed = MemoContext.GetDifferences(first, last).ToHashSet();
+        var axes = context.Data.Axes.Index()
+            .Where(axis => axis.Item.IsSwept || changed.Contains(axis.Index) || IsSet(context, axis.Index))
+            .Select(axis => axis.Index)
+            .OrderByDescending(changed.Contains);
+        var table = new TableBuilder<int>(axes);
+        table.AddText("Parameter", context.GetLabel);
+        table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
+        string FormatTarget(int axis, double[] settings) =>
+            settings[axis] == first.Settings[axis] ? "keep" : context.FormatSetting(axis, settings[axis]);
+
+        var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
+        if (recommendation?.NextStepSettings is { } nextStep)
+        {
+            table.AddFigures("Next step", axis => FormatTarget(axis, nextStep));
+        }
+
+        if (context.Cells.Count > 1 || IsKept(context))
+        {
+            var role = context.Cells.Count > 1 ? context.GetRole(last) : "Recommended";
+            table.AddFigures(role, axis => FormatTarget(axis, last.Settings));
+        }
+
+        var changes = recommendation?.Changes ?? [];
+        table.AddText("If reverted", axis => DescribeReversion(context, changes, axis), isOptional: true);
+        return new MemoBlock("parameters", "Parameters", table.Build(), [.. GetNotes(context, recommendation)]);
+    }
+
+    private static bool IsKept(MemoContext context) =>
+        context is { Status: RunStatus.Pass or RunStatus.NoLimits, Current: not null }
+        && context.Data.Recommendation?.Action == RecommendedAction.Keep;
+
+    /// <summary>Returns true if a configuration of the memo departs from the scenario's value of a parameter.</summary>
+    private static bool IsSet(MemoContext context, int axis) =>
+        context.Cells.Any(cell => cell.Settings[axis] != context.Data.Axes[axis].Value(0));
+
+    /// <summary>Describes the effect of returning one parameter of the recommendation to its current value.</summary>
+    private static string DescribeReversion(MemoContext context, IReadOnlyList<ParameterChange> changes, int axis)
+    {
+        if (changes.Count < 2 || changes.FirstOrDefault(change => change.Axis == axis) is not { } change)
+        {
+            return "";
+        }
+
+        return change switch
+        {
+            { Reverted: null } => "not tested",
+            { Reverted.Passes: false } => MemoContext.FormatVerdict(change.Reverted).Text,
+            { StressCase: { } name } => $"fails \"{MemoContext.Shorten(name)}\"",
+            { Reason: ChangeReason.Undecided } => "undecided",
+            _ when context.Primary is { } primary =>
+                $"{primary.Label}: {primary.Format(context.GetEstimate(change.Reverted, primary).Value)}",
+            _ => MemoContext.FormatVerdict(change.Reverted).Text,
+        };
+    }
+
+    private static IEnumerable<MemoNote> GetNotes(MemoContext context, Recommendation? recommendation)
+    {
+        if (recommendation is null)
+        {
+            yield break;
+        }
+
+        if (context.FormatChangeCost(recommendation.Cell) is { } cost)
+        {
+            yield return new MemoNote("Cost of change", $"Positions of {cost} become liquidatable at once.");
+        }
+
+        if (recommendation.NextStepSettings is not null)
+        {
+            var steps = $"The change takes {Prose.Count(recommendation.StepCount, "step")}.";
+            yield return new MemoNote("Next step", $"{steps} {DescribeNextStep(context, recommendation.NextStep)}");
+        }
+    }
+
+    private static string DescribeNextStep(MemoContext context, EvaluatedCell? step)
+    {
+        if (step is null)
+        {
+            return "The first was not simulated.";
+        }
+
+        var verdict = step.Limits.Length == 0 ? "" : $"Verdict of the first: {MemoContext.FormatVerdict(step).Text}.";
+        var cost = context.FormatChangeCost(step) is { } amount ? $" It makes {amount} liquidatable." : "";
+        return (verdict + cost).Trim();
+    }
+}
