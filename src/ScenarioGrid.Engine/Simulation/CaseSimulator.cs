@@ -38,9 +38,10 @@ public static class CaseSimulator
         double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
             request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
         var paths = request.SkipsSplitting ? request.Paths : RoundPaths(campaign, request.Paths);
+        var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
         return ApplyOverrides(campaign, request) with
         {
-            Sweep = new Sweep(axes, Design.LatinHypercube, Points: 1) { ExtraCells = [settings], Only = [1] },
+            Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,
             RareEvent = request.SkipsSplitting ? null : campaign.RareEvent,
             StressCases = StressCaseSet.None,
