@@ -2,6 +2,7 @@ using System.Text.Json;
 using Parquet.Schema;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -31,11 +32,33 @@ internal static class RunWriter
             PassiveResults.Write(folder, comparison.Result);
         }
 
-        AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));
-        foreach (var format in ReportFormats.All.Values)
+        var warnings = ReportFormats.All.Values.Where(format => format.IsIllustration)
+            .Select(format => WriteIllustration(folder.FullPath, format, outcome)).OfType<string>().ToList();
+        AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome, warnings));
+        foreach (var format in ReportFormats.All.Values.Where(format => !format.IsIllustration))
         {
             AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(outcome, s));
         }
+    }
+
+    /// <summary>Writes an image. If it cannot be drawn, removes any older image and returns a warning.</summary>
+    internal static string? WriteIllustration(string folder, ReportFormat format, RunOutcome outcome)
+    {
+        var path = Path.Combine(folder, format.FileName);
+        var (bytes, error) = DecisionChart.TryDraw(() =>
+        {
+            using var image = new MemoryStream();
+            format.Write(outcome, image);
+            return image.ToArray();
+        });
+        if (bytes is null)
+        {
+            File.Delete(path);
+            return $"{format.FileName}: {error}";
+        }
+
+        AtomicFile.Write(path, stream => stream.Write(bytes));
+        return null;
     }
 
     private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)
@@ -60,7 +83,7 @@ internal static class RunWriter
     }
 
     /// <summary>Writes a short summary for scripts: the cell counts, the result hash and the errors.</summary>
-    private static void WriteChecks(Stream to, RunOutcome outcome)
+    private static void WriteChecks(Stream to, RunOutcome outcome, List<string> warnings)
     {
         using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true });
         json.WriteStartObject();
@@ -79,6 +102,9 @@ internal static class RunWriter
             json.WriteEndObject();
         }
 
+        json.WriteEndArray();
+        json.WriteStartArray("warnings");
+        warnings.ForEach(json.WriteStringValue);
         json.WriteEndArray();
         json.WriteEndObject();
     }

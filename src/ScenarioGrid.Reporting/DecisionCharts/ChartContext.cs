@@ -1,0 +1,125 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.DecisionCharts;
+
+/// <summary>The figure and the configurations that a <see cref="DecisionChart"/> shows.</summary>
+internal sealed class ChartContext
+{
+    public ChartContext(ReportData data)
+    {
+        Data = data;
+        Marked = [.. ListMarked(data).DistinctBy(marked => marked.Cell.Index)];
+        Figure = DecidingFigure.Choose(data);
+    }
+
+    public ReportData Data { get; }
+
+    public DecidingFigure Figure { get; }
+
+    /// <summary>The current configuration, the next step and the recommended one, as far as they exist.</summary>
+    public IReadOnlyList<(string Role, EvaluatedCell Cell)> Marked { get; }
+
+    /// <summary>The configurations that are set side by side. There is at least one.</summary>
+    public IReadOnlyList<(string Role, EvaluatedCell Cell)> Compared =>
+        Marked.Count > 0 ? Marked : [("", Data.Reported!)];
+
+    /// <summary>The cells that differ from those of the sweep only in swept settings, including extra cells.</summary>
+    public IReadOnlyList<EvaluatedCell> Slice => field ??= [.. Data.Cells.Where(IsInSlice)];
+
+    /// <summary>False if a marked cell also differs in a setting that only presets change.</summary>
+    public bool AreMarkedCellsInSlice => Slice.Count > 0 && Marked.All(marked => IsInSlice(marked.Cell));
+
+    /// <summary>Returns the role of a cell, such as "current", or an empty string.</summary>
+    public string GetRole(EvaluatedCell cell) =>
+        Marked.Where(marked => marked.Cell.Index == cell.Index).Select(marked => marked.Role).FirstOrDefault("");
+
+    /// <summary>Returns the cell with given values of the swept settings, preferring a marked one.</summary>
+    public EvaluatedCell? FindCell(params double[] swept) => Marked.Select(marked => marked.Cell).Concat(Slice)
+        .FirstOrDefault(cell => cell.Settings.AsSpan().StartsWith(swept));
+
+    /// <summary>Returns the values of a setting to draw: those of the marked cells and evenly spaced others.</summary>
+    /// <param name="axis">The index of a swept setting.</param>
+    /// <param name="maxCount">The maximum number of values.</param>
+    /// <param name="notes">Receives a note if values are left out.</param>
+    public double[] SelectValues(int axis, int maxCount, ICollection<string> notes)
+    {
+        double[] marked = [.. Marked.Select(entry => entry.Cell.Settings[axis]).Distinct()];
+        var swept = Slice.Where(cell => cell.IsSwept).Select(cell => cell.Settings[axis]);
+        double[] others = [.. swept.Except(marked).Order()];
+        var count = maxCount - marked.Length;
+        if (others.Length <= count)
+        {
+            return [.. others.Concat(marked).Order()];
+        }
+
+        var total = others.Length + marked.Length;
+        notes.Add(FormattableString.Invariant($"{GetAxisName(axis)}: {maxCount} of {total} values are shown."));
+        var spaced = Enumerable.Range(0, count).Select(i => others[(long)i * (others.Length - 1) / (count - 1)]);
+        return [.. spaced.Concat(marked).Order()];
+    }
+
+    public string GetAxisName(int axis) => Data.Axes[axis].Label;
+
+    /// <summary>Returns the overall verdict of a cell, with a footnote mark if the figure does not explain it.</summary>
+    public VerdictLabel? GetVerdict(EvaluatedCell cell)
+    {
+        if (Figure.LimitIndex is not { } limit)
+        {
+            return Data.Campaign.Limits.Count == 0 ? null : AddFootnote(cell, Verdict.Pass);
+        }
+
+        return AddFootnote(cell, cell.Limits[limit].Verdict);
+    }
+
+    private static VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
+    {
+        var label = new VerdictLabel(cell.Verdict);
+        if (cell.Passes)
+        {
+            return cell.StressCases.Any(result => result.Fails)
+                ? label with { Footnote = "* Passes the base case, but breaches a limit in a stress case." }
+                : label;
+        }
+
+        if (cell.Verdict == ofFigure)
+        {
+            return label;
+        }
+
+        if (Array.Exists(cell.Limits, limit => limit.Verdict == cell.Verdict))
+        {
+            return label with { Footnote = VerdictLabel.OtherLimit };
+        }
+
+        var isAttack = AttackConstraints.FindWorst(cell.AttackCases, null)?.Verdict == cell.Verdict;
+        return isAttack || (cell.LacksTacticSearch && cell.Verdict == Verdict.Undecided)
+            ? label with { Footnote = "\u00a7 Because of the search of attackers' tactics." }
+            : label with { Footnote = "\u2021 Because of the stress cases." };
+    }
+
+    private static IEnumerable<(string Role, EvaluatedCell Cell)> ListMarked(ReportData data)
+    {
+        if (data.FindCell(data.Campaign.Current ?? -1) is { } current)
+        {
+            yield return ("current", current);
+        }
+
+        if (data.Recommendation is not { } choice)
+        {
+            yield break;
+        }
+
+        if (choice.NextStep is { } step && step.Index != choice.Cell.Index)
+        {
+            yield return ("next step", step);
+        }
+
+        yield return (choice.Action == RecommendedAction.None ? "nearest" : "recommended", choice.Cell);
+    }
+
+    private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)
+        .All(axis => Data.Axes[axis].IsSwept || cell.Settings[axis].Equals(Data.Axes[axis].Value(0)));
+}

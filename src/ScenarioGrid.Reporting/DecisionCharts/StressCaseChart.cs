@@ -1,0 +1,130 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Drawing;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.DecisionCharts;
+
+/// <summary>The deciding figure of the current and the recommended configuration in the worst cases.</summary>
+internal static class StressCaseChart
+{
+    private const int MaxBars = 16;
+
+    public static Picture Create(ChartContext context)
+    {
+        var names = RankCases(context);
+        var picture = new Picture(context.Figure.Label + (names.Count > 0 ? ", by stress case" : ""));
+        picture.AddNote("With 95 % confidence intervals."
+            + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits in its case." : ""));
+        BarGroup CreateGroup(string label, Func<EvaluatedCell, Bar> createBar) => new(
+            Prose.Capitalise(label),
+            [.. context.Compared.Select(entry => createBar(entry.Cell) with { Role = entry.Role })]);
+
+        List<BarGroup> groups = [CreateGroup("base case", cell => CreateBaseBar(context, cell))];
+        if (context.Compared.Any(entry => FindTactic(entry.Cell) is not null))
+        {
+            groups.Add(CreateGroup("base case, attacker's best tactic", cell => CreateTacticBar(context, cell)));
+        }
+
+        var count = MaxBars / context.Compared.Count - groups.Count;
+        groups.AddRange(names.Take(count).Select(name => CreateGroup(
+            ConfigurationText.DescribeStressCase(context.Data, name), cell => CreateStressBar(context, cell, name))));
+        BarChart.Add(picture, context.Figure, groups);
+        if (names.Count > count)
+        {
+            picture.AddNote(FormattableString.Invariant($"The worst {count} of {names.Count} stress cases are shown."));
+        }
+
+        return picture;
+    }
+
+    /// <summary>Lists the cases that were run: failures first, then by the headroom to the figure's limit.</summary>
+    private static List<string> RankCases(ChartContext context)
+    {
+        var figure = context.Figure;
+        double GetHeadroom(StressCaseResult result)
+        {
+            if (figure.LimitIndex is { } limit)
+            {
+                return result.Limits[limit].Margin;
+            }
+
+            return result.Objectives[0].Value * (context.Data.Campaign.Objectives[0].Maximise ? 1 : -1);
+        }
+
+        var results = context.Compared.SelectMany(entry => entry.Cell.StressCases).Where(_ => figure.Criterion >= 0);
+        var ranked = results.OrderByDescending(result => result.Fails).ThenByDescending(result => result.IsInconclusive)
+            .ThenBy(GetHeadroom);
+        return [.. ranked.Select(result => result.Name).Distinct()];
+    }
+
+    private static Bar CreateBaseBar(ChartContext context, EvaluatedCell cell) =>
+        new("", context.Figure.GetEstimate(cell), Judge(context, cell.Limits));
+
+    /// <summary>Returns the tactic that decides the base case, otherwise the most profitable one, or null.</summary>
+    private static AttackCaseResult? FindTactic(EvaluatedCell cell) =>
+        AttackConstraints.FindWorst(cell.AttackCases, null)
+        ?? cell.AttackCases.Where(attack => attack is { StressCase: null, Criteria.Length: > 0 })
+            .MaxBy(attack => attack.Profit.Value);
+
+    private static Bar CreateTacticBar(ChartContext context, EvaluatedCell cell)
+    {
+        if (FindTactic(cell) is not { } tactic)
+        {
+            return new Bar("", null, null);
+        }
+
+        var label = new VerdictLabel(tactic.Verdict);
+        if (tactic.Criteria.Length == 0)
+        {
+            return new Bar("", null, label);
+        }
+
+        var ofLimits = Judge(context, StressCaseVerdict.Evaluate(context.Data.Campaign, tactic.Criteria));
+        const string Deterred = "\u00a7 The attacker would lose more than the accepted loss.";
+        var isDeterred = tactic.Verdict == Verdict.Pass && ofLimits?.Verdict == Verdict.Fail;
+        label = isDeterred ? label with { Footnote = Deterred } : label;
+        var estimate = context.Figure.GetEstimate(tactic.Criteria);
+        return new Bar("", estimate, ofLimits is null || ofLimits.Verdict == tactic.Verdict ? ofLimits : label);
+    }
+
+    private static Bar CreateStressBar(ChartContext context, EvaluatedCell cell, string name)
+    {
+        if (cell.StressCases.FirstOrDefault(result => result.Name == name) is not { } result)
+        {
+            return new Bar("", null, null);
+        }
+
+        var index = context.Data.Campaign.StressCases.All.TakeWhile(stressCase => stressCase.Name != name).Count();
+        var criteria = result.Attack is { Criteria.Length: > 0 } tactic
+            ? tactic.Criteria
+            : context.Data.Results[cell.Index].StressCases.ElementAtOrDefault(index) ?? [];
+        var label = Judge(context, result.Limits);
+        if (result.IsInconclusive && label?.Verdict != Verdict.Undecided)
+        {
+            label = new VerdictLabel(Verdict.Undecided);
+        }
+        else if (!result.IsInconclusive && label?.Verdict == Verdict.Undecided)
+        {
+            const string Unproven = "* The estimate meets every limit, but there are too few paths to confirm it.";
+            label = new VerdictLabel(Verdict.Pass) { Word = "no breach", Footnote = Unproven };
+        }
+
+        return new Bar("", context.Figure.GetEstimate(criteria), label);
+    }
+
+    private static VerdictLabel? Judge(ChartContext context, LimitVerdict[] limits)
+    {
+        if (limits.Length == 0)
+        {
+            return null;
+        }
+
+        Verdict[] worstFirst = [Verdict.Fail, Verdict.Undecided, Verdict.Pass];
+        var verdict = worstFirst.First(candidate => limits.Any(limit => limit.Verdict == candidate));
+        var ofFigure = context.Figure.LimitIndex is { } index ? limits[index].Verdict : Verdict.Pass;
+        return new VerdictLabel(verdict) { Footnote = verdict == ofFigure ? null : VerdictLabel.OtherLimit };
+    }
+}

@@ -1,0 +1,32 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Drawing;
+
+namespace ScenarioGrid.Reporting.DecisionCharts;
+
+/// <summary>A verdict in a chart. It is always written as a word, so that it can be read without colour.</summary>
+internal sealed record VerdictLabel(Verdict Verdict)
+{
+    public const string OtherLimit = "\u2020 Because of a limit on another measure or statistic.";
+
+    public string Word { get; init; } = Verdict.ToString().ToLowerInvariant();
+
+    /// <summary>An explanation whose first character is the mark that follows the word, or null.</summary>
+    public string? Footnote { get; init; }
+
+    public string Text => Word + Footnote?[..1];
+
+    public Paint TextPaint => Select(Paint.Good, Paint.Bad, Paint.Unsure);
+
+    public Paint AreaPaint => Select(Paint.GoodArea, Paint.BadArea, Paint.UnsureArea);
+
+    /// <summary>Returns the footnotes of the verdicts of a chart, each once.</summary>
+    public static IEnumerable<string> ListFootnotes(IEnumerable<VerdictLabel?> labels) =>
+        labels.Select(label => label?.Footnote).OfType<string>().Distinct().Order(StringComparer.Ordinal);
+
+    private Paint Select(Paint pass, Paint fail, Paint undecided) => Verdict switch
+    {
+        Verdict.Pass => pass,
+        Verdict.Fail => fail,
+        _ => undecided,
+    };
+}

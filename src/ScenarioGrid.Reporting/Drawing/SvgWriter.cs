@@ -1,0 +1,46 @@
+using System.Globalization;
+using System.Xml.Linq;
+
+namespace ScenarioGrid.Reporting.Drawing;
+
+/// <summary>Writes a <see cref="Picture"/> as SVG, which is valid both as a file and inside an HTML page.</summary>
+/// <remarks>It has no style sheet or style attribute, because the report's content security policy forbids them.
+/// </remarks>
+internal static class SvgWriter
+{
+    private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
+
+    public static string Write(Picture picture)
+    {
+        var root = new XElement(
+            Svg + "svg",
+            new XAttribute("viewBox", FormattableString.Invariant($"0 0 {Picture.Width} {picture.Height}")),
+            CreateLength("width", Picture.Width),
+            CreateLength("height", picture.Height),
+            new XAttribute("font-family", ChartFont.Families),
+            new XAttribute("role", "img"));
+        root.Add(new XElement(Svg + "title", picture.Title), new XElement(Svg + "desc", picture.Description));
+        root.Add(picture.Shapes.Prepend(new Box(0, 0, Picture.Width, picture.Height, Paint.Panel)).Select(Convert));
+        return root.ToString(SaveOptions.DisableFormatting);
+    }
+
+    private static XElement Convert(Shape shape)
+    {
+        var element = shape is Box box ? ConvertBox(box) : ConvertCaption((Caption)shape);
+        var colour = shape.Paint.Rgb.ToString("x6", CultureInfo.InvariantCulture);
+        element.Add(new XAttribute("fill", $"#{colour}"), new XAttribute("class", $"paint-{shape.Paint.Name}"));
+        return element;
+    }
+
+    private static XElement ConvertBox(Box box) => new(
+        Svg + "rect", CreateLength("x", box.Left), CreateLength("y", box.Top), CreateLength("width", box.Width),
+        CreateLength("height", box.Height));
+
+    private static XElement ConvertCaption(Caption caption) => new(
+        Svg + "text", CreateLength("x", caption.X), CreateLength("y", caption.Baseline),
+        CreateLength("font-size", caption.Size),
+        new XAttribute("text-anchor", caption.Anchor.ToString().ToLowerInvariant()), caption.Text);
+
+    private static XAttribute CreateLength(string name, double pixels) =>
+        new(name, pixels.ToString("0.#", CultureInfo.InvariantCulture));
+}

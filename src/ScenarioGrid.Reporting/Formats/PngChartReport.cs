@@ -1,0 +1,19 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.DecisionCharts;
+using ScenarioGrid.Reporting.Drawing;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Formats;
+
+/// <summary>The chart of the decision memo as a PNG image, for forums that do not accept SVG.</summary>
+[ReportFormat("png")]
+internal sealed class PngChartReport : ReportFormat
+{
+    public override string FileName => $"{DecisionMemo.ChartFileName}.png";
+
+    public override bool IsIllustration => true;
+
+    public override void Write(RunOutcome outcome, Stream to) =>
+        to.Write(PngWriter.Write(DecisionChart.Create(new ReportData(outcome))));
+}
