@@ -15,7 +15,6 @@ public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, 
         var cells = ChartData.Create(data);
         Chart?[] charts =
         [
-            VerdictChart.Create(data, cells),
             ParetoChart.Create(data, cells),
             HeatMapChart.Create(data) ?? ResponseChart.Create(data, cells),
             .. FanChart.Create(data),

@@ -102,7 +102,7 @@ internal sealed class ChartContext
 
     private static IEnumerable<(string Role, EvaluatedCell Cell)> ListMarked(ReportData data)
     {
-        if (data.FindCell(data.Campaign.Current ?? -1) is { } current)
+        if ((data.Recommendation?.Current ?? data.FindCell(data.Campaign.Current ?? -1)) is { } current)
         {
             yield return ("current", current);
         }
@@ -117,7 +117,8 @@ internal sealed class ChartContext
             yield return ("next step", step);
         }
 
-        yield return (choice.Action == RecommendedAction.None ? "nearest" : "recommended", choice.Cell);
+        var withoutAction = choice.Passes ? "best tried" : "nearest";
+        yield return (choice.Action == RecommendedAction.None ? withoutAction : "recommended", choice.Cell);
     }
 
     private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)

@@ -1,5 +1,6 @@
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Html.Sections;
 
 namespace ScenarioGrid.Reporting.Html;
@@ -19,10 +20,13 @@ public interface IDocumentView
 
     ChartSet Charts { get; }
 
-    /// <summary>The sections in reading order.</summary>
+    /// <summary>The decision memo, or null if the page has none.</summary>
+    MemoView? Memo => null;
+
+    /// <summary>The sections in reading order. Below a memo, they are folded and form its appendix.</summary>
     IReadOnlyList<SectionView> Sections { get; }
 
-    IEnumerable<LinkView> Menu => Sections
+    IEnumerable<LinkView> Menu => Memo?.Menu.Append(new LinkView("Appendix", "#appendix")) ?? Sections
         .Where(section => section.MenuLabel is not null)
         .Select(section => new LinkView(section.MenuLabel!, $"#{section.Id}"));
 }

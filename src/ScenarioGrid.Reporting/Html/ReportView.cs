@@ -1,6 +1,5 @@
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Charts;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Reporting.Summary;
 
@@ -15,9 +14,11 @@ public sealed class ReportView : IDocumentView
     {
         _data = data;
         Charts = ChartSet.Create(data);
+        Memo = new MemoView(data);
         SectionView[] sections =
         [
-            new VerdictView(data, Charts), new LimitsView(data), CreatePassiveSection(data),
+            new FiguresView("findings", "Findings", "Other findings") { Sentences = Memo.Memo.OtherFindings },
+            new LimitsView(data), CreatePassiveSection(data),
             new StressCasesView(data), new FeedbackView(data),
             new FrontierView(data, Charts), new CostsView(data), new TradeOffsView(data),
             .. ChartSectionView.CreateAll(data, Charts),
@@ -36,22 +37,14 @@ public sealed class ReportView : IDocumentView
 
     public ChartSet Charts { get; }
 
-    /// <summary>The sections that this run has, in reading order.</summary>
+    public MemoView Memo { get; }
+
+    /// <summary>The sections of the appendix that this run has, in reading order.</summary>
     public IReadOnlyList<SectionView> Sections { get; }
 
     /// <summary>The size, horizon, seed and id of the run in one line.</summary>
-    public string Facts
-    {
-        get
-        {
-            var campaign = _data.Campaign;
-            var count = _data.Outcome.Grid.Count;
-            var noun = count == 1 ? "configuration" : "configurations";
-            var horizon = DisplayUnit.Format(campaign.Grid.Horizon, Second.Info);
-            return $"{count:N0} {noun} \u00d7 {campaign.PathsText} paths over {horizon}, seed {campaign.Seed}, "
-                + $"run {_data.Outcome.Provenance.Run}";
-        }
-    }
+    public string Facts =>
+        $"{Memo.Memo.Scope.TrimEnd('.')}, seed {_data.Campaign.Seed}, run {_data.Outcome.Provenance.Run}";
 
     private static FiguresView CreateTimeStepSection(ReportData data)
     {

@@ -28,8 +28,13 @@
       body.append(updated);
     } else if (current.dataset.version !== updated.dataset.version) {
       const scrollY = current.contentWindow.scrollY;
+      const unfolded = [...current.contentDocument.querySelectorAll('.fold[open]')].map(fold => fold.parentElement.id);
       current.dataset.version = updated.dataset.version;
-      current.addEventListener('load', () => current.contentWindow.scrollTo(0, scrollY), { once: true });
+      current.addEventListener('load', () => {
+        for (const fold of current.contentDocument.querySelectorAll('.fold')) fold.open = unfolded.includes(fold.parentElement.id);
+        // The charts of the unfolded sections take up their space only after the toggle events.
+        setTimeout(() => current.contentWindow.scrollTo(0, scrollY));
+      }, { once: true });
       current.contentWindow.location.reload();
     }
   };

@@ -284,7 +284,7 @@
   // On a narrow screen, a wide table becomes a list of cards that show each value next to its column title.
   const enableCards = table => {
     const names = [...table.querySelectorAll('th')].map(cell => cell.textContent);
-    if (names.length < 4 || table.classList.contains('stress-cases')) return;
+    if (names.length < 4 || table.matches('.stress-cases, #memo-parameters table')) return;
     table.classList.add('cards');
     for (const row of table.tBodies[0].rows) [...row.cells].forEach((cell, i) => { cell.dataset.name = names[i]; });
   };
@@ -348,7 +348,7 @@
     view.echart.on('mouseout', () => highlight(null, view));
     let width = plot.clientWidth;
     new ResizeObserver(() => {
-      if (plot.clientWidth === width) return;
+      if (plot.clientWidth === width || plot.clientWidth === 0) return;
       width = plot.clientWidth;
       view.echart.resize();
       draw(view);
@@ -366,7 +366,30 @@
 
   document.querySelectorAll('table').forEach(enableCards);
   redraw();
-  document.querySelectorAll('figure[data-chart]').forEach(start);
+
+  // A chart in a folded section has no size, so it is drawn when the section is first opened.
+  const folds = [...document.querySelectorAll('details.fold')];
+  const startVisible = () => {
+    for (const figure of document.querySelectorAll('figure[data-chart]')) {
+      if (!figure.closest('details:not([open])') && !views.some(view => view.figure === figure)) start(figure);
+    }
+  };
+  folds.forEach(fold => fold.addEventListener('toggle', startVisible));
+
+  // A link into the appendix opens the section that contains its target.
+  const reveal = hash => {
+    const target = document.getElementById(hash.slice(1));
+    const fold = target?.closest('#appendix section')?.querySelector('details.fold');
+    if (!fold) return;
+    fold.open = true;
+    startVisible();
+    target.scrollIntoView();
+  };
+  addEventListener('hashchange', () => reveal(location.hash));
+  document.addEventListener('click', event => reveal(event.target.closest?.('a[href^="#"]')?.hash ?? ''));
+  startVisible();
+  reveal(location.hash);
+
   for (const type of ['mouseover', 'focusin']) {
     document.addEventListener(type, event => { const cell = cellAt(event); if (cell !== null) highlight(cell, null); });
   }
@@ -374,12 +397,30 @@
     document.addEventListener(type, event => { if (cellAt(event) !== null) highlight(null, null); });
   }
 
-  // Always print with the light theme.
-  let before;
-  addEventListener('beforeprint', () => { before = root.dataset.theme; root.dataset.theme = 'light'; redraw(); });
-  addEventListener('afterprint', () => {
-    if (before === undefined) delete root.dataset.theme; else root.dataset.theme = before;
+  // Always print with the light theme and with the appendix unfolded. The browser does not report the width of the
+  // paper, so charts get a width that fits both A4 and US Letter.
+  const printWidth = 680;
+  const setWidths = width => {
+    for (const view of views) {
+      view.plot.style.width = width;
+      view.echart.resize();
+    }
     redraw();
+  };
+  let before;
+  addEventListener('beforeprint', () => {
+    before ??= { theme: root.dataset.theme, closed: folds.filter(fold => !fold.open) };
+    root.dataset.theme = 'light';
+    folds.forEach(fold => { fold.open = true; });
+    startVisible();
+    setWidths(`${printWidth}px`);
+  });
+  addEventListener('afterprint', () => {
+    if (!before) return;
+    if (before.theme === undefined) delete root.dataset.theme; else root.dataset.theme = before.theme;
+    setWidths('');
+    before.closed.forEach(fold => { fold.open = false; });
+    before = undefined;
   });
   root.dataset.ready = 'true';
 })();

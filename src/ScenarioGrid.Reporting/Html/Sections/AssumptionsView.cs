@@ -8,9 +8,9 @@ namespace ScenarioGrid.Reporting.Html.Sections;
 
 /// <summary>The limitations of the method, and the equations of every model in the scenario.</summary>
 public sealed class AssumptionsView(ReportData data)
-    : SectionView<AssumptionsSection, AssumptionsView>("assumptions", menuLabel: null)
+    : SectionView<AssumptionsSection, AssumptionsView>("models", menuLabel: null)
 {
-    public override string Title => "Assumptions and limitations";
+    public override string Title => "Models and limitations";
 
     public string Resolution =>
         $"Each configuration is simulated on {data.Campaign.PathsText} paths of {data.Campaign.Grid.Describe()}.";

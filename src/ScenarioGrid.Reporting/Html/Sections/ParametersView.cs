@@ -12,18 +12,21 @@ namespace ScenarioGrid.Reporting.Html.Sections;
 public sealed class ParametersView(ReportData data)
     : SectionView<ParametersSection, ParametersView>("parameters", "Parameters")
 {
-    public override string Title => "Parameters";
+    public override string Title => "All parameters";
 
     public IReadOnlyList<SweptRow> Swept => field ??= [.. data.Outcome.Grid.SweptAxes.Select(CreateSweptRow)];
 
-    /// <summary>Whether there are presets, or a current configuration that is not part of the sweep.</summary>
-    public bool HasNamedConfigurations => data.Campaign.Sweep.Presets.Count + data.Campaign.Sweep.ExtraCells.Count > 0;
+    /// <summary>Whether there are presets or a current configuration.</summary>
+    public bool HasNamedConfigurations => data.NamedCells.Count > 0;
 
     public IEnumerable<NamedRow> Named => data.NamedCells.Select(cell =>
         new NamedRow(cell.Index, data.Campaign.GetCellName(cell.Index)!, ConfigurationRow.FormatSettings(data, cell)));
 
-    public IEnumerable<Instance> Instances =>
-        data.Campaign.Instances.Where(instance => !instance.Kind.IsAttack).Select(CreateInstance);
+    /// <summary>The instances and attacks in execution order, followed by the shocks.</summary>
+    public IEnumerable<Instance> Instances => data.Campaign.Instances.Select(CreateInstance)
+        .Concat(data.Campaign.Shocks.Select(shock => CreateInstance(shock.Name, shock.Kind, shock.Values)));
+
+    private CampaignInputs Inputs => field ??= new CampaignInputs(data.Campaign);
 
     /// <summary>Returns whether the sweep varies the parameter at an index of an instance or shock.</summary>
     internal static bool IsSwept(ReportData data, string owner, int index, ParameterInfo parameter) =>
@@ -87,14 +90,28 @@ public sealed class ParametersView(ReportData data)
         var slots = instance.Slots.OrderBy(slot => slot.Key, StringComparer.Ordinal)
             .Select(slot => $"{slot.Key} = {string.Join(" + ", slot.Value)}");
         var wiring = instance.Slots.Count == 0 ? null : $"Wired to: {string.Join(", ", slots)}";
-        var parameters = instance.Kind.Parameters.Select((parameter, i) => new ParameterRow(
+        return CreateInstance(instance.Name, instance.Kind, instance.Values) with { Wiring = wiring };
+    }
+
+    private Instance CreateInstance(string name, ComponentKind kind, double[] values)
+    {
+        var parameters = kind.Parameters.Select((parameter, i) => new ParameterRow(
             parameter.Name,
-            IsSwept(data, instance.Name, i, parameter) ? null : ReportData.ParameterText(parameter, instance.Values[i]),
+            IsSwept(data, name, i, parameter) ? null : ReportData.ParameterText(parameter, values[i]),
+            DescribeOrigin(name, parameter),
             DescribeRange(parameter),
             XmlDocs.Summary(parameter.Property)));
-        return new Instance(
-            instance.Name, instance.Kind.Name, XmlDocs.Summary(instance.Kind.Type), wiring, [.. parameters]);
+        return new Instance(name, kind.Name, XmlDocs.Summary(kind.Type), Wiring: null, [.. parameters]);
     }
+
+    private string DescribeOrigin(string owner, ParameterInfo parameter) => Inputs.Find(owner, parameter.Name) switch
+    {
+        { Origin: InputOrigin.File } => "your file",
+        { Origin: InputOrigin.Data } => "your data",
+        { Origin: InputOrigin.SourcedDefault } input => $"default: {input.Source}",
+        { } => "assumed",
+        null => parameter.ExclusionReason is null ? "numerical setting" : "not used",
+    };
 
     public sealed record SweptRow(
         string Name, string From, string To, string Levels, string Design, string Description);
@@ -105,5 +122,5 @@ public sealed class ParametersView(ReportData data)
         string Name, string Kind, string Description, string? Wiring, IReadOnlyList<ParameterRow> Parameters);
 
     /// <summary>A parameter of an instance. The value is null if the parameter is swept.</summary>
-    public sealed record ParameterRow(string Name, string? Value, string Range, string Description);
+    public sealed record ParameterRow(string Name, string? Value, string Origin, string Range, string Description);
 }

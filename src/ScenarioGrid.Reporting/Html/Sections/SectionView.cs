@@ -19,9 +19,6 @@ public abstract class SectionView(string id, string? menuLabel)
     /// </summary>
     public virtual bool HasContent => true;
 
-    /// <summary>The CSS classes of the section.</summary>
-    public virtual string? Style => null;
-
     /// <summary>The markup below the title.</summary>
     public abstract RenderFragment Content { get; }
 }
