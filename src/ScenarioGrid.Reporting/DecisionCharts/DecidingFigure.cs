@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -43,7 +44,7 @@ internal sealed class DecidingFigure
     public static DecidingFigure Choose(ReportData data)
     {
         var campaign = data.Campaign;
-        var subject = data.FindCell(campaign.Current ?? -1) ?? data.Reported!;
+        var subject = data.Recommendation?.Current ?? data.FindCell(campaign.Current ?? -1) ?? data.Reported!;
         var ranked = Enumerable.Range(0, campaign.Limits.Count)
             .OrderByDescending(limit => subject.Limits[limit].Verdict == Verdict.Fail)
             .ThenByDescending(limit => subject.Limits[limit].Verdict == Verdict.Undecided)
@@ -77,7 +78,22 @@ internal sealed class DecidingFigure
         Criterion is { } index && index < criteria.Count ? criteria[index] : Estimate.NoData;
 
     /// <summary>Formats a value, without rounding it across the limit.</summary>
-    public string Format(double value) => FIGUREFORMAT;
+    public string Format(double value)
+    {
+        var unit = DisplayUnit.Choose(Unit, [value]);
+        if (!double.IsFinite(value) || DisplayUnit.IsTinyShare(value, Unit))
+        {
+            return DisplayUnit.Format(value, Unit);
+        }
+
+        var shown = QuantityFormat.Divide(value, unit.Factor);
+        var limit = QuantityFormat.Divide(Limit?.Limit ?? double.NaN, unit.Factor);
+        var rounded = Enumerable.Range(3, 10).Select(digits => QuantityFormat.Rounded(shown, digits))
+            .FirstOrDefault(candidate => candidate.CompareTo(limit) == shown.CompareTo(limit), shown);
+        var hasPrefix = unit.Factor > 1 && unit.Name[0] is 'k' or 'M' or 'B';
+        var number = rounded.ToString("G12", CultureInfo.InvariantCulture);
+        return $"{number}{(hasPrefix ? "" : " ")}{unit.Name}".TrimEnd();
+    }
 
     private static DecidingFigure FromLimit(ReportData data, int index)
     {

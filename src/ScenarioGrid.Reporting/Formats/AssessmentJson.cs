@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Reporting.Formats.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -67,8 +68,6 @@ public static class AssessmentJson
         ["fineVerdict"] = ToCode(limit.FineVerdict),
     };
 
-    private static double? ToNumber(double value) => double.IsFinite(value) ? value : null;
-
     private static JsonObject ToJson(Finding finding) => new()
     {
         ["code"] = ToCode(finding.Code),
@@ -79,6 +78,4 @@ public static class AssessmentJson
         ["figures"] = new JsonObject(
             finding.Figures.Select(figure => KeyValuePair.Create<string, JsonNode?>(figure.Key, figure.Value))),
     };
-
-    private static string ToCode(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 }

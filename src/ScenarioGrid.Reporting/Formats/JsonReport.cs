@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Summary;
+using static ScenarioGrid.Reporting.Formats.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -18,7 +19,7 @@ internal sealed class JsonReport : ReportFormat
     /// <summary>
     /// The version of the format. It increases when a field changes or is removed, but not when one is added.
     /// </summary>
-    public const int SchemaVersion = 3;
+    public const int SchemaVersion = 4;
 
     public override string FileName => "report.json";
 
@@ -27,7 +28,7 @@ internal sealed class JsonReport : ReportFormat
         var data = new ReportData(outcome);
         using var writer = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         writer.WriteStartObject();
-        foreach (var (name, value) in CreateHeader(data))
+        foreach (var (name, value) in CreateHeader(data, new CampaignInputs(data.Campaign)))
         {
             writer.WritePropertyName(name);
             if (value is null)
@@ -54,7 +55,7 @@ internal sealed class JsonReport : ReportFormat
         writer.WriteEndObject();
     }
 
-    private static JsonObject CreateHeader(ReportData data) => new()
+    private static JsonObject CreateHeader(ReportData data, CampaignInputs inputs) => new()
     {
         ["schemaVersion"] = SchemaVersion,
         ["campaign"] = data.Campaign.Name,
@@ -67,24 +68,27 @@ internal sealed class JsonReport : ReportFormat
         ["timeGrid"] = data.Campaign.Grid.Describe(),
         ["provenance"] = JsonSerializer.SerializeToNode(data.Outcome.Provenance, ChartJson.Options),
         ["inputData"] = InputDataSummary.ToJson(data.Campaign),
-        ["parameters"] = List(data.Axes.Select(a => new JsonObject
+        ["parameters"] = ToArray(data.Axes.Select(a => new JsonObject
         {
-            ["name"] = a.Name, ["unit"] = a.Unit?.Symbol ?? "", ["levels"] = a.Levels,
+            ["name"] = a.Name, ["label"] = a.Label, ["unit"] = a.Unit?.Symbol ?? "", ["levels"] = a.Levels,
         })),
-        ["objectives"] = List(data.Campaign.Objectives.Select(o => new JsonObject
+        ["objectives"] = ToArray(data.Campaign.Objectives.Select(o => new JsonObject
         {
             ["axis"] = o.Axis,
             ["expression"] = o.Text(data.Campaign),
             ["unit"] = data.Campaign.GetUnit(o.Measure, o.Statistic).Symbol,
         })),
-        ["limits"] = List(data.Campaign.Limits.Select(t => new JsonObject
+        ["limits"] = ToArray(data.Campaign.Limits.Select(t => new JsonObject
         {
-            ["expression"] = t.Text, ["limit"] = Number(t.Limit),
+            ["expression"] = t.Text, ["limit"] = ToNumber(t.Limit),
             ["unit"] = data.Campaign.GetUnit(t.Measure, t.Statistic).Symbol,
         })),
-        ["recommendation"] = data.Recommendation is { } choice ? ConvertRecommendation(data, choice) : null,
-        ["feedback"] = List(data.Outcome.Feedback.Select(ConvertFeedback)),
-        ["passiveBorrowers"] = List(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
+        ["recommendation"] = RecommendationJson.Convert(data),
+        ["attacks"] = EvidenceJson.ConvertAttacks(data),
+        ["assumptions"] = EvidenceJson.ConvertAssumptions(data, inputs),
+        ["inputs"] = EvidenceJson.ConvertInputs(inputs),
+        ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
+        ["passiveBorrowers"] = ToArray(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
     };
 
     /// <summary>Converts the result of a cell with passive borrowers, next to that with the campaign's.</summary>
@@ -95,7 +99,7 @@ internal sealed class JsonReport : ReportFormat
         var node = new JsonObject
         {
             ["cell"] = cell.Index,
-            ["lenders"] = List(lenders.Select(name => JsonValue.Create(name))),
+            ["lenders"] = ToArray(lenders),
             ["assumed"] = ConvertCriteria(
                 data, cell, limit => data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value),
         };
@@ -110,13 +114,13 @@ internal sealed class JsonReport : ReportFormat
         var limits = data.Campaign.Limits.Zip(cell.Limits, (limit, outcome) =>
         {
             var node = ConvertEstimate(estimate(limit));
-            node["verdict"] = outcome.Verdict.ToString().ToLowerInvariant();
+            node["verdict"] = ToCode(outcome.Verdict);
             return node;
         });
         return new JsonObject
         {
-            ["objectives"] = List(cell.Objectives.Select(ConvertEstimate)),
-            ["limits"] = List(limits),
+            ["objectives"] = ToArray(cell.Objectives.Select(ConvertEstimate)),
+            ["limits"] = ToArray(limits),
             ["passes"] = cell.Passes,
         };
     }
@@ -126,22 +130,12 @@ internal sealed class JsonReport : ReportFormat
     {
         ["cell"] = loop.Cell,
         ["instance"] = loop.Instance,
-        ["loopGain"] = Number(loop.Gain),
+        ["loopGain"] = ToNumber(loop.Gain),
         ["isMaterial"] = loop.IsMaterial,
-        ["liquidated"] = Number(loop.Liquidated.WithImpact),
-        ["liquidatedWithoutImpact"] = Number(loop.Liquidated.WithoutImpact),
-        ["badDebt"] = Number(loop.BadDebt.WithImpact),
-        ["badDebtWithoutImpact"] = Number(loop.BadDebt.WithoutImpact),
-    };
-
-    private static JsonObject ConvertRecommendation(ReportData data, Recommendation choice) => new()
-    {
-        ["cell"] = choice.Cell.Index,
-        ["name"] = data.Campaign.GetCellName(choice.Cell.Index),
-        ["passes"] = choice.Passes,
-        ["reason"] = JsonNamingPolicy.CamelCase.ConvertName(choice.Reason.ToString()),
-        ["settings"] = data.FormatSettings(choice.Cell.Settings),
-        ["cellsPassing"] = choice.Passing,
+        ["liquidated"] = ToNumber(loop.Liquidated.WithImpact),
+        ["liquidatedWithoutImpact"] = ToNumber(loop.Liquidated.WithoutImpact),
+        ["badDebt"] = ToNumber(loop.BadDebt.WithImpact),
+        ["badDebtWithoutImpact"] = ToNumber(loop.BadDebt.WithoutImpact),
     };
 
     private static JsonObject Cell(ReportData data, CellResult result)
@@ -151,8 +145,7 @@ internal sealed class JsonReport : ReportFormat
         {
             ["cell"] = result.Cell,
             ["name"] = data.Campaign.GetCellName(result.Cell),
-            ["parameters"] = new JsonObject(data.Axes.Select((a, i) =>
-                KeyValuePair.Create<string, JsonNode?>(a.Name, Setting(data, a, i, settings[i])))),
+            ["parameters"] = ConvertSettings(data, settings),
         };
         if (data.FindCell(result.Cell) is not { } cell)
         {
@@ -160,29 +153,14 @@ internal sealed class JsonReport : ReportFormat
             return node;
         }
 
-        node["objectives"] = List(cell.Objectives.Select(ConvertEstimate));
-        node["limits"] = List(cell.Limits
-            .Select(t => JsonValue.Create(t.Verdict.ToString().ToLowerInvariant())));
+        node["objectives"] = ToArray(cell.Objectives.Select(ConvertEstimate));
+        node["limits"] = ToArray(cell.Limits.Select(limit => ToCode(limit.Verdict)));
         node["passes"] = cell.Passes;
+        node["verdict"] = ToCode(cell.Verdict);
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
-        node["frontierProbability"] = Number(data.GetFrontierProbability(result.Cell));
-        node["isRecommended"] = data.Recommendation?.Cell.Index == result.Cell;
+        node["frontierProbability"] = ToNumber(data.GetFrontierProbability(result.Cell));
+        node["isRecommended"] =
+            data.Recommendation is { Action: not RecommendedAction.None } choice && choice.Cell.Index == result.Cell;
         return node;
     }
-
-    private static JsonValue? Setting(ReportData data, Axis axis, int position, double value) =>
-        axis.Unit is null || !double.IsFinite(value) ? JsonValue.Create(data.Label(position, value)) : Number(value);
-
-    private static JsonObject ConvertEstimate(Estimate estimate) => new()
-    {
-        ["value"] = Number(estimate.Value),
-        ["low"] = Number(estimate.Low),
-        ["high"] = Number(estimate.High),
-        ["standardError"] = Number(estimate.StandardError),
-        ["paths"] = estimate.Paths,
-    };
-
-    private static JsonValue? Number(double value) => double.IsFinite(value) ? JsonValue.Create(value) : null;
-
-    private static JsonArray List(IEnumerable<JsonNode?> items) => new([.. items]);
 }

@@ -127,7 +127,8 @@ public sealed record RunListItem(
         {
             using var report = JsonDocument.Parse(BoundedFile.ReadToLength(Path.Combine(path, "report.json")));
             var recommendation = report.RootElement.GetProperty("recommendation");
-            if (recommendation.ValueKind != JsonValueKind.Object)
+            if (recommendation.ValueKind != JsonValueKind.Object
+                || recommendation.GetProperty("settings").ValueKind == JsonValueKind.Null)
             {
                 return "";
             }

@@ -11,16 +11,16 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public sealed class ReportPageTests
 {
     /// <summary>
-    /// A script that selects up to eight options of each chart's drop-down lists in turn, and lists layout problems
-    /// such as texts that overlap or leave their chart.
+    /// A script that unfolds the appendix, selects up to eight options of each drop-down list in turn, and lists layout
+    /// problems such as texts that overlap or leave their chart.
     /// </summary>
     private const string FindLayoutProblems = """
         async () => {
           const problems = [];
           const frame = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
           const check = (figure, when) => {
-            const svg = figure.querySelector('.plot svg');
-            if (!svg || svg.querySelectorAll('path').length < 3) { problems.push(`${when}: nothing is drawn`); return; }
+            const svg = figure.querySelector('svg');
+            if (!svg || svg.querySelectorAll('path, rect').length < 3) { problems.push(`${when}: nothing is drawn`); return; }
             const frameBox = svg.getBoundingClientRect();
             const boxes = [...svg.querySelectorAll('text')].filter(t => t.textContent.trim() !== '')
               .map(t => ({ text: t.textContent, box: t.getBoundingClientRect() })).filter(t => t.box.width > 0);
@@ -39,8 +39,11 @@ public sealed class ReportPageTests
               if (across > 1.5 && down > 2.5) problems.push(`${when}: '${boxes[i].text}' overlaps '${boxes[j].text}'`);
             }
           };
+          document.querySelectorAll('.fold').forEach(fold => { fold.open = true; });
+          await frame();
           await frame();
           const figures = [...document.querySelectorAll('figure[data-chart]')];
+          check(document.getElementById('chart'), 'chart');
           for (const figure of figures) {
             const id = figure.dataset.chart;
             check(figure, id);
@@ -77,23 +80,23 @@ public sealed class ReportPageTests
     /// </summary>
     public static TheoryData<string, int, ColorScheme, string> Pages { get; } = new()
     {
-        { "two-axes", 1280, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 1280, ColorScheme.Dark, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 420, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 420, ColorScheme.Dark, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "one-axis", 1280, ColorScheme.Light, "verdicts pareto response fan-0 fan-1 shares levels parallel" },
-        { "one-axis", 420, ColorScheme.Dark, "verdicts pareto response fan-0 fan-1 shares levels parallel" },
+        { "two-axes", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "two-axes", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "two-axes", 420, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "two-axes", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "one-axis", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },
+        { "one-axis", 420, ColorScheme.Dark, "pareto response fan-0 fan-1 shares levels parallel" },
         { "nothing-swept", 1280, ColorScheme.Light, "fan-0" },
         { "nothing-swept", 420, ColorScheme.Dark, "fan-0" },
-        { "four-axes", 1280, ColorScheme.Dark, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "four-axes", 420, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "sampled", 1280, ColorScheme.Light, "verdicts pareto response fan-0 fan-1 shares levels parallel" },
-        { "sampled", 420, ColorScheme.Dark, "verdicts pareto response fan-0 fan-1 shares levels parallel" },
-        { "failing", 1280, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "without-objectives", 420, ColorScheme.Light, "verdicts response" },
-        { "long-names", 1280, ColorScheme.Light, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "long-names", 420, ColorScheme.Dark, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
-        { "large", 1280, ColorScheme.Dark, "verdicts pareto heat fan-0 fan-1 shares levels parallel" },
+        { "four-axes", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "four-axes", 420, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "sampled", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },
+        { "sampled", 420, ColorScheme.Dark, "pareto response fan-0 fan-1 shares levels parallel" },
+        { "failing", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "without-objectives", 420, ColorScheme.Light, "response" },
+        { "long-names", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "long-names", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "large", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
     };
 
     [SkippableTheory]
@@ -138,6 +141,7 @@ public sealed class ReportPageTests
     {
         await using var browser = await Browser.StartAsync();
         var page = await browser.OpenAsync(WriteReport("linked", SampleOutcome.TwoAxes()));
+        await UnfoldAsync(page, "frontier", "parallel");
         var colour = await GetThemeColourAsync(page, "--lit");
         var highlighted = $"path:is([fill='{colour}'], [stroke='{colour}'])";
         var row = page.Locator("#frontier tr[tabindex]").First;
@@ -159,6 +163,7 @@ public sealed class ReportPageTests
     {
         await using var browser = await Browser.StartAsync();
         var page = await browser.OpenAsync(WriteReport("theme", SampleOutcome.TwoAxes()));
+        await UnfoldAsync(page, "frontier");
         var darkText = FindChart(page, "pareto").Locator("text[fill='#17202e']");
         var lightText = FindChart(page, "pareto").Locator("text[fill='#e6eaf0']");
         await Expect(darkText).Not.ToHaveCountAsync(0);
@@ -168,6 +173,49 @@ public sealed class ReportPageTests
         await Expect(lightText).Not.ToHaveCountAsync(0);
         await Expect(darkText).ToHaveCountAsync(0);
         Assert.Empty(browser.Errors);
+    }
+
+    [SkippableTheory]
+    [InlineData(1400, "#verdict, .overview")]
+    [InlineData(420, "#verdict, .overview .memo:first-child")]
+    public async Task The_first_blocks_of_the_memo_fit_the_first_screen(int width, string blocks)
+    {
+        await using var browser = await Browser.StartAsync();
+        var page = await browser.OpenAsync(WriteReport($"memo-{width}", SampleOutcome.WithPresets()), width);
+
+        var bottoms = await page.Locator(blocks)
+            .EvaluateAllAsync<double[]>("blocks => blocks.map(block => block.getBoundingClientRect().bottom)");
+
+        Assert.Equal(2, bottoms.Length);
+        Assert.All(bottoms, bottom => Assert.InRange(bottom, 1, page.ViewportSize!.Height));
+    }
+
+    [SkippableFact]
+    public async Task Links_and_printing_unfold_the_appendix()
+    {
+        await using var browser = await Browser.StartAsync();
+        var page = await browser.OpenAsync(new Uri(WriteReport("links", SampleOutcome.TwoAxes()), "#frontier"));
+        var unfolded = page.Locator(".fold[open]");
+        await Expect(FindChart(page, "pareto").Locator(".plot svg")).ToBeVisibleAsync();
+
+        await UnfoldAsync(page, "limits");
+        await page.Locator("#limits a").First.ClickAsync();
+        await Expect(page.Locator("#definitions tr:target")).ToBeInViewportAsync();
+
+        await page.EvaluateAsync("dispatchEvent(new Event('beforeprint'))");
+        await Expect(page.Locator(".fold:not([open])")).ToHaveCountAsync(0);
+        await Expect(FindChart(page, "heat").Locator(".plot svg")).ToHaveAttributeAsync("width", "680");
+        await page.EvaluateAsync("dispatchEvent(new Event('afterprint'))");
+        await Expect(unfolded).ToHaveCountAsync(3);
+        Assert.Empty(browser.Errors);
+    }
+
+    private static async Task UnfoldAsync(IPage page, params string[] sections)
+    {
+        foreach (var section in sections)
+        {
+            await page.Locator($"#{section} > .fold > summary").ClickAsync();
+        }
     }
 
     private static ILocator FindChart(IPage page, string id) => page.Locator($"figure[data-chart={id}]");

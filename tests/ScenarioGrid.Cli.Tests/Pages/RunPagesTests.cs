@@ -41,7 +41,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
 
         await Expect(page.Locator("main")).ToContainTextAsync("completed");
         await page.WaitForFunctionAsync("time => frames[0].performance.timeOrigin > time", firstLoadTime);
-        await Expect(page.FrameLocator("iframe").Locator("svg path").Nth(10)).ToBeAttachedAsync();
+        await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();
         await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
     }
 

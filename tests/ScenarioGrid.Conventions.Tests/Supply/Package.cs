@@ -6,7 +6,7 @@ namespace ScenarioGrid.Conventions.Tests.Supply;
 /// <summary>A NuGet package that one of the product's executables depends on.</summary>
 /// <param name="Name">The package ID.</param>
 /// <param name="Version">The resolved version.</param>
-/// <param name="Licence">The SPDX identifier of the licence.</param>
+/// <param name="Licence">The SPDX identifiers of the licences that apply, joined by AND.</param>
 /// <param name="Authors">The authors listed in the package metadata.</param>
 internal sealed record Package(string Name, string Version, string Licence, string Authors)
 {

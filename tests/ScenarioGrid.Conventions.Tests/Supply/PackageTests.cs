@@ -21,8 +21,8 @@ public class PackageTests
 
     [Fact]
     public void Every_package_has_a_licence_that_allows_redistribution() =>
-        Violations.AssertNone(
-            Package.All.Where(p => !Allowed.Contains(p.Licence)).Select(p => $"{p.Name}: '{p.Licence}'"));
+        Violations.AssertNone(Package.All.Where(p => !p.Licence.Split(" AND ").All(Allowed.Contains))
+            .Select(p => $"{p.Name}: '{p.Licence}'"));
 
     [Fact]
     public void The_notices_name_every_package_with_its_licence()
@@ -45,7 +45,7 @@ public class PackageTests
         var packages = Package.All.Select(p => JsonSerializer.Serialize(new
         {
             type = "library", name = p.Name, version = p.Version, purl = $"pkg:nuget/{p.Name}@{p.Version}",
-            licenses = new[] { new { license = new { id = p.Licence } } },
+            licenses = p.Licence.Split(" AND ").Select(id => new { license = new { id } }),
         }, JsonOptions));
         AssertFileEquals(Sbom, $$"""
             {"bomFormat":"CycloneDX","specVersion":"1.6","version":1,"metadata":{"component":{{product}}},"components":[

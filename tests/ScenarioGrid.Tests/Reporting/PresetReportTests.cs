@@ -62,14 +62,6 @@ public class PresetReportTests
             Assert.Contains(name, text, StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void The_current_configuration_and_each_preset_have_their_own_bar()
-    {
-        var data = new ReportData(Outcome);
-        var chart = ChartJson.Serialise(VerdictChart.Create(data, ChartData.Create(data))!.Patches["0"]);
-        Assert.Contains("\"12h\",\"current\",\"preset known\",\"preset between\"]", chart, StringComparison.Ordinal);
-    }
-
     private static RunOutcome Recommend(long cell) => Outcome with
     {
         Frontier = Outcome.Frontier with

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
@@ -7,18 +6,15 @@ using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
-/// <summary>
-/// The effect of one step in each setting, and the conditions under which the recommendation changes. A step moves one
-/// parameter of the recommendation to an adjacent value of the sweep.
-/// </summary>
+/// <summary>The effect of moving one parameter of the recommendation to an adjacent value of the sweep.</summary>
 public sealed class TradeOffsView(ReportData data)
     : SectionView<TradeOffsSection, TradeOffsView>("trade-offs", "Trade-offs")
 {
-    public override string Title => "Trade-offs";
+    public override string Title => "Trade-offs of one step in each setting";
 
     public override bool HasContent => data.Recommendation is not null && Sentences.Count > 0;
 
-    public IReadOnlyList<string> Sentences => field ??= [.. DescribeSteps(), .. DescribeAlternatives()];
+    public IReadOnlyList<string> Sentences => field ??= [.. DescribeSteps()];
 
     private Recommendation Recommendation => data.Recommendation!;
 
@@ -71,31 +67,5 @@ public sealed class TradeOffsView(ReportData data)
         var spec = data.Campaign.Objectives[objective];
         var amount = FormatAmount(difference, data.Campaign.GetUnit(spec.Measure, spec.Statistic), default);
         return $"{data.ObjectiveLabels[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
-    }
-
-    /// <summary>
-    /// Describes the configurations that would be recommended under other limits, weights or stresses.
-    /// </summary>
-    private IEnumerable<string> DescribeAlternatives()
-    {
-        var tradeOffs = TradeOffs.Compute(data.Campaign, data.Frontier);
-        foreach (var (cell, condition) in ListConditions(tradeOffs))
-        {
-            var baseline = Recommendation.Cell;
-            var comparison = data.Compare(baseline, cell);
-            if (comparison.Changes.Any(IsSignificant))
-            {
-                yield return $"{condition} It has {data.FormatSettings(cell.Settings)}.";
-            }
-        }
-    }
-
-    private IEnumerable<(EvaluatedCell Cell, string Condition)> ListConditions(TradeOffs tradeOffs)
-    {
-        const string Consequence = "another configuration would be recommended.";
-        foreach (var other in tradeOffs.WithoutLimit)
-        {
-            yield return (other.Cell, $"Without the limit {data.Campaign.Limits[other.Limit].Text}, {Consequence}");
-        }
     }
 }

@@ -1,5 +1,10 @@
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
 
 namespace ScenarioGrid.Tests.Reporting.Formats;
@@ -45,6 +50,74 @@ public class JsonReportTests
     {
         var cell = Json(SampleOutcome.FourAxes())["cells"]![1]!["parameters"]!;
         Assert.Equal(("english", "on"), ((string)cell["vaults.sale"]!, (string)cell["vaults.breaker"]!));
+    }
+
+    [Fact]
+    public void A_change_lists_its_parameters_and_its_cost()
+    {
+        var outcome = SampleOutcome.WithPresets();
+        var choice = outcome.Frontier.Recommendation!;
+        ChangeCost[] costs = [new(choice.Cell.Index, "vaults", 3e6, 12e6), new(-1, "vaults", 1, 2)];
+        var node = Json(outcome with { Evidence = new DecisionEvidence { ChangeCosts = costs } })["recommendation"]!;
+        Assert.Equal("change", (string)node["action"]!);
+        Assert.Equal(choice.Cell.Settings, node["parameters"]!.AsObject().Select(entry => (double)entry.Value!));
+        Assert.Equal(0.95, (double)node["changes"]!.AsArray()[^1]!["current"]!);
+        Assert.Equal(3e6, (double)Assert.Single(node["changeCosts"]!.AsArray())!["liquidatable"]!);
+        var options = node["options"]!.AsArray().Select(option => (long)option!["cell"]!);
+        Assert.Equal(choice.Options.Select(option => option.Cell.Index), options);
+    }
+
+    [Fact]
+    public void A_passing_current_configuration_is_kept_with_its_values()
+    {
+        var outcome = SampleOutcome.TwoAxes();
+        var current = outcome.Frontier.Cells.Last(cell => cell.Passes);
+        var campaign = outcome.Campaign with { Current = current.Index };
+        var frontier = Frontier.Compute(campaign, outcome.Grid, outcome.Results);
+        var node = Json(outcome with { Campaign = campaign, Frontier = frontier })["recommendation"]!;
+        Assert.Equal("keep", (string)node["action"]!);
+        Assert.Equal(current.Settings[0], (double)node["parameters"]!["vaults.window"]!);
+        Assert.Empty(node["changes"]!.AsArray());
+    }
+
+    [Fact]
+    public void Without_a_passing_configuration_nothing_is_recommended()
+    {
+        var root = Json(SampleOutcome.Failing());
+        Assert.Equal("none", (string)root["recommendation"]!["action"]!);
+        Assert.Null(root["recommendation"]!["parameters"]);
+        Assert.DoesNotContain(root["cells"]!.AsArray(), cell => (bool?)cell!["isRecommended"] == true);
+    }
+
+    [Fact]
+    public void Attacks_assumptions_and_origins_are_written_in_base_units()
+    {
+        var one = Estimate.Exact(1, 8);
+        InputOverride[] tactic = [new("vaults", "window", 60), new("vaults", "sale", 0)];
+        var best = new AttackCaseResult(0, "vaults", null, tactic, [], Estimate.Exact(-5e5, 8), Verdict.Pass)
+        {
+            Capital = 2e7,
+            VictimLoss = 9e6,
+        };
+        var effect = new AssumptionEffect("vaults", "keeperCapital", 25e6, 5e6, 0, 4, one, one, Verdict.Fail, true);
+        var evidence = new DecisionEvidence
+        {
+            TacticSearches = [new TacticSearchResult(0, "vaults", null, 12) { CheapestGriefing = best }],
+            Assumptions = new AssumptionScreening(3, [effect]),
+        };
+
+        var root = Json(SampleOutcome.TwoAxes() with { Evidence = evidence });
+
+        var griefing = root["attacks"]![0]!["cheapestGriefing"]!;
+        Assert.Null(root["attacks"]![0]!["best"]);
+        Assert.Equal(60, (double)griefing["tactic"]!["vaults.window"]!);
+        Assert.Equal("english", (string)griefing["tactic"]!["vaults.sale"]!);
+        Assert.Equal([2e7, 9e6], [(double)griefing["capital"]!, (double)griefing["victimLoss"]!]);
+        Assert.Equal(-5e5, (double)griefing["profit"]!["value"]!);
+        Assert.Equal(1, (int)root["assumptions"]!["effects"]![0]!["limit"]!);
+        var origins = root["inputs"]!.AsArray().ToDictionary(n => (string)n!["name"]!, n => (string)n!["origin"]!);
+        Assert.Equal("file", origins["vaults.window"]);
+        Assert.Equal("assumed-default", origins["vaults.keeperCapital"]);
     }
 
     private static JsonNode Json(RunOutcome outcome) =>

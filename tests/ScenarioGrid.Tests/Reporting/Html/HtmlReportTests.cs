@@ -5,6 +5,9 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Html.MemoParts;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Html;
 
@@ -22,6 +25,44 @@ public partial class HtmlReportTests
         Assert.Equal(ids.Distinct(), ids);
         var targets = document.Descendants("a").Select(a => ((string)a.Attribute("href")!).TrimStart('#'));
         Assert.Empty(targets.Except(ids));
+    }
+
+    [Fact]
+    public void The_memo_comes_first_and_every_other_section_is_folded()
+    {
+        var outcome = SampleOutcome.WithPresets();
+        var memo = DecisionMemo.Create(new ReportData(outcome));
+        var sections = Parsed(Page(outcome)).Descendants("section")
+            .ToLookup(section => (string?)section.Parent!.Attribute("id") == "appendix");
+        string[] expected =
+        [
+            "verdict", .. memo.BlocksBeforeChart.Select(MemoView.GetId), "chart",
+            .. memo.BlocksAfterChart.Select(MemoView.GetId),
+        ];
+        Assert.Equal(expected, sections[false].Select(section => (string?)section.Attribute("id")));
+        Assert.False(sections.First().Key);
+        Assert.NotEmpty(sections[true]);
+        Assert.All(sections[true], section => Assert.Null(section.Element("details")!.Attribute("open")));
+    }
+
+    [Fact]
+    public void The_page_contains_the_chart_file()
+    {
+        var outcome = SampleOutcome.WithPresets();
+        var svg = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("svg"), outcome));
+        Assert.Contains(svg.TrimEnd(), Page(outcome), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_parameter_has_an_origin()
+    {
+        var rows = Parsed(Page(SampleOutcome.TwoAxes())).Descendants("table")
+            .Where(table => table.Descendants("th").Take(3).Select(th => th.Value).SequenceEqual(
+                ["parameter", "value", "origin"]))
+            .SelectMany(table => table.Element("tbody")!.Elements())
+            .ToLookup(row => row.Elements().First().Value, row => row.Elements().ElementAt(2).Value);
+        Assert.Equal(["your file"], rows["window"]);
+        Assert.Equal(["assumed"], rows["keeperCapital"]);
     }
 
     [Fact]
