@@ -63,7 +63,7 @@ public enum ToxicRule
 /// </remarks>
 [Component("cdp-lending", Family.Lending)]
 [MultiAsset(typeof(MultiAssetCdpLending))]
-public sealed class CdpLending : Component
+public sealed class CdpLending : Component, IPositionHolder
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>
     internal const int MaxLiquidations = 40;
@@ -320,6 +320,10 @@ public sealed class CdpLending : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        Loans.GetNewlyLiquidatable(((CdpLending)current).Loans);
 
     protected override void Start(in Tick tick, int i)
     {

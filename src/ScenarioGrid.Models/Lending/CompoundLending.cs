@@ -47,7 +47,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </remarks>
 [Component("compound-lending", Family.Lending)]
 [MultiAsset(typeof(MultiAssetCompoundLending))]
-public sealed class CompoundLending : Component
+public sealed class CompoundLending : Component, IPositionHolder
 {
     private readonly Parameters _p;
 
@@ -252,6 +252,10 @@ public sealed class CompoundLending : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        Loans.GetNewlyLiquidatable(((CompoundLending)current).Loans);
 
     protected override void Start(in Tick tick, int i)
     {

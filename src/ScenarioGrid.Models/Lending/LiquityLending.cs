@@ -57,7 +57,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// </remarks>
 [Component("liquity-lending", Family.Lending)]
-public sealed class LiquityLending(LiquityLending.Parameters p) : Component
+public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;
     private const int RedeemDraw = Loans.FirstProtocolDraw + 1;
@@ -277,6 +277,16 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    {
+        var present = (LiquityLending)current;
+        var debt = present.Loans.TotalDebt(0);
+        var value = present.Loans.TotalCollateral(0) * Loans.GetPriceInMarketOf(present.Loans);
+        var recoveryRatio = Vec.Where(value < debt * p.CriticalRatio, value / debt);
+        return Loans.GetNewlyLiquidatable(present.Loans, recoveryRatio, present.GetRecoveryRatio(0));
+    }
 
     protected override void Start(in Tick tick, int i)
     {

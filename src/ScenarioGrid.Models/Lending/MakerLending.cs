@@ -30,7 +30,7 @@ namespace ScenarioGrid.Models.Lending;
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
 [Component("maker-lending", Family.Lending)]
-public sealed class MakerLending(MakerLending.Parameters p) : Component
+public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>
     private const double MaxHole = 1e12;
@@ -132,6 +132,10 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime + Auctions.Duration;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        Loans.GetNewlyLiquidatable(((MakerLending)current).Loans);
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 

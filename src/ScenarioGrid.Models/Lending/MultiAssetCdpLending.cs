@@ -25,7 +25,7 @@ namespace ScenarioGrid.Models.Lending;
 /// time. Pro rata liquidation is an approximation that is derived for this model.
 /// </para>
 /// </remarks>
-internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
+internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component, IPositionHolder
 {
     public MultiAssetLoans MultiAssetLoans { get; } = new(p.Loans, p.Rules, new FactorBook(p.Loans, p.BorrowGap));
 
@@ -40,6 +40,10 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component
         [LiquidationTicks.GetLoanLimit(p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        MultiAssetLoans.Book.GetNewlyLiquidatable(((MultiAssetCdpLending)current).MultiAssetLoans.Book);
 
     protected override void Start(in Tick tick, int i)
     {

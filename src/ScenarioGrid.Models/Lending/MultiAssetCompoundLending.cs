@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral).</para>
 /// </remarks>
-internal sealed class MultiAssetCompoundLending : Component
+internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
 {
     private readonly CompoundLending.Parameters _p;
     private readonly int _debtFactor;
@@ -72,6 +72,10 @@ internal sealed class MultiAssetCompoundLending : Component
         [LiquidationTicks.GetLoanLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current) =>
+        MultiAssetLoans.Book.GetNewlyLiquidatable(((MultiAssetCompoundLending)current).MultiAssetLoans.Book);
 
     protected override void Start(in Tick tick, int i)
     {

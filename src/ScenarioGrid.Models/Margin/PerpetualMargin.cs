@@ -64,7 +64,7 @@ namespace ScenarioGrid.Models.Margin;
 /// </para>
 /// </remarks>
 [Component("perpetual-margin", Family.Margin)]
-public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
+public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, IPositionHolder
 {
     private const int KeeperDraw = 0;
     private const double FundingPeriodsPerYear = 1095;
@@ -355,6 +355,25 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    {
+        var present = (PerpetualMargin)current;
+        var accounts = present.Accounts;
+        var price = Accounts.OraclePrice[0] * (accounts.MarketPrice(0) / Accounts.MarketPrice(0));
+        var ratio = (price / accounts.OraclePrice[0])[0];
+        var liquidatable = 0.0;
+        for (var row = 0; row < accounts.Rows; row++)
+        {
+            var (value, equity, _) = present._book[row];
+            var gain = (accounts.IsLong(row) ? value : -value) * (ratio - 1);
+            var wasHealthy = equity >= present._maintenanceRate * value;
+            liquidatable += wasHealthy && equity + gain < _maintenanceRate * value * ratio ? value : 0;
+        }
+
+        return (liquidatable, present._book.Notional);
+    }
 
     protected override void Start(in Tick tick, int i)
     {

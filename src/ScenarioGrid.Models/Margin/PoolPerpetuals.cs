@@ -42,7 +42,7 @@ namespace ScenarioGrid.Models.Margin;
 /// </remarks>
 [Component("pool-perpetuals", Family.Margin)]
 [SameInstance("market", "oracle/market")]
-public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
+public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPositionHolder
 {
     private const int DemandDraw = 0;
     private const int Long = 0;
@@ -240,6 +240,14 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [new(Math.Max(p.HoldingTime / 12, blockSeconds), "a position stays open for at least one tick")];
+
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    {
+        var present = (PoolPerpetuals)current;
+        var ratio = Valuation.OracleRatio(OraclePrice[0], 0) / present.Valuation.OracleRatio(present.OraclePrice[0], 0);
+        return PoolPositions.GetNewlyLiquidatable(present.PoolPositions, ratio);
+    }
 
     protected override void Start(in Tick tick, int i)
     {

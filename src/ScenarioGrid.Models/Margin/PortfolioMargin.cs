@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Margin;
 /// </remarks>
 [Component("portfolio-margin", Family.Margin)]
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
-public sealed class PortfolioMargin : Component
+public sealed class PortfolioMargin : Component, IPositionHolder
 {
     /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>
     private const int TwoPercentDepthIndex = 3;
@@ -173,6 +173,24 @@ public sealed class PortfolioMargin : Component
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => _p.RiskInterval + 5 * _p.AuctionTime;
 
+    /// <inheritdoc/>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
+    {
+        var present = (PortfolioMargin)current;
+        FundLike(present);
+        var liquidatable = 0.0;
+        var total = 0.0;
+        for (var a = 0; a < Maintenance.Rows; a++)
+        {
+            var size = _traders.Size(a / _accountsPerKind);
+            liquidatable += OptionAccounts.Equity(0, a)[0] < Maintenance[a, 0][0] ? size : 0;
+            total += size;
+        }
+
+        var scale = present._p.Traders.OpenInterest / _p.Traders.OpenInterest;
+        return (liquidatable * scale, total * scale);
+    }
+
     protected override void Start(in Tick tick, int i)
     {
         Book.Open(tick, i, OptionAccounts.OraclePrice[i]);
@@ -272,6 +290,37 @@ public sealed class PortfolioMargin : Component
             }
         }
     }
+
+    /// <summary>
+    /// Gives each trader on the first paths the equity that the same trader has in another configuration, and updates
+    /// the margins. A trader with two isolated accounts divides it in proportion to their initial margins.
+    /// </summary>
+    private void FundLike(PortfolioMargin other)
+    {
+        var scale = _p.Traders.OpenInterest / _accountsPerKind
+            / (other._p.Traders.OpenInterest / other._accountsPerKind);
+        var collateral = new Vec[Maintenance.Rows];
+        for (var a = 0; a < collateral.Length; a++)
+        {
+            var owner = _traders.GetOwner(a / _accountsPerKind);
+            var level = a % _accountsPerKind;
+            var otherLevel = (2 * level + 1) * other._accountsPerKind / (2 * _accountsPerKind);
+            var ownEquity = GetOwnerEquity(owner, level);
+            var share = Vec.Where(ownEquity > 0, OptionAccounts.Equity(0, a) / ownEquity);
+            collateral[a] = share * scale * other.GetOwnerEquity(owner, otherLevel);
+        }
+
+        for (var a = 0; a < collateral.Length; a++)
+        {
+            OptionAccounts.Open(0, a, collateral[a]);
+        }
+
+        UpdateMargins(0, new Vec[collateral.Length]);
+    }
+
+    private Vec GetOwnerEquity(int owner, int level) => Enumerable.Range(0, _traders.Kinds)
+        .Where(kind => _traders.GetOwner(kind) == owner)
+        .Aggregate(Vec.Zero, (sum, kind) => sum + OptionAccounts.Equity(0, kind * _accountsPerKind + level));
 
     /// <summary>Computes the initial and the maintenance margin of every account before any liquidation.</summary>
     private void UpdateMargins(int i, Span<Vec> initial)

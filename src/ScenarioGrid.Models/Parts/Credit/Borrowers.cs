@@ -359,7 +359,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         {
             var debt = CohortDebt[row, i] * DebtIndex[i];
             var value = CohortCollateral[row, i] * price;
-            total += Vec.Where((value * rules.Threshold < debt) | (value < debt * recoveryRatio), debt);
+            total += Vec.Where(rules.IsLiquidatable(value, debt, recoveryRatio), debt);
         }
 
         return total;

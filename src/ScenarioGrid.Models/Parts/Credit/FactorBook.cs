@@ -9,6 +9,7 @@ internal sealed class FactorBook
     private readonly int[] _factorOfAsset;
     private readonly double _borrowGap;
     private readonly double _scale;
+    private readonly BookRow[] _accounts;
 
     /// <summary>Applies a campaign's terms to a book that has <see cref="PositionBook.Pricing"/>.</summary>
     /// <param name="p">The lender's parameters, with the book.</param>
@@ -27,6 +28,7 @@ internal sealed class FactorBook
         Terms = [.. _book.Assets.Select(asset => AssetTerms.Read(asset, p.AssetSettings))];
         var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
             .OrderByDescending(row => row.Total.Debt).ToArray();
+        _accounts = accounts;
         var deposits = _book.Accounts.SelectMany(account => account.Holdings).Where(holding => !IsPledged(holding))
             .Select(holding => new AssetLeg(holding.Asset, GetValue(holding), Borrowed: 0));
         var byAsset = accounts.SelectMany(row => row.Assets).Concat(deposits).ToLookup(leg => leg.Asset);
@@ -80,6 +82,20 @@ internal sealed class FactorBook
         .Where(leg => leg.Factor == factor && leg.Collateral > 0)
         .Aggregate(0.0, (max, leg) => Math.Max(max, leg.BorrowLimit / leg.Collateral));
 
+    /// <summary>Applies these terms to the accounts of the same book in another configuration.</summary>
+    /// <returns>See <see cref="IPositionHolder.GetNewlyLiquidatable"/>.</returns>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(FactorBook current)
+    {
+        var liquidatable = 0.0;
+        foreach (var row in current._accounts.Where(row => row.Total.Limit >= row.Total.Debt))
+        {
+            var limit = GetLimit(_book.Accounts[row.Source].Holdings) * (current._scale / _scale);
+            liquidatable += limit * row.CollateralScale < row.Total.Debt ? row.Total.Debt : 0;
+        }
+
+        return (liquidatable, current.Sum.Total.Debt);
+    }
+
     private static AssetLeg AddAssetLegs(int asset, IEnumerable<AssetLeg> legs) => legs.Aggregate(
         new AssetLeg(asset, 0, 0), (sum, leg) => new(asset, sum.Supplied + leg.Supplied, sum.Borrowed + leg.Borrowed));
 
@@ -103,12 +119,16 @@ internal sealed class FactorBook
         return asset.IsPledged(holding.Threshold) || changed.IsPledged(holding.Threshold);
     }
 
+    /// <summary>Returns the debt above which an account with these holdings is liquidatable.</summary>
+    private double GetLimit(IEnumerable<Holding> holdings) => holdings.Where(IsPledged)
+        .Aggregate(0.0, (sum, h) => sum + GetValue(h) * Terms[h.Asset].GetThreshold(h.Threshold));
+
     private BookRow CreateRow(BookAccount account, int source, bool hasAdapted)
     {
         var held = account.Holdings.Select(holding => IsPledged(holding) ? holding : holding with { Supplied = 0 })
             .Where(holding => holding.Supplied + holding.Borrowed > 0).ToArray();
         var ownLimit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * _book.GetThreshold(h));
-        var limit = held.Aggregate(0.0, (sum, h) => sum + GetValue(h) * Terms[h.Asset].GetThreshold(h.Threshold));
+        var limit = GetLimit(held);
         var debt = held.Aggregate(0.0, (sum, h) => sum + GetDebt(h));
 
         // A borrower who has adapted has the same debt, and the collateral that gives the same health factor.
@@ -119,6 +139,7 @@ internal sealed class FactorBook
         return new BookRow(FactorLeg.Merge(legs), [.. assets], account.Count)
         {
             ChosenHealth = debt > 0 ? ownLimit / debt : 0,
+            CollateralScale = scale,
             Source = source,
             Decisions = Math.Clamp(Math.Round(account.EffectiveCount), 1, account.Count),
         };

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Parts.Credit;
 
 /// <summary>Risk parameters and interest rate curves that a protocol sets for its loans.</summary>
@@ -23,6 +25,14 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// take the place of depositors.
     /// </summary>
     public bool MintsBorrowedToken { get; init; }
+
+    /// <summary>Returns the paths on which a position can be liquidated.</summary>
+    /// <param name="value">Value of the collateral at the oracle price, in units of debt.</param>
+    /// <param name="debt">Debt.</param>
+    /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Mask IsLiquidatable(Vec value, Vec debt, Vec recoveryRatio) =>
+        (value * Threshold < debt) | (value < debt * recoveryRatio);
 
     /// <summary>
     /// Returns the supply rate. Without a separate curve, it is the interest paid by borrowers, spread over all

@@ -148,6 +148,32 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
 
+    /// <summary>Applies these rules to the initial cohorts of another configuration.</summary>
+    /// <param name="current">The loans of that configuration.</param>
+    /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
+    /// <param name="currentRecoveryRatio">The same ratio under the rules of <paramref name="current"/>.</param>
+    /// <returns>See <see cref="IPositionHolder.GetNewlyLiquidatable"/>.</returns>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(
+        Loans current, Vec recoveryRatio = default, Vec currentRecoveryRatio = default)
+    {
+        var price = GetPriceInMarketOf(current);
+        var liquidatable = Vec.Zero;
+        for (var row = 0; row < current.Borrowers.Rows; row++)
+        {
+            var (collateral, debt, _) = current.Borrowers.GetCohort(row, 0);
+            var before = current._rules.IsLiquidatable(collateral * current.Price(0), debt, currentRecoveryRatio);
+            liquidatable += Vec.Where(_rules.IsLiquidatable(collateral * price, debt, recoveryRatio) & !before, debt);
+        }
+
+        return (liquidatable[0], current.Debt[0][0]);
+    }
+
+    /// <summary>
+    /// Returns the initial price, in units of debt, that this lender's oracle would report in the market of another
+    /// configuration.
+    /// </summary>
+    public Vec GetPriceInMarketOf(Loans other) => Price(0) * (other.InitialPrice[0] / InitialPrice[0]);
+
     /// <summary>Returns the initial inputs that contradict the book of positions or the borrowers' behaviour.</summary>
     public IEnumerable<string> CheckStart()
     {
@@ -329,8 +355,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
             position.Size = balances.Size;
             position.ClosedShare = 0;
             var value = position.Collateral * context.Price;
-            var isUnhealthy = (value * _rules.Threshold < position.Debt)
-                | (value < position.Debt * context.RecoveryRatio);
+            var isUnhealthy = _rules.IsLiquidatable(value, position.Debt, context.RecoveryRatio);
             position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
         }
         while (position.IsLiquidatable.None && position.Number == AttackerNumber);

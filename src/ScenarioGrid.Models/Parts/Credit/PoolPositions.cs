@@ -60,6 +60,24 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
         SumHeldPositions(i);
     }
 
+    /// <summary>Applies this maintenance margin to the initial positions of another configuration.</summary>
+    /// <param name="current">The positions of that configuration.</param>
+    /// <param name="priceRatio">The oracle price here, divided by the one in that configuration.</param>
+    /// <returns>See <see cref="IPositionHolder.GetNewlyLiquidatable"/>.</returns>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(PoolPositions current, Vec priceRatio)
+    {
+        var liquidatable = Vec.Zero;
+        var total = 0.0;
+        foreach (var row in current._rows)
+        {
+            var isNew = IsBelowMargin(row, priceRatio) & !current.IsBelowMargin(row, priceRatio: 1);
+            liquidatable += Vec.Where(isNew, row.Value);
+            total += row.Value;
+        }
+
+        return (liquidatable[0], total);
+    }
+
     /// <summary>Liquidates the rows that are below their maintenance margin at the oracle price.</summary>
     /// <returns>The profit that the pool must pay their owners, and the fees that it receives.</returns>
     public (Vec Profit, Vec Fees) Liquidate(
@@ -136,6 +154,9 @@ public sealed class PoolPositions(PerpetualBook? book, double maintenanceMargin,
             HeldEntry[side, i] += Vec.Where(IsHeld[index, i], row.EntryValue);
         }
     }
+
+    private Mask IsBelowMargin(Row row, Vec priceRatio) =>
+        row.Equity(priceRatio, accruedFee: 0) < maintenanceMargin * row.Value * priceRatio;
 
     /// <summary>A row in dollars at the initial price.</summary>
     private sealed class Row(PerpetualPosition position, double markPrice)

@@ -37,6 +37,9 @@ public sealed class Valuation(
             : Vec.Select(isConnected, connectedPrice, oraclePrice * LaneMath.Exp(-OracleError[i]));
     }
 
+    /// <summary>Returns the oracle price divided by the market price.</summary>
+    public Vec OracleRatio(Vec oraclePrice, int i) => oraclePrice / MarketPrice(oraclePrice, i);
+
     /// <summary>Returns the dollars per token that a forced seller can expect at a venue.</summary>
     public Vec SaleValue(Orders<Token> venue, Vec oraclePrice, int i) =>
         venue.IsSpotStale(i).Any ? venue.ValuationPrice(i, MarketPrice(oraclePrice, i)) : venue.Spot[i];

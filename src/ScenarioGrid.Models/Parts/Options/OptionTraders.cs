@@ -35,6 +35,11 @@ public sealed record OptionTraderParameters : PartParameters
 /// </remarks>
 public sealed class OptionTraders
 {
+    /// <summary>Number of kinds of trader without the separate accounts of isolated margin.</summary>
+    public const int Owners = 7;
+
+    private const int CoveredCallWriter = 4;
+
     private readonly double[] _sizes;
 
     /// <summary>
@@ -99,6 +104,14 @@ public sealed class OptionTraders
 
     /// <summary>Number of kinds of trader.</summary>
     public int Kinds => Perpetuals.Length;
+
+    /// <summary>Returns the kind of trader, below <see cref="Owners"/>, that owns the accounts of a kind.</summary>
+    public int GetOwner(int kind) => kind switch
+    {
+        < Owners => kind,
+        _ when kind == Hedger => 0,
+        _ => CoveredCallWriter,
+    };
 
     /// <summary>Returns the initial notional value of an account.</summary>
     public double Size(int kind) => _sizes[kind];
