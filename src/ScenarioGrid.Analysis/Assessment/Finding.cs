@@ -33,6 +33,8 @@ public enum FindingCode
     LimitUndecided,
     StressCaseFailed,
     StressCaseUndecided,
+    ExtraPathsInsufficient,
+    ConfigurationNotEvaluated,
     LimitReliesOnBehaviour,
     StressCaseReliesOnBehaviour,
     PassiveBorrowersError,

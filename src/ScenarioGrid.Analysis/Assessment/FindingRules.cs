@@ -15,6 +15,7 @@ internal static class FindingRules
         new LimitRule(),
         new StressCaseRule(),
         new TacticRule(),
+        new RefinementRule(),
         new UncalibratedBehaviourRule(),
         new AdjacentFailureRule(),
         new RareEventRule(),

@@ -30,7 +30,7 @@ public static class PassiveBorrowers
         var campaign = plan.Campaign;
         var lenders = FindUncalibrated(campaign, cell);
         var cases = campaign.StressCases.IsUserDefined ? campaign.StressCases : StressCaseSet.None;
-        var paths = campaign.InitialPaths == campaign.Paths ? campaign.Paths : CountPaths(campaign, original);
+        var paths = CountPaths(campaign, original);
 
         // An axis that varies the policy keeps its place among the settings, but no longer refers to a parameter.
         Axis Detach(Axis axis) =>
@@ -57,6 +57,7 @@ public static class PassiveBorrowers
 
     /// <summary>Returns the largest number of paths that sequential sampling used in any case of a cell.</summary>
     private static int CountPaths(Campaign campaign, CellResult result) => result.StressCases
+        .Where(_ => campaign.StressCases.IsUserDefined)
         .SelectMany(estimates => estimates.Select(estimate => estimate.Paths))
         .Append(result.Paths)
         .Append(campaign.InitialPaths)

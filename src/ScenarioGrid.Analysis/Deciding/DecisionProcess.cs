@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -43,6 +44,9 @@ public static class DecisionProcess
     /// </summary>
     private static IDecisionStep[] CreateSteps() =>
     [
+        new MorePathsStep(),
         new TacticStep(),
+        new MissingCellsStep(),
+        new ChangeCostStep(),
     ];
 }

@@ -18,6 +18,12 @@ public sealed record DecisionEvidence
     /// <summary>The results of the added cells and of the cells that received more paths, in cell order.</summary>
     public IReadOnlyList<CellResult> Results { get; init; } = [];
 
+    /// <summary>The configurations that should have been added, but have no result.</summary>
+    public IReadOnlyList<RejectedCell> RejectedCells { get; init; } = [];
+
+    /// <summary>The paths spent on undecided results, or null if no result needed any.</summary>
+    public ExtraPathUse? ExtraPaths { get; init; }
+
     /// <summary>The results of the tactics that searches found, in every cell in which they were evaluated.</summary>
     public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
 
@@ -32,4 +38,10 @@ public sealed record DecisionEvidence
 
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>Returns the evidence with further results, which replace earlier ones of the same cells.</summary>
+    public DecisionEvidence WithResults(IEnumerable<CellResult> results) => this with
+    {
+        Results = [.. results.Concat(Results).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)],
+    };
 }

@@ -36,6 +36,12 @@ public sealed record Campaign
         init;
     }
 
+    /// <summary>
+    /// The budget of paths for results that the sweep leaves undecided, summed over all configurations and cases. It is
+    /// null if the budget follows from the size of the sweep.
+    /// </summary>
+    public long? ExtraPaths { get; init; }
+
     /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
     public string PathsText => string.Create(CultureInfo.InvariantCulture,
         $"{(InitialPaths < Paths ? $"{InitialPaths:N0} to " : "")}{Paths:N0}");

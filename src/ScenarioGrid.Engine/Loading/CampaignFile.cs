@@ -15,11 +15,15 @@ public static class CampaignFile
     /// <summary>The supported version of the file format.</summary>
     public const int Version = 1;
 
+    /// <summary>The largest value of <c>extraPaths</c>.</summary>
+    internal const int MaxExtraPaths = 100_000_000;
+
     /// <summary>Keys of the top level.</summary>
     internal static readonly string[] Keys =
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
-        "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", IncludedFiles.Key,
+        "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
+        IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -100,6 +104,7 @@ public static class CampaignFile
 
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
+        var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0);
         var description = keys.OptionalText(map, "description") ?? "";
         if (problems.HasErrors)
         {
@@ -114,6 +119,7 @@ public static class CampaignFile
             Seed = (ulong)seed,
             Paths = paths,
             InitialPaths = initialPaths,
+            ExtraPaths = extraPaths,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
             Shocks = system.Shocks,
@@ -184,6 +190,24 @@ public static class CampaignFile
         }
 
         return ((int)first, (int)last);
+    }
+
+    /// <summary>Reads the budget of paths for undecided results, or returns null if the campaign sets none.</summary>
+    private static long? ReadExtraPaths(SpecMap map, KeyReader keys, bool hasLimits)
+    {
+        if (!map.TryGet("extraPaths", out var node))
+        {
+            return null;
+        }
+
+        var budget = keys.Integer(map, "extraPaths", min: 0, MaxExtraPaths, defaultValue: null);
+        if (budget > 0 && !hasLimits)
+        {
+            keys.Problems.Warn(node, "PATHS", "extraPaths has no effect, because only a limit can be undecided; "
+                + "add limits or remove extraPaths");
+        }
+
+        return budget;
     }
 
     /// <summary>Warns about windows that are longer than the horizon and therefore never complete.</summary>

@@ -65,6 +65,13 @@ public sealed partial class CampaignSchema
         return new JsonObject { ["anyOf"] = new JsonArray(fixedCount, WithRequired(range, "from", "to")) };
     }
 
+    private static JsonObject ExtraPaths()
+    {
+        const string Description = "Budget of paths for results that the sweep leaves undecided. 0 adds none.";
+        var number = Integer(0, CampaignFile.MaxExtraPaths, Description);
+        return new JsonObject { ["anyOf"] = new JsonArray(number, Pattern("[0-9]+[kM]", Description)) };
+    }
+
     private static JsonObject Presets() => new()
     {
         ["type"] = "object",

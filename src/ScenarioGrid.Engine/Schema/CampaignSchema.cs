@@ -58,6 +58,7 @@ public sealed partial class CampaignSchema
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
+            ("extraPaths", ExtraPaths()),
             (IncludedFiles.Key, Include()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),

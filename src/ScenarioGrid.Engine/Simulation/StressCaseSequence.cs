@@ -10,11 +10,6 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class StressCaseSequence
 {
-    /// <summary>
-    /// Factor by which confidence intervals are widened when limits are tested before all paths have run.
-    /// </summary>
-    private const double InterimWideningFactor = 1.5;
-
     /// <summary>Relative standard error at which an objective needs no more paths.</summary>
     private const double TargetRelativeError = 0.01;
 
@@ -193,7 +188,7 @@ public sealed class StressCaseSequence
             && _plan.Campaign.GetBounds(_criteria[j].Measure) is var (lowest, highest)
             && (value == 0 || value <= lowest || value >= highest);
         var verdicts = EvaluateLimits([.. estimates.Select((e, j) =>
-            !e.HasData || IsUnobserved(j) ? Estimate.Unbounded(e.Value, e.Paths) : Widen(e))]);
+            !e.HasData || IsUnobserved(j) ? Estimate.Unbounded(e.Value, e.Paths) : e.WidenForRepeatedTest())]);
         if (verdicts.Any(v => v.Verdict == Verdict.Fail))
         {
             return false;
@@ -204,12 +199,6 @@ public sealed class StressCaseSequence
         return verdicts.Any(v => v.Verdict == Verdict.Undecided)
             || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(IsImprecise);
     }
-
-    private static Estimate Widen(Estimate estimate) => estimate with
-    {
-        Low = estimate.Value - InterimWideningFactor * (estimate.Value - estimate.Low),
-        High = estimate.Value + InterimWideningFactor * (estimate.High - estimate.Value),
-    };
 
     /// <summary>Moves to the next stress case. Returns false if there is none.</summary>
     private bool MoveNext()

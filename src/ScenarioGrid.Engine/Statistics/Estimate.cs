@@ -21,6 +21,10 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>The normal quantile at 0.975: half the width of a normal 95 % interval, in standard errors.</summary>
     internal const double Z = 1.959963984540054;
 
+    /// <summary>Factor by which a confidence interval is widened when a limit is tested repeatedly.</summary>
+    /// <remarks>It gives the Haybittle-Peto boundary of about 3 standard errors.</remarks>
+    private const double InterimWideningFactor = 1.5;
+
     /// <summary>The estimate for a measure whose event did not occur on any path.</summary>
     public static Estimate NoData { get; } = Unbounded(double.NaN, 0);
 
@@ -33,6 +37,13 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>Creates a point estimate with an infinite confidence interval.</summary>
     public static Estimate Unbounded(double value, int paths) =>
         new(value, double.NegativeInfinity, double.PositiveInfinity, double.PositiveInfinity, paths);
+
+    /// <summary>Returns the estimate with the wider interval that one of several tests of a limit must use.</summary>
+    public Estimate WidenForRepeatedTest() => !double.IsFinite(Value) ? this : this with
+    {
+        Low = Value - InterimWideningFactor * (Value - Low),
+        High = Value + InterimWideningFactor * (High - Value),
+    };
 
     /// <summary>Clamps the confidence interval to the bounds of the measure.</summary>
     internal Estimate ClampTo(Sample sample) => this with

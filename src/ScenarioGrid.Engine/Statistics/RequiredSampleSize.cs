@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Statistics;
 /// confidence interval. For example, a p99 needs 368 paths, as does showing that an event that never occurs has a
 /// probability below 1 %.
 /// </remarks>
-internal static class RequiredSampleSize
+public static class RequiredSampleSize
 {
     /// <summary>Largest sample size that the search tries.</summary>
     public const int MaxPaths = 1_000_000;
@@ -18,7 +18,9 @@ internal static class RequiredSampleSize
     /// <param name="comparison">The comparison that must hold.</param>
     /// <param name="limit">The limit value.</param>
     /// <param name="atLeast">The smallest sample size to consider.</param>
-    public static int? Compute(Statistic statistic, Comparison comparison, double limit, int atLeast = 1)
+    /// <param name="isRepeatedTest">True to use the wider interval of a limit that is tested repeatedly.</param>
+    public static int? Compute(
+        Statistic statistic, Comparison comparison, double limit, int atLeast = 1, bool isRepeatedTest = false)
     {
         ArgumentNullException.ThrowIfNull(statistic);
         var isBelow = comparison is Comparison.Less or Comparison.LessOrEqual;
@@ -49,6 +51,7 @@ internal static class RequiredSampleSize
             var values = new double[paths];
             Array.Fill(values, passing);
             var estimate = statistic.Evaluate(new Sample(values));
+            estimate = isRepeatedTest ? estimate.WidenForRepeatedTest() : estimate;
             return LimitVerdict.Evaluate("", estimate, comparison, limit).Verdict == Verdict.Pass;
         }
     }

@@ -35,6 +35,11 @@ internal static class FindingText
         {
             FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour =>
                 PassiveBorrowerText.DescribeReliance(data, findings),
+            FindingCode.ExtraPathsInsufficient => FormattableString.Invariant(
+                $"The budget of {finding.Figures["budget"]:N0} extra paths cannot decide every result. ")
+                + "Set a larger extraPaths.",
+            FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
+                + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
             FindingCode.PassiveBorrowersError => PassiveBorrowerText.DescribeError(data, finding),
             FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),

@@ -1,0 +1,29 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Refinement;
+
+/// <summary>The base case or one stress case of a cell.</summary>
+/// <param name="Cell">The number of the cell.</param>
+/// <param name="StressCase">The position of the stress case in the campaign, or null for the base case.</param>
+internal readonly record struct CaseAddress(long Cell, int? StressCase)
+{
+    /// <summary>Returns the base case estimates of the objectives, followed by those of the limits.</summary>
+    public static Estimate[] GetBaseCriteria(Campaign campaign, CellResult result) =>
+        [.. campaign.CriterionStatistics().Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
+
+    /// <summary>Returns the estimates of the objectives and limits in this case. It is empty if it was skipped.</summary>
+    public Estimate[] GetCriteria(Campaign campaign, CellResult result) => StressCase is { } index
+        ? result.StressCases.ElementAtOrDefault(index) ?? []
+        : GetBaseCriteria(campaign, result);
+
+    /// <summary>Returns the values of the uncertainties in this case. It is empty for the base case.</summary>
+    public double[] GetUncertainties(Campaign campaign, CellResult result) => StressCase is { } index
+        ? StressCaseSettings.Get(campaign, index, GetBaseCriteria(campaign, result), result.StressCases)
+        : [];
+
+    /// <summary>Creates the request that simulates this case with the random numbers of the sweep.</summary>
+    public CaseRequest CreateRequest(Campaign campaign, CellGrid grid, CellResult result, int paths) =>
+        new([.. grid.Settings(Cell), .. GetUncertainties(campaign, result)], paths);
+}

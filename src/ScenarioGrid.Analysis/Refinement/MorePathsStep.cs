@@ -1,0 +1,223 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Refinement;
+
+/// <summary>Sequential sampling of the undecided cases that could alter the decision or the status.</summary>
+/// <remarks>
+/// <para>
+/// Each call doubles the paths of those cases, within the <see cref="PathBudget"/>. The first paths of a case are the
+/// same as in the sweep, so its batch residuals remain paired with those of other cells.
+/// </para>
+/// <para>
+/// A limit that was undecided is tested again because of its own result. Its interval is therefore widened in every
+/// later test, including the last (<see cref="Estimate.WidenForRepeatedTest"/>). The result stores the wider interval,
+/// so every reader of the result obtains the same verdict.
+/// </para>
+/// </remarks>
+internal sealed class MorePathsStep : IDecisionStep
+{
+    private readonly OrderedDictionary<CaseAddress, Retest> _retests = [];
+    private readonly Dictionary<int, int?> _pathsToPass = [];
+    private PathBudget? _budget;
+
+    /// <inheritdoc/>
+    public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
+    {
+        if (state.Campaign.Limits.Count == 0)
+        {
+            return null;
+        }
+
+        _budget ??= PathBudget.Create(state.Campaign, state.Results);
+        var results = state.Results.ToDictionary(result => result.Cell);
+        var (reported, others) = DecidingCases.Find(state.Campaign, state.Frontier, _retests.Keys);
+        var used = state.Evidence.ExtraPaths?.Used ?? 0;
+        var undecided = 0;
+        foreach (var cases in new[] { reported, others })
+        {
+            var open = cases.Select(address => Plan(state.Campaign, address, results[address.Cell]))
+                .OfType<Retest>().ToList();
+            var batch = TakeAffordable(open, _budget.Total - used);
+            if (batch.Count > 0)
+            {
+                var use = new ExtraPathUse(_budget.Total, used + batch.Sum(test => (long)test.Paths), 0);
+                return state.Evidence.WithResults(Run(state, results, batch, runner)) with { ExtraPaths = use };
+            }
+
+            undecided += open.Count;
+        }
+
+        var final = used == 0 && undecided == 0 ? null : new ExtraPathUse(_budget.Total, used, undecided);
+        return final == state.Evidence.ExtraPaths ? null : state.Evidence with { ExtraPaths = final };
+    }
+
+    /// <summary>Plans the next test of a case, or returns null if the case is decided.</summary>
+    private Retest? Plan(Campaign campaign, CaseAddress address, CellResult result)
+    {
+        var criteria = result.Error is null ? address.GetCriteria(campaign, result) : [];
+        var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
+        var earlier = _retests.GetValueOrDefault(address);
+        var isDefaultCase = address.StressCase is not null && !campaign.StressCases.IsUserDefined;
+
+        // A default stress case is accepted with an undecided limit, unless the estimate has breached that limit.
+        bool IsOpen(int limit) => limits[limit].Verdict == Verdict.Undecided
+            && (!isDefaultCase || limits[limit].Margin < 0 || earlier?.Limits.Contains(limit) == true);
+        int[] open = [.. Enumerable.Range(0, limits.Length).Where(IsOpen)];
+        if (open.Length == 0 || limits.Any(limit => limit.Verdict == Verdict.Fail))
+        {
+            return null;
+        }
+
+        // A default stress case goes straight to the paths of the base case. A conditional measure can have fewer
+        // values than there are paths.
+        var done = address.StressCase is null ? result.Paths : PathBudget.CountPaths(criteria);
+        var paths = Math.Max(2L * Math.Max(done, earlier?.Paths ?? 0), (isDefaultCase ? 1 : 2) * campaign.InitialPaths);
+
+        // An estimate that breaches a limit can fail with any number of paths. To pass, every limit needs enough.
+        var canFail = open.Any(limit => limits[limit].Margin < 0);
+        var needed = canFail ? 0 : open.Max(limit => GetPathsToPass(campaign, limit, limits[limit]));
+        while (paths < needed)
+        {
+            paths *= 2;
+        }
+
+        var count = earlier is { HasFault: true } ? int.MaxValue : (int)Math.Min(paths, int.MaxValue);
+        return new Retest(address, count, [.. open.Union(earlier?.Limits ?? [])]);
+    }
+
+    /// <summary>Returns the smallest number of paths with which a limit can pass a repeated test.</summary>
+    private int GetPathsToPass(Campaign campaign, int index, LimitVerdict verdict)
+    {
+        if (!verdict.HasData)
+        {
+            return int.MaxValue;
+        }
+
+        if (campaign.RareEvent is not null)
+        {
+            return 0;
+        }
+
+        if (!_pathsToPass.TryGetValue(index, out var paths))
+        {
+            var limit = campaign.Limits[index];
+            paths = RequiredSampleSize.Compute(
+                StatisticCatalog.Find(limit.Statistic)!, StressCaseVerdict.ParseComparison(limit.Sign), limit.Limit,
+                isRepeatedTest: true);
+            _pathsToPass[index] = paths;
+        }
+
+        return paths ?? int.MaxValue;
+    }
+
+    private List<Retest> TakeAffordable(List<Retest> tests, long remaining)
+    {
+        var batch = new List<Retest>();
+        foreach (var test in tests)
+        {
+            if (test.Paths <= Math.Min(remaining, _budget!.MaxPathsPerCase))
+            {
+                batch.Add(test);
+                remaining -= test.Paths;
+            }
+        }
+
+        return batch;
+    }
+
+    /// <summary>Simulates a batch of tests and returns the revised results of their cells.</summary>
+    private CellResult[] Run(
+        DecisionState state, Dictionary<long, CellResult> results, List<Retest> batch, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        var simulated = runner.Run([.. batch.Select(
+            test => test.Address.CreateRequest(campaign, state.Grid, results[test.Address.Cell], test.Paths))]);
+        var revised = new List<CellResult>();
+        foreach (var ofCell in batch.Zip(simulated).GroupBy(pair => pair.First.Address.Cell))
+        {
+            var result = results[ofCell.Key];
+            foreach (var (test, outcome) in ofCell)
+            {
+                _retests[test.Address] = test with { HasFault = outcome.Error is not null };
+                result = result.Error is null ? Revise(campaign, result, test, outcome) : result;
+            }
+
+            revised.Add(RemoveOutdatedWorstCase(campaign, results[ofCell.Key], result));
+        }
+
+        return StressCaseCompletion.Complete(campaign, state.Grid, revised, runner);
+    }
+
+    /// <summary>Replaces one case of a cell's result.</summary>
+    /// <remarks>
+    /// As in the sweep, a fault becomes the cell's result unless it occurs in a default stress case. Such a case keeps
+    /// its undecided estimate.
+    /// </remarks>
+    private static CellResult Revise(Campaign campaign, CellResult result, Retest test, CellResult outcome)
+    {
+        var index = test.Address.StressCase;
+        if (outcome.Error is not null)
+        {
+            return index is null || campaign.StressCases.IsUserDefined ? outcome with { Cell = result.Cell } : result;
+        }
+
+        var widened = Widen(campaign, outcome, test.Limits);
+        if (index is null)
+        {
+            return widened with { Cell = result.Cell, StressCases = result.StressCases };
+        }
+
+        var criteria = CaseAddress.GetBaseCriteria(campaign, widened);
+        return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
+    }
+
+    /// <summary>Widens the intervals of some limits, within the bounds of their measures.</summary>
+    private static CellResult Widen(Campaign campaign, CellResult result, int[] limits)
+    {
+        Estimate[] estimates = [.. result.Estimates];
+        var criteria = campaign.CriterionStatistics();
+        foreach (var limit in limits)
+        {
+            var (measure, statistic) = criteria[campaign.Objectives.Count + limit];
+            var position = measure * campaign.Statistics.Count + statistic;
+            var original = result.Estimates[position];
+            var widened = original.WidenForRepeatedTest();
+            var (lowest, highest) = campaign.Statistics[statistic] == "prob" ? (0, 1) : campaign.GetBounds(measure);
+            estimates[position] = widened with
+            {
+                Low = original.Low >= lowest ? Math.Max(widened.Low, lowest) : widened.Low,
+                High = original.High <= highest ? Math.Min(widened.High, highest) : widened.High,
+            };
+        }
+
+        return result with { Estimates = estimates };
+    }
+
+    /// <summary>Removes the combined worst case if the revised cases select other levels for it.</summary>
+    private static CellResult RemoveOutdatedWorstCase(Campaign campaign, CellResult before, CellResult after)
+    {
+        var count = after.StressCases.Count;
+        if (count == 0)
+        {
+            return after;
+        }
+
+        var last = new CaseAddress(after.Cell, count - 1);
+        return last.GetUncertainties(campaign, before).SequenceEqual(last.GetUncertainties(campaign, after))
+            ? after
+            : after with { StressCases = [.. after.StressCases.SkipLast(1)] };
+    }
+
+    /// <summary>A further test of one case.</summary>
+    /// <param name="Address">The case.</param>
+    /// <param name="Paths">The number of paths. It exceeds every budget if more paths cannot decide the case.</param>
+    /// <param name="Limits">The indices of the limits that are tested repeatedly.</param>
+    private sealed record Retest(CaseAddress Address, int Paths, int[] Limits)
+    {
+        /// <summary>True if the simulation ended with an error, which more paths would repeat.</summary>
+        public bool HasFault { get; init; }
+    }
+}

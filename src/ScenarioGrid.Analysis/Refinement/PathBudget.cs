@@ -1,0 +1,40 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Refinement;
+
+/// <summary>The bounds on the paths that undecided results receive after the sweep.</summary>
+/// <param name="Total">The number of paths for all cells and cases together.</param>
+/// <param name="MaxPathsPerCase">The largest number of paths of one case.</param>
+internal sealed record PathBudget(long Total, int MaxPathsPerCase)
+{
+    /// <summary>The default budget is the number of paths in the sweep divided by this number (assumed).</summary>
+    private const int SweepDivisor = 4;
+
+    /// <summary>The smallest default budget in multiples of the initial paths: three doublings of one case.</summary>
+    private const int MinMultiple = 2 + 4 + 8;
+
+    /// <summary>The default bound on one case in multiples of the initial paths: four doublings.</summary>
+    private const int MaxMultiplePerCase = 16;
+
+    /// <summary>The number of per-path values that one case may hold. They take 256 MiB.</summary>
+    private const int MaxValues = 1 << 25;
+
+    /// <summary>Returns the budget that a campaign sets, or else the default for the size of its sweep.</summary>
+    public static PathBudget Create(Campaign campaign, IReadOnlyList<CellResult> results)
+    {
+        var fitsInMemory = Math.Max(campaign.Paths, MaxValues / (campaign.Measures.Count + 1));
+        if (campaign.ExtraPaths is { } total)
+        {
+            return new PathBudget(total, fitsInMemory);
+        }
+
+        var swept = results.Sum(result => result.Paths + result.StressCases.Sum(criteria => (long)CountPaths(criteria)));
+        var perCase = campaign.InitialPaths < campaign.Paths ? campaign.Paths : MaxMultiplePerCase * campaign.Paths;
+        return new PathBudget(
+            Math.Max(swept / SweepDivisor, (long)MinMultiple * campaign.InitialPaths), Math.Min(perCase, fitsInMemory));
+    }
+
+    /// <summary>Returns the largest number of paths behind any of the estimates of a case.</summary>
+    public static int CountPaths(Estimate[] criteria) => criteria.Select(e => e.Paths).DefaultIfEmpty().Max();
+}

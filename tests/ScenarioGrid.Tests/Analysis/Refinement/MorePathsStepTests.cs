@@ -1,0 +1,146 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Refinement;
+
+/// <summary>Tests on a price whose mean is 1,000 USD and whose standard deviation is about 100 USD.</summary>
+public sealed class MorePathsStepTests
+{
+    private const string Objective = "objectives: {price: minimise eth.price.mean}\n";
+
+    [Theory]
+    [InlineData("eth.price.p99 < 2000 USD", Verdict.Pass)]
+    [InlineData("eth.price.p99 < 1190 USD", Verdict.Fail)]
+    public void An_undecided_current_configuration_is_decided(string limit, Verdict expected)
+    {
+        var rig = new StepRig(Create(limit, "extraPaths: 100k"));
+
+        var state = rig.Apply(new MorePathsStep());
+
+        Assert.Equal(Verdict.Undecided, rig.Swept.Frontier.Cells[0].Verdict);
+        Assert.Equal(expected, state.Frontier.Cells[0].Verdict);
+        Assert.Equal(new ExtraPathUse(100_000, rig.Requests.Sum(r => r.Paths), 0), state.Evidence.ExtraPaths);
+    }
+
+    [Fact]
+    public void A_revised_result_has_the_values_and_residuals_of_a_larger_sweep_and_a_wider_interval()
+    {
+        var campaign = Create("eth.price.p99 < 2000 USD", Objective);
+        var revised = new StepRig(campaign).Apply(new MorePathsStep()).Results[0];
+        var direct = CellRunner.Run(new ScenarioPlan(campaign with { Paths = 512, InitialPaths = 512 }))[0];
+
+        Assert.Equal(direct.Estimates.Select(e => e.Value), revised.Estimates.Select(e => e.Value));
+        Assert.Equal(direct.Residuals, revised.Residuals);
+        var (plain, wide) = Assert.Single(direct.Estimates.Zip(revised.Estimates), pair => pair.First != pair.Second);
+        Assert.Equal(1.5 * (plain.High - plain.Value), wide.High - wide.Value, tolerance: 1e-9);
+    }
+
+    [Fact]
+    public void Repeated_tests_add_few_false_passes_at_the_limit()
+    {
+        var campaign = Create("eth.price.mean < 1000 USD");
+        var added = 0;
+        var retested = 0;
+        for (var seed = 1UL; seed <= 300; seed++)
+        {
+            var rig = new StepRig(campaign with { Seed = seed });
+            var passes = rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes;
+            added += passes && !rig.Swept.Frontier.Cells[0].Passes ? 1 : 0;
+            retested += rig.Requests.Count == 3 ? 1 : 0;
+        }
+
+        // Three further tests add about 0.3 %. With 95 % intervals they would add about 4 %, or 12 of the seeds.
+        Assert.InRange(added, 0, 4);
+        Assert.InRange(retested, 260, 300);
+    }
+
+    [Theory]
+    [InlineData("eth.price.mean < 2000 USD", "", "64")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 0", "64")]
+    [InlineData("eth.price.p99 < 2000 USD", "extraPaths: 511", "64")]
+    [InlineData("eth.price.p99.9 < 2000 USD", "", "64")]
+    [InlineData("eth.price.p99 < 2000 USD", "", "{from: 64, to: 256}")]
+    public void No_paths_are_spent_where_they_are_not_needed_or_cannot_decide(string limit, string rest, string paths)
+    {
+        var rig = new StepRig(Create(limit, rest, paths));
+
+        var state = rig.Apply(new MorePathsStep());
+
+        Assert.Empty(rig.Requests);
+        Assert.Equal(state.Frontier.Cells[0].Passes ? 0 : 1, state.Evidence.ExtraPaths?.UndecidedCases ?? 0);
+    }
+
+    [Fact]
+    public void User_defined_stress_cases_are_decided_including_the_combined_one()
+    {
+        const string Rest = "extraPaths: 10k\nuncertainties: {eth.spot: [1100 USD], eth.volatility: [120 %/yr]}";
+        var state = new StepRig(Create("eth.price.p99 < 3000 USD", Rest)).Apply(new MorePathsStep());
+
+        var result = state.Results[0];
+        Assert.True(state.Frontier.Cells[0].Passes);
+        Assert.All(result.StressCases, criteria => Assert.Equal(512, criteria[0].Paths));
+        Assert.Equal(result.StressCases.Max(criteria => criteria[0].Value), result.StressCases[^1][0].Value);
+    }
+
+    [Fact]
+    public void A_default_stress_case_whose_estimate_breaches_a_limit_is_decided()
+    {
+        // The stress case has 64 paths and a mean that is less than one standard error above the limit.
+        var campaign = Create("eth.price.mean < 1100 USD", "uncertainties: {eth.spot: [1115 USD]}", paths: "512");
+        campaign = campaign with { StressCases = campaign.StressCases with { IsUserDefined = false } };
+        var rig = Enumerable.Range(1, 20).Select(seed => new StepRig(campaign with { Seed = (ulong)seed }))
+            .First(candidate => candidate.Swept.Frontier.Cells[0].StressCases[0].IsInconclusive);
+
+        var cell = rig.Apply(new MorePathsStep()).Frontier.Cells[0];
+
+        Assert.Equal((true, true), (cell.Passes, cell.StressCases[0].Fails));
+        Assert.Equal(512, rig.Requests[0].Paths);
+    }
+
+    [Fact]
+    public void A_fault_on_a_later_path_becomes_the_result()
+    {
+        var rig = new StepRig(Create("eth.price.p99 < 2000 USD")) { Error = "numeric-fault" };
+
+        Assert.Single(rig.Apply(new MorePathsStep()).Frontier.Failed);
+        Assert.Single(rig.Requests);
+    }
+
+    [Fact]
+    public void A_better_undecided_configuration_is_decided_and_a_worse_one_is_left_alone()
+    {
+        const string Rest = """
+            sweep: {feed.deviation: [1 %, 2 %, 3 %]}
+            measures: {cost: 1 USD * feed.deviation}
+            objectives: {cost: minimise cost.mean}
+            extraPaths: 10k
+            """;
+        var rig = new StepRig(Create("eth.price.p99 < 9000 USD", Rest));
+
+        var state = rig.Apply(new MorePathsStep());
+
+        Assert.Equal((0, true), (state.Frontier.Recommendation!.Cell.Index, state.Frontier.Recommendation.Passes));
+        Assert.DoesNotContain(rig.Requests, request => request.Settings[0] == 0.03);
+    }
+
+    private static Campaign Create(string limit, string rest = "", string paths = "64")
+    {
+        var campaign = TestCampaigns.Parse($$"""
+            version: 1
+            campaign: more-paths
+            paths: {{paths}}
+            scenario:
+              horizon: 88h
+              tick: 44h
+              instances:
+                eth: {kind: gbm-market, spot: 1000 USD, volatility: 100 %/yr, drift: 0 /yr}
+                feed: {kind: push-feed, market: eth}
+            limits: [{{limit}}]
+            {{rest}}
+            """);
+        return campaign.StressCases.IsUserDefined ? campaign : campaign with { StressCases = StressCaseSet.None };
+    }
+}
