@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
@@ -11,7 +11,7 @@ internal sealed class ChartContext
     public ChartContext(ReportData data)
     {
         Data = data;
-        Marked = [.. ListMarked(data).DistinctBy(marked => marked.Cell.Index)];
+        Marked = [.. ListMarked(new MemoContext(data, runFolder: null)).DistinctBy(marked => marked.Cell.Index)];
         Figure = DecidingFigure.Choose(data);
     }
 
@@ -63,7 +63,9 @@ internal sealed class ChartContext
 
     public string GetAxisName(int axis) => Data.Axes[axis].Label;
 
-    /// <summary>Returns the overall verdict of a cell, with a footnote mark if the figure does not explain it.</summary>
+    public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
+
+    /// <summary>Returns the overall verdict of a cell, with a footnote if the figure does not explain it.</summary>
     public VerdictLabel? GetVerdict(EvaluatedCell cell)
     {
         if (Figure.LimitIndex is not { } limit)
@@ -77,10 +79,16 @@ internal sealed class ChartContext
     private static VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
     {
         var label = new VerdictLabel(cell.Verdict);
+        if (cell is { Passes: true, IsTested: false })
+        {
+            return VerdictLabel.NotTested;
+        }
+
         if (cell.Passes)
         {
+            const string Note = "* Passes the base case, but breaches a limit in a stress case.";
             return cell.StressCases.Any(result => result.Fails)
-                ? label with { Footnote = "* Passes the base case, but breaches a limit in a stress case." }
+                ? new VerdictLabel(Verdict.Undecided) { Word = "fails stress", Footnote = Note }
                 : label;
         }
 
@@ -100,25 +108,23 @@ internal sealed class ChartContext
             : label with { Footnote = "\u2021 Because of the stress cases." };
     }
 
-    private static IEnumerable<(string Role, EvaluatedCell Cell)> ListMarked(ReportData data)
+    private static IEnumerable<(string Role, EvaluatedCell Cell)> ListMarked(MemoContext memo)
     {
-        if ((data.Recommendation?.Current ?? data.FindCell(data.Campaign.Current ?? -1)) is { } current)
+        if (memo.Current is { } current)
         {
             yield return ("current", current);
         }
 
-        if (data.Recommendation is not { } choice)
-        {
-            yield break;
-        }
-
-        if (choice.NextStep is { } step && step.Index != choice.Cell.Index)
+        var choice = memo.Data.Recommendation;
+        if (memo.RecommendsChange && choice!.NextStep is { } step && step.Index != choice.Cell.Index)
         {
             yield return ("next step", step);
         }
 
-        var withoutAction = choice.Passes ? "best tried" : "nearest";
-        yield return (choice.Action == RecommendedAction.None ? withoutAction : "recommended", choice.Cell);
+        if (choice is not null && memo.Proposed is { } proposed && memo.Data.Outcome.Grid.Count > 1)
+        {
+            yield return (memo.GetRole(proposed).ToLowerInvariant(), proposed);
+        }
     }
 
     private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)

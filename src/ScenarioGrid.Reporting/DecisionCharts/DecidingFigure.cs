@@ -1,4 +1,3 @@
-using System.Globalization;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
@@ -36,7 +35,7 @@ internal sealed class DecidingFigure
 
     /// <summary>The limit, such as "limit &lt; 8M USD", or null.</summary>
     public string? LimitText =>
-        Limit is { } limit ? $"limit {limit.Sign} {DisplayUnit.Format(limit.Limit, Unit)}" : null;
+        Limit is { } limit ? $"limit {limit.Sign} {Figures.FormatExact(limit.Limit, Unit)}" : null;
 
     /// <summary>Chooses the figure that decides a run.</summary>
     /// <remarks>This is the limit that the current configuration misses, otherwise the limit that most configurations
@@ -78,22 +77,7 @@ internal sealed class DecidingFigure
         Criterion is { } index && index < criteria.Count ? criteria[index] : Estimate.NoData;
 
     /// <summary>Formats a value, without rounding it across the limit.</summary>
-    public string Format(double value)
-    {
-        var unit = DisplayUnit.Choose(Unit, [value]);
-        if (!double.IsFinite(value) || DisplayUnit.IsTinyShare(value, Unit))
-        {
-            return DisplayUnit.Format(value, Unit);
-        }
-
-        var shown = QuantityFormat.Divide(value, unit.Factor);
-        var limit = QuantityFormat.Divide(Limit?.Limit ?? double.NaN, unit.Factor);
-        var rounded = Enumerable.Range(3, 10).Select(digits => QuantityFormat.Rounded(shown, digits))
-            .FirstOrDefault(candidate => candidate.CompareTo(limit) == shown.CompareTo(limit), shown);
-        var hasPrefix = unit.Factor > 1 && unit.Name[0] is 'k' or 'M' or 'B';
-        var number = rounded.ToString("G12", CultureInfo.InvariantCulture);
-        return $"{number}{(hasPrefix ? "" : " ")}{unit.Name}".TrimEnd();
-    }
+    public string Format(double value) => Figures.Format(value, Unit, Limit is { } limit ? [limit.Limit] : []);
 
     private static DecidingFigure FromLimit(ReportData data, int index)
     {

@@ -36,7 +36,7 @@ internal static class GridChart
         List<EvaluatedCell?> cells = [];
         foreach (var row in rows)
         {
-            AddLabel(picture, context.Data.Label(1 - across, row));
+            AddLabel(picture, context.FormatSetting(1 - across, row));
             foreach (var (index, column) in columns.Index())
             {
                 var cell = across == 0 ? context.FindCell(column, row) : context.FindCell(row, column);
@@ -68,7 +68,7 @@ internal static class GridChart
         var width = (double)Width / columns.Length;
         foreach (var (index, value) in columns.Index())
         {
-            var text = ChartFont.Shorten(context.Data.Label(across, value), Size, width - Gap);
+            var text = ChartFont.Shorten(context.FormatSetting(across, value), Size, width - Gap);
             var centre = Left + (index + 0.5) * width - Gap / 2.0;
             AddCentred(picture, new Caption(text, centre, picture.Bottom, Size, Paint.Ink));
         }

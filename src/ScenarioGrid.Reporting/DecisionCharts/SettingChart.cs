@@ -16,7 +16,7 @@ internal static class SettingChart
         {
             var cell = context.FindCell(value)!;
             var bar = new Bar(context.GetRole(cell), context.Figure.GetEstimate(cell), context.GetVerdict(cell));
-            return new BarGroup(context.Data.Label(0, value), [bar]);
+            return new BarGroup(context.FormatSetting(0, value), [bar]);
         }
 
         List<string> notes = [];

@@ -60,8 +60,12 @@ internal static class StressCaseChart
         return [.. ranked.Select(result => result.Name).Distinct()];
     }
 
-    private static Bar CreateBaseBar(ChartContext context, EvaluatedCell cell) =>
-        new("", context.Figure.GetEstimate(cell), Judge(context, cell.Limits));
+    private static Bar CreateBaseBar(ChartContext context, EvaluatedCell cell)
+    {
+        var label = Judge(context, cell.Limits);
+        var isUntested = !cell.IsTested && label?.Verdict == Verdict.Pass;
+        return new Bar("", context.Figure.GetEstimate(cell), isUntested ? VerdictLabel.NotTested : label);
+    }
 
     /// <summary>Returns the tactic that decides the base case, otherwise the most profitable one, or null.</summary>
     private static AttackCaseResult? FindTactic(EvaluatedCell cell) =>

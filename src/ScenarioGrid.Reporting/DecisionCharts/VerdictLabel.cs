@@ -8,6 +8,9 @@ internal sealed record VerdictLabel(Verdict Verdict)
 {
     public const string OtherLimit = "\u2020 Because of a limit on another measure or statistic.";
 
+    /// <summary>The label of a pass in a configuration in which an attack cannot take effect.</summary>
+    public static VerdictLabel NotTested { get; } = new(Verdict.Undecided) { Word = "not tested" };
+
     public string Word { get; init; } = Verdict.ToString().ToLowerInvariant();
 
     /// <summary>An explanation whose first character is the mark that follows the word, or null.</summary>

@@ -159,8 +159,8 @@ internal sealed class JsonReport : ReportFormat
         node["verdict"] = ToCode(cell.Verdict);
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
         node["frontierProbability"] = ToNumber(data.GetFrontierProbability(result.Cell));
-        node["isRecommended"] =
-            data.Recommendation is { Action: not RecommendedAction.None } choice && choice.Cell.Index == result.Cell;
+        node["isRecommended"] = RecommendationJson.GetChoice(data) is { Action: not RecommendedAction.None } choice
+            && choice.Cell.Index == result.Cell;
         return node;
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 using static ScenarioGrid.Reporting.Formats.JsonValues;
 
@@ -12,7 +13,7 @@ internal static class RecommendationJson
     /// <summary>Converts the recommendation. A run without one has the same fields and the action "none".</summary>
     public static JsonObject Convert(ReportData data)
     {
-        var choice = data.Recommendation;
+        var choice = GetChoice(data);
         var action = choice?.Action ?? RecommendedAction.None;
         return new JsonObject
         {
@@ -34,6 +35,10 @@ internal static class RecommendationJson
             ["options"] = ToArray((choice?.Options ?? []).Select(option => ConvertOption(data, option))),
         };
     }
+
+    /// <summary>Returns the recommendation, or null if missing or disputed results could still change it.</summary>
+    public static Recommendation? GetChoice(ReportData data) =>
+        data.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed ? null : data.Recommendation;
 
     private static JsonObject ConvertChange(ReportData data, Recommendation choice, ParameterChange change) => new()
     {

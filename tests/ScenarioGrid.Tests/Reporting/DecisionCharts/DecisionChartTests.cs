@@ -42,7 +42,7 @@ public class DecisionChartTests
         Assert.Contains("95 %", texts);
         int CountSquares(Paint paint) => picture.Shapes.Count(shape => shape is Box && shape.Paint == paint);
         Assert.NotEqual(0, CountSquares(Paint.GoodArea));
-        Assert.Equal(CountSquares(Paint.GoodArea), texts.Count(text => text.TrimEnd('*') == "pass"));
+        Assert.Equal(CountSquares(Paint.GoodArea), texts.Count(text => text == "pass"));
         Assert.Equal(CountSquares(Paint.BadArea), texts.Count(text => text.TrimEnd('\u2020') == "fail"));
     }
 
@@ -61,11 +61,14 @@ public class DecisionChartTests
     [Fact]
     public void Nothing_is_labelled_recommended_if_nothing_passes()
     {
-        var texts = ListTexts(Draw(SampleOutcome.Failing()));
+        var texts = ListTexts(Draw(SampleOutcome.FailingWithoutErrors()));
         Assert.DoesNotContain("recommended", texts);
-        Assert.Contains("nearest", texts);
-        Assert.Contains("no result", texts);
+        Assert.Contains("closest", texts);
     }
+
+    [Fact]
+    public void A_configuration_with_an_error_has_no_figure() =>
+        Assert.Contains("no result", ListTexts(Draw(SampleOutcome.Failing())));
 
     [Fact]
     public void A_configuration_that_a_tactic_breaks_is_not_shown_as_a_pass()

@@ -80,10 +80,13 @@ public class JsonReportTests
         Assert.Empty(node["changes"]!.AsArray());
     }
 
-    [Fact]
-    public void Without_a_passing_configuration_nothing_is_recommended()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_failing_or_disputed_run_recommends_nothing(bool isDisputed)
     {
-        var root = Json(SampleOutcome.Failing());
+        var root = Json(
+            isDisputed ? SampleOutcome.TwoAxes() with { DisputedCells = 1 } : SampleOutcome.FailingWithoutErrors());
         Assert.Equal("none", (string)root["recommendation"]!["action"]!);
         Assert.Null(root["recommendation"]!["parameters"]);
         Assert.DoesNotContain(root["cells"]!.AsArray(), cell => (bool?)cell!["isRecommended"] == true);
