@@ -6,7 +6,7 @@ namespace ScenarioGrid.Analysis.Tactics;
 internal sealed class TacticConfirmation(TrialRunner runner)
 {
     /// <summary>The number of paths of the first estimate.</summary>
-    public const int ScreeningPaths = 64;
+    private const int ScreeningPaths = 32;
 
     /// <summary>Returns the distinct first estimates of the tactics that the attack's rules permit.</summary>
     public List<TacticTrial> Screen(IEnumerable<(AttackTarget Target, Tactic Tactic)> tactics)

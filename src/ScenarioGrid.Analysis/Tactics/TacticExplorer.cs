@@ -21,9 +21,16 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
     public IReadOnlyList<TacticTrial> Explore()
     {
         var space = target.Space;
-        var design = TacticDesign.Create(space, size.DesignPoints, unchecked(target.Campaign.Seed + target.SeedOffset));
+        var seed = unchecked(target.Campaign.Seed + target.SeedOffset);
+        var design = TacticDesign.Create(space, size.DesignPoints, seed);
         Run([.. design, space.Written, space.Written with { IsGated = false }]);
         var limit = _trials.Count + size.Refinements;
+        if (goals[0].FindBest(_trials) is null)
+        {
+            // Without a harmful tactic there is nothing to refine, so the design continues.
+            Run([.. TacticDesign.Create(space, size.DesignPoints + size.Refinements / 2, seed)]);
+        }
+
         for (var step = FirstStep; step >= LastStep && _trials.Count < limit; step /= 2)
         {
             var centres = SelectGoals().Select(goal => (Goal: goal, Trial: goal.FindBest(_trials)))

@@ -23,6 +23,7 @@ internal static class FindingText
         FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
         FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers or FindingCode.InstantRefill => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
+        FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
         FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
         FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
         _ => finding,
@@ -46,6 +47,15 @@ internal static class FindingText
             FindingCode.LossContribution => DescribeTerms(data.Campaign, findings),
             FindingCode.AttackBadDebt =>
                 $"Attackers leave {finding.Subject} with bad debt of {FormatMean(finding, Usd.Info)} on average.",
+            FindingCode.TacticError =>
+                $"Some tactics of {finding.Subject} could not be simulated, so its result is undecided.",
+            FindingCode.TacticRoundsExhausted => "Attackers broke one choice after another until the search reached "
+                + "its limit. Configurations without a search are undecided. Narrow the sweep.",
+            FindingCode.TacticSearchReduced =>
+                $"Only {Prose.Count((int)finding.Figures["tactics"], "tactic")} of {finding.Subject} were tried. "
+                + "Use at least 64 paths for a full search.",
+            FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
+                + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.PriceRecovers => DescribeRecovery(findings),
