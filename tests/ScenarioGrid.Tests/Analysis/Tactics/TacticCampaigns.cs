@@ -52,10 +52,11 @@ internal static class TacticCampaigns
         new(campaign, CellRunner.Run(new ScenarioPlan(campaign)), DecisionEvidence.None);
 
     /// <summary>Runs the sweep and then the searches, without the other steps of a decision.</summary>
-    public static DecisionState Search(Campaign campaign, int workers = 2, int rounds = TacticStep.DefaultMaxRounds) =>
-        Search(Sweep(campaign), CreateRunner(campaign, workers), rounds);
+    public static DecisionState RunSearches(
+        Campaign campaign, int workers = 2, int rounds = TacticStep.DefaultMaxRounds) =>
+        RunSearches(Sweep(campaign), CreateRunner(campaign, workers), rounds);
 
-    public static DecisionState Search(
+    public static DecisionState RunSearches(
         DecisionState state, ICaseRunner runner, int rounds = TacticStep.DefaultMaxRounds)
     {
         var step = new TacticStep(rounds);

@@ -26,7 +26,7 @@ public sealed class TacticStepTests
         var campaign = Read(Depths, CheapestPool);
         var swept = Sweep(campaign);
 
-        var state = Search(swept, CreateRunner(campaign));
+        var state = RunSearches(swept, CreateRunner(campaign));
 
         Assert.Equal(0, swept.Frontier.Recommendation!.Cell.Index);
         Assert.All(swept.Frontier.Cells, cell => Assert.True(cell.Passes));
@@ -44,7 +44,7 @@ public sealed class TacticStepTests
     [Fact]
     public void A_tactic_that_breaks_the_current_configuration_fails_the_run_and_is_reported()
     {
-        var state = Search(Read("current={twap.window: 2m}"));
+        var state = RunSearches(Read("current={twap.window: 2m}"));
 
         var assessment = Assess(state);
         var best = Assert.Single(state.Evidence.TacticSearches).Best!;
@@ -62,13 +62,13 @@ public sealed class TacticStepTests
     [InlineData("current={twap.window: 3m}")]
     public void The_replay_arguments_reproduce_the_attack_bit_for_bit(string cells)
     {
-        var state = Search(Read(cells));
+        var state = RunSearches(Read(cells));
         var attack = state.Evidence.AttackCases[^1];
 
         var arguments = AttackReplay.GetArguments(state.Campaign, attack);
 
         var overrides = arguments.Chunk(2).Select(pair => pair[0] == "--set" ? pair[1] : $"{pair[0][2..]}={pair[1]}");
-        var replay = Search(Read([cells, .. overrides]));
+        var replay = RunSearches(Read([cells, .. overrides]));
         var campaign = replay.Campaign;
         var result = Assert.Single(replay.Results);
         Assert.Equal(attack.Profit, result.At(campaign.IndexOfMeasure("pump.profit"), 0, campaign.Statistics.Count));
@@ -82,8 +82,8 @@ public sealed class TacticStepTests
     [InlineData("pump.at=29m")]
     public void An_unpinned_tactic_in_the_file_does_not_change_the_status(string tactic)
     {
-        Assert.Equal(RunStatus.Fail, Assess(Search(Read(tactic))).Status);
-        Assert.Equal(RunStatus.Pass, Assess(Search(Read(tactic, DeepPool))).Status);
+        Assert.Equal(RunStatus.Fail, Assess(RunSearches(Read(tactic))).Status);
+        Assert.Equal(RunStatus.Pass, Assess(RunSearches(Read(tactic, DeepPool))).Status);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class TacticStepTests
     {
         string[] budgets = ["1k USD", "20M USD", "1B USD", "50B USD"];
 
-        var verdicts = budgets.Select(budget => Search(Read($"pump.budget={budget}")).Frontier.Cells[0].Verdict);
+        var verdicts = budgets.Select(budget => RunSearches(Read($"pump.budget={budget}")).Frontier.Cells[0].Verdict);
 
         Assert.Equal([Verdict.Pass, Verdict.Fail, Verdict.Fail, Verdict.Fail], verdicts);
     }
@@ -101,10 +101,10 @@ public sealed class TacticStepTests
     {
         string[] costly = ["pool.liquidity=200M USD", "pump.budget=5B USD", "paths=64"];
 
-        var rational = Search(Read(costly));
+        var rational = RunSearches(Read(costly));
         var griefing = rational.Evidence.TacticSearches[0].CheapestGriefing!;
         var maxLoss = FormattableString.Invariant($"pump.maxLoss={-4 * griefing.Profit.Value} USD");
-        var griefer = Search(Read([.. costly, maxLoss]));
+        var griefer = RunSearches(Read([.. costly, maxLoss]));
 
         Assert.Equal(Verdict.Pass, rational.Frontier.Cells[0].Verdict);
         Assert.True(griefing.Profit.High < 0);
@@ -116,7 +116,7 @@ public sealed class TacticStepTests
     [Fact]
     public void An_attack_that_occurs_only_in_a_user_defined_stress_case_is_searched_there()
     {
-        var state = Search(Read("pump.severity=0", "uncertainties={pump.severity: [1]}"));
+        var state = RunSearches(Read("pump.severity=0", "uncertainties={pump.severity: [1]}"));
 
         var cell = state.Frontier.Cells[0];
         Assert.NotNull(Assert.Single(state.Evidence.TacticSearches).StressCase);
@@ -133,7 +133,7 @@ public sealed class TacticStepTests
             ? request
             : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
 
-        var cell = Search(Sweep(campaign), runner).Frontier.Cells[0];
+        var cell = RunSearches(Sweep(campaign), runner).Frontier.Cells[0];
 
         Assert.True(cell.Passes);
         Assert.True(cell.StressCases.Count(result => result is { Fails: true, Attack: not null }) > 1);
@@ -142,7 +142,7 @@ public sealed class TacticStepTests
     [Fact]
     public void Pinned_tactics_keep_their_values()
     {
-        var state = Search(Read("pump.fixed=[at, targetMultiple]"));
+        var state = RunSearches(Read("pump.fixed=[at, targetMultiple]"));
 
         var search = Assert.Single(state.Evidence.TacticSearches);
         Assert.Equal(["at", "targetMultiple"], search.Pinned);
@@ -154,7 +154,7 @@ public sealed class TacticStepTests
     [Fact]
     public void Configurations_without_a_search_are_undecided_after_the_last_round()
     {
-        var state = Search(Read(Depths, CheapestPool), rounds: 1);
+        var state = RunSearches(Read(Depths, CheapestPool), rounds: 1);
 
         var verdicts = state.Frontier.Cells.Select(cell => cell.Verdict);
         Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Undecided], verdicts);
@@ -169,7 +169,7 @@ public sealed class TacticStepTests
         var runner = new ProxyRunner(CreateRunner(campaign), request =>
             request.Overrides.Any(input => input is { Name: "targetMultiple", Value: > 10 }) ? null : request);
 
-        var state = Search(Sweep(campaign), runner);
+        var state = RunSearches(Sweep(campaign), runner);
 
         Assert.Equal(RunStatus.Undecided, Assess(state).Status);
         Assert.True(state.Evidence.TacticSearches[0].TacticsFailed > 0);
@@ -181,7 +181,7 @@ public sealed class TacticStepTests
     {
         var campaign = Read(Depths, CheapestPool, "paths=16");
 
-        var evidence = ((int[])[1, 5]).Select(n => JsonSerializer.Serialize(Search(campaign, n).Evidence, Json));
+        var evidence = ((int[])[1, 5]).Select(n => JsonSerializer.Serialize(RunSearches(campaign, n).Evidence, Json));
 
         Assert.Single(evidence.Distinct());
     }
@@ -193,7 +193,7 @@ public sealed class TacticStepTests
         var campaign = ReadText(TestCampaigns.ReadCase("attacker-pushes-harder"), "paths=32");
         var swept = Sweep(campaign);
 
-        var state = Search(swept, CreateRunner(campaign));
+        var state = RunSearches(swept, CreateRunner(campaign));
 
         Assert.True(swept.Frontier.Cells[0].Passes);
         Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);

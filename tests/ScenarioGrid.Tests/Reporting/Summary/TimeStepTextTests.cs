@@ -14,7 +14,8 @@ public class TimeStepTextTests
     {
         var outcome = CampaignRuns.RunAllCells(Read("10m"));
         var mean = new MeanComparison("perps.badDebt", 3e6, 1e6, 1e4, 2e8);
-        return outcome with { TimeStep = new TimeStepCheck(60, 60, 8, [new CheckedCase(0, null, [mean], [], null)]) };
+        var check = new TimeStepCheck(60, 60, 8, [new CheckedCase(0, null, [mean], [], null)]);
+        return outcome with { Evidence = outcome.Evidence with { TimeStep = check } };
     });
 
     [Fact]
