@@ -68,7 +68,7 @@ public sealed class TacticStepTests
         var arguments = AttackReplay.GetArguments(state.Campaign, attack);
 
         var overrides = arguments.Chunk(2).Select(pair => pair[0] == "--set" ? pair[1] : $"{pair[0][2..]}={pair[1]}");
-        var replay = RunSearches(Read([cells, .. overrides]));
+        var replay = RunSearches(ReadText(state.Campaign.Text, [.. overrides]));
         var campaign = replay.Campaign;
         var result = Assert.Single(replay.Results);
         Assert.Equal(attack.Profit, result.At(campaign.IndexOfMeasure("pump.profit"), 0, campaign.Statistics.Count));
