@@ -9,7 +9,7 @@ return args switch
         FirstCells.Run(file, ReferenceRun.GetIntOption(rest, "--cells", 10), rest.Contains("--warm")),
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),
-    ["advice", .. var rest] => AdviceRun.Run(rest),
+    ["survival", .. var rest] => SurvivalRun.Run(rest),
     ["search", var folder] => SearchCheck.Run(folder),
     ["book", .. var rest] => BookImport.Run(
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
@@ -25,7 +25,8 @@ static int Usage()
                bench cells [--count N] [--workers N]                                      measure overhead per cell
                bench instances FILE [--block N]                                           time each instance
                bench first FILE [--cells N] [--warm]                                      measure cold-start cost
-               bench advice FILE... [--paths N] [--case-paths N] [--cases N] [--seed N] score recommendations
+               bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
+                                                                                          test recommendations
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book
                bench options                                                              time option pricing
