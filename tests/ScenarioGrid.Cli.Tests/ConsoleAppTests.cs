@@ -92,7 +92,7 @@ public class ConsoleAppTests
         Assert.StartsWith("cell,status,", ended.Out, StringComparison.Ordinal);
         Assert.Equal(5, ended.OutLines.Length);
         Assert.StartsWith("small-01: 4 cells x 64 paths x 240 ticks", ended.Error, StringComparison.Ordinal);
-        Assert.Contains("next: scenariogrid show small-01", ended.Error, StringComparison.Ordinal);
+        Assert.Contains(Path.Combine("small-01", "summary.md"), ended.Error, StringComparison.Ordinal);
     }
 
     [Fact]

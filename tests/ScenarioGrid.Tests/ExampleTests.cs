@@ -1,10 +1,13 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting.Memo;
 
 namespace ScenarioGrid.Tests;
 
@@ -32,7 +35,7 @@ public class ExampleTests
 
     [Theory]
     [MemberData(nameof(Examples))]
-    public Task An_example_reproduces_its_snapshot(string example)
+    public Task An_example_reproduces_its_snapshot_and_has_a_short_memo(string example)
     {
         var read = Read(example);
         var paths = read.RareEvent is null ? Paths : RareEventSpec.GroupSize * RareEventSpec.MinGroups;
@@ -40,6 +43,7 @@ public class ExampleTests
         var last = new ScenarioPlan(campaign).Cells.Count - 1;
         var results = Run(campaign, [0, last / 2, last]);
         Assert.All(results, r => Assert.Null(r.Error));
+        MemoLimits.AssertMet(CreateOutcome(campaign, read.StressCases, results));
         return Verifier.Verify(Describe(campaign, results)).UseDirectory("Snapshots/Examples").UseFileName(example);
     }
 
@@ -70,6 +74,24 @@ public class ExampleTests
         var normal = LateLiquidations(severity: 0);
         var expensive = LateLiquidations(severity: 2);
         Assert.True(expensive > 1.01 * normal, $"late liquidations: {normal} normally, {expensive} with expensive gas");
+    }
+
+    /// <summary>
+    /// Treats the simulated cells as a whole run, with the first as the current one. Their results stand in for those
+    /// of the stress cases, so that the memo has all its columns.
+    /// </summary>
+    private static RunOutcome CreateOutcome(Campaign campaign, StressCaseSet cases, IReadOnlyList<CellResult> simulated)
+    {
+        var cells = simulated.DistinctBy(result => result.Cell).ToList();
+        var sweep = campaign.Sweep with { Only = [.. cells.Select(result => result.Cell)], Presets = [] };
+        var subset = campaign with { Sweep = sweep, Current = 0, StressCases = cases };
+        Estimate[] GetCriteria(CellResult result) => [.. campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        Estimate[][] stressed = [.. cases.All.Select((_, index) => GetCriteria(cells[index % cells.Count]))];
+        CellResult[] results = [.. cells.Select((result, i) => result with { Cell = i, StressCases = stressed })];
+        var grid = new CellGrid(sweep, subset.Seed);
+        var provenance = new Provenance($"{campaign.Name}-01", "", "", "", "");
+        return new RunOutcome(subset, grid, results, Frontier.Compute(subset, grid, results), [], provenance);
     }
 
     private static string Describe(Campaign campaign, IReadOnlyList<CellResult> results)

@@ -56,7 +56,7 @@ internal static class OutcomePrinter
     private static void PrintSummary(RunOutcome outcome, string? runFolder, Terminal terminal)
     {
         var memo = DecisionMemo.Create(new ReportData(outcome), runFolder);
-        Print(new ConsoleMemo(memo, outcome.Provenance.Run, terminal.Width).LayOutSummary(), terminal);
+        Print(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutSummary(), terminal);
     }
 
     /// <summary>Prints the whole memo, its appendix and the errors of cells.</summary>
@@ -67,7 +67,7 @@ internal static class OutcomePrinter
     {
         var data = new ReportData(outcome);
         var memo = DecisionMemo.Create(data, runFolder);
-        Print(new ConsoleMemo(memo, outcome.Provenance.Run, terminal.Width).LayOutDetails(), terminal);
+        Print(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutDetails(), terminal);
         Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Bold("Appendix"));
         foreach (var sentence in MemoAppendix.GetSentences(data, memo))

@@ -52,7 +52,8 @@ internal static class RunCompletion
     public static string GetShortPath(RunFolder folder)
     {
         var relative = Path.GetRelativePath(Environment.CurrentDirectory, folder.FullPath);
-        return relative.StartsWith("..", StringComparison.Ordinal) ? folder.FullPath : relative;
+        var isWithin = !relative.StartsWith('.') && Path.GetDirectoryName(relative) is { Length: > 0 };
+        return isWithin ? relative : folder.FullPath;
     }
 
     /// <summary>Summarises a large run and prints the summary.</summary>

@@ -25,11 +25,7 @@ internal sealed class MarkdownReport : ReportFormat
             $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
         ];
         paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));
-        if (data.Cells.Count > 0)
-        {
-            paragraphs.Add($"![Results by configuration]({DecisionMemo.ChartFileName}.png)");
-        }
-
+        paragraphs.Add($"![Results by configuration]({DecisionMemo.ChartFileName}.png)");
         paragraphs.AddRange(memo.BlocksAfterChart.SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.Add(string.Join('\n', MemoAppendix.GetSentences(data, memo).Select(text => $"- {Escape(text)}")));
@@ -56,7 +52,8 @@ internal sealed class MarkdownReport : ReportFormat
     private static IEnumerable<string> Format(FormattedTable table)
     {
         var columns = table.Headings.Select((heading, index) => new MemoColumn(heading, index >= table.TextColumns));
-        return [$"**{Escape(table.Caption)}**", FormatTable([.. columns], table.Rows.Select(row => row.Select(Escape)))];
+        var rows = table.Rows.Select(row => row.Select(Escape));
+        return [$"**{Escape(table.Caption)}**", FormatTable([.. columns], rows)];
     }
 
     private static string Format(MemoValue value) =>
@@ -73,7 +70,8 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var headings = columns.Select(column => Escape(column.Heading));
         var alignments = columns.Select(column => column.IsNumeric ? "--:" : "---");
-        return string.Join('\n', rows.Prepend(alignments).Prepend(headings).Select(row => $"| {string.Join(" | ", row)} |"));
+        var lines = rows.Prepend(alignments).Prepend(headings).Select(row => $"| {string.Join(" | ", row)} |");
+        return string.Join('\n', lines);
     }
 
     /// <summary>Escapes text so that none of it is interpreted as Markdown, HTML or a formula.</summary>

@@ -5,7 +5,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
 
-/// <summary>The formatting of a memo's figures, with three significant digits unless a limit requires more.</summary>
+/// <summary>The formatting of results, with three significant digits unless a limit requires more.</summary>
 internal static class Figures
 {
     private const int Digits = 3;
@@ -115,6 +115,7 @@ internal static class Figures
     private static DisplayUnit ChooseUnit(double value, UnitInfo unit) => DisplayUnit.Choose(unit, [value]) switch
     {
         { Name: "bps" } => new DisplayUnit(0.01, "%"),
+        { Name: "min" } when value == 3600 => new DisplayUnit(3600, "h"),
         { Name: "ms" } when Math.Abs(value) >= 0.1 => new DisplayUnit(1, "s"),
         var display => display,
     };

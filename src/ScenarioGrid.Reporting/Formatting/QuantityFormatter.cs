@@ -38,8 +38,8 @@ public static class QuantityFormatter
     /// <summary>Formats a duration, preferring the largest unit in which it is a small integer.</summary>
     public static string FormatDuration(double seconds)
     {
-        var unit = TimeUnits.FirstOrDefault(
-            t => seconds / t.Seconds is >= 1 and <= MaxCount and var count && IsInteger(count), ChooseTimeUnit(seconds));
+        static bool IsSmallInteger(double count) => count is >= 1 and <= MaxCount && IsInteger(count);
+        var unit = TimeUnits.FirstOrDefault(t => IsSmallInteger(seconds / t.Seconds), ChooseTimeUnit(seconds));
         return FormatDuration(seconds, unit, PreciseDigits);
     }
 

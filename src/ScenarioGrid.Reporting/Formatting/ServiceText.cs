@@ -29,10 +29,10 @@ internal static class ServiceText
         }
 
         var recovery = double.IsInfinity(loss.RecoverySeconds)
-            ? "has not recovered when the scenario ends"
-            : $"takes {Duration(loss.RecoverySeconds)} to recover from the longest degradation";
-        return $"falls to {Percent(loss.LowestLevel)}, is below {Percent(fullService)} for "
-            + $"{Duration(loss.DegradedSeconds)} in total and {recovery}";
+            ? "It has not recovered when the scenario ends"
+            : $"The longest recovery takes {Duration(loss.RecoverySeconds)}";
+        return $"falls to {Percent(loss.LowestLevel)} and is below {Percent(fullService)} for "
+            + $"{Duration(loss.DegradedSeconds)} in total. {recovery}";
     }
 
     private static string Percent(double level) => QuantityFormatter.Format(level, Fraction.Info);

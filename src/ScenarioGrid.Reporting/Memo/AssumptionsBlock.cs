@@ -30,7 +30,7 @@ internal static class AssumptionsBlock
         return new MemoBlock("assumptions", "Assumptions", table.Build(), notes);
     }
 
-    /// <summary>Returns a warning about the plausible value that does most to overturn a pass, if there is one.</summary>
+    /// <summary>Returns a warning if a plausible value overturns a pass or leaves it undecided.</summary>
     public static IEnumerable<string> GetWarnings(MemoContext context)
     {
         var effects = (context.Data.Outcome.Evidence.Assumptions?.Effects ?? [])

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -12,6 +13,9 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The best response of each attack to the configurations of a memo.</summary>
 internal sealed class AttackSummary
 {
+    /// <summary>The number of a tactic's inputs in one sentence.</summary>
+    private const int MaxListedInputs = 5;
+
     private readonly MemoContext _context;
     private readonly List<Response> _responses;
 
@@ -42,11 +46,14 @@ internal sealed class AttackSummary
     /// <summary>Describes the searches that found no profitable tactic, and the cheapest griefing attacks.</summary>
     public IEnumerable<MemoNote> GetNotes()
     {
-        foreach (var response in _responses.Where(response => response is { Best: null, TacticsTried: > 0 }))
+        var unprofitable = _responses.Where(response => response is { Best: null, TacticsTried: > 0 }
+            && response.Cell.AttackCases.All(tactic => tactic.Attack != response.Attack.Name || tactic.Error is null));
+        foreach (var response in unprofitable)
         {
             var tactics = Prose.Count(response.TacticsTried, "tactic");
             var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
-            yield return new MemoNote("Attack", $"{response.Attack.Name}: no profitable attack among {tactics}{against}.");
+            var text = $"{response.Attack.Name}: no profitable attack among {tactics}{against}.";
+            yield return new MemoNote("Attack", text);
         }
 
         foreach (var response in _responses)
@@ -62,8 +69,10 @@ internal sealed class AttackSummary
     /// <summary>Describes the tactic of each row of the table, with the command that replays it.</summary>
     public IEnumerable<MemoNote> GetTactics() => Successful.Select(response =>
     {
-        var settings = string.Join(", ", response.Best!.Tactic.Select(input => Format(response.Attack, input)));
-        return new MemoNote("Tactic", $"{response.Attack.Name} against {_context.Name(response.Cell)}. {settings}.")
+        var settings = response.Best!.Tactic.Select(input => Format(response.Attack, input)).Chunk(MaxListedInputs)
+            .Select(chunk => $" {string.Join(", ", chunk)}.");
+        var text = $"{response.Attack.Name} against {_context.Name(response.Cell)}:{string.Concat(settings)}";
+        return new MemoNote("Tactic", text)
         {
             Command = GetReplayCommand(response.Best),
         };
@@ -108,8 +117,8 @@ internal sealed class AttackSummary
         var loss = -tactic.Profit.Value;
         var factor = Figures.Format(tactic.VictimLoss / loss, Number.Info);
         var text = $"{response.Attack.Name} can break {_context.Name(response.Cell)} in "
-            + $"{MemoContext.NameCase(tactic.StressCase)} at a loss of {Figures.FormatDollars(loss)}. "
-            + $"Victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
+            + $"{MemoContext.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
+            + $"and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
         return new MemoNote("Griefing", text) { Command = GetReplayCommand(tactic) };
     }
 
@@ -122,7 +131,7 @@ internal sealed class AttackSummary
         var value = attack.Kind.IndexOf(input.Name) is >= 0 and var parameter
             ? ReportData.ParameterText(attack.Kind.Parameters[parameter], input.Value)
             : Figures.Format(input.Value, Second.Info);
-        return $"{input.Name} {value}";
+        return $"{(input.Name == WellKnownNames.Onset ? "onset" : input.Name)} {value}";
     }
 
     /// <param name="Attack">The attack.</param>

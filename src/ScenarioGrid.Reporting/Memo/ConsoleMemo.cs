@@ -13,11 +13,12 @@ public sealed class ConsoleMemo
     /// <summary>The maximum number of lines of the summary. Two closing messages bring it to 35.</summary>
     public const int MaxLines = 33;
 
-    private const int MinWidth = 72;
+    private const int MinWidth = 80;
     private const int LabelWidth = 17;
 
     private readonly DecisionMemo _memo;
     private readonly string _run;
+    private readonly string? _runFolder;
     private readonly int _width;
     private readonly TextLayout _layout;
     private readonly Section _warnings;
@@ -26,11 +27,13 @@ public sealed class ConsoleMemo
     /// <summary>Prepares the layout.</summary>
     /// <param name="memo">The memo.</param>
     /// <param name="run">The ID of the run.</param>
+    /// <param name="runFolder">The path of the run folder for use in commands, or null.</param>
     /// <param name="width">The width of the terminal.</param>
-    public ConsoleMemo(DecisionMemo memo, string run, int width = MaxWidth)
+    public ConsoleMemo(DecisionMemo memo, string run, string? runFolder = null, int width = MaxWidth)
     {
         _memo = memo;
         _run = run;
+        _runFolder = runFolder;
         _width = Math.Clamp(width, MinWidth, MaxWidth);
         _layout = new TextLayout(_width);
         var warnings = new MemoBlock("warnings", "", [], [.. memo.Warnings.Select(w => new MemoNote("Warning", w))]);
@@ -109,12 +112,15 @@ public sealed class ConsoleMemo
             lines.AddRange(LayOut(section, counts[section], isSummary: true));
         }
 
-        var command = new TextSpan($"scenariogrid show {_run} --details");
+        var byPath = ShellCommand.Format(["show", _runFolder ?? _run, "--details"]);
+        var command = new TextSpan(
+            byPath.Length <= _width - LabelWidth ? byPath : ShellCommand.Format(["show", _run, "--details"]));
         lines.AddRange(_layout.LayOutParagraph(CreateLabel("Full memo"), command));
         return lines;
     }
 
-    private bool IsLateNotes(Section section) => section.Table is null && _memo.BlocksAfterChart.Contains(section.Block);
+    private bool IsLateNotes(Section section) =>
+        section.Table is null && _memo.BlocksAfterChart.Contains(section.Block);
 
     private List<TextSpan[]> LayOutVerdict()
     {
@@ -134,7 +140,7 @@ public sealed class ConsoleMemo
         ];
     }
 
-    /// <summary>Lays out the first rows or notes of a section, and counts omitted ones that affect the decision.</summary>
+    /// <summary>Lays out the first rows or notes of a section, and counts important omissions.</summary>
     private List<TextSpan[]> LayOut(Section section, int count, bool isSummary)
     {
         List<TextSpan[]> lines = section.Table is { } table
@@ -155,9 +161,9 @@ public sealed class ConsoleMemo
     {
         var label = isWarning ? new TextSpan($"{note.Label}: ", Verdict: Verdict.Undecided) : CreateLabel(note.Label);
         var fits = note.Command?.Length <= _width - LabelWidth;
-        if (isSummary && fits && note == _memo.Reproduction.Notes[0])
+        if (isSummary && note == _memo.Reproduction.Notes[0])
         {
-            return [[label, new TextSpan(note.Command!)]];
+            return fits ? [[CreateLabel("Reproduce"), new TextSpan(note.Command!)]] : [];
         }
 
         var lines = _layout.LayOutParagraph(label, new TextSpan(note.Text));

@@ -17,7 +17,9 @@ internal sealed class Criterion
         Statistic = statistic;
         Position = position;
         Unit = campaign.GetUnit(measure, statistic);
-        Label = $"{Prose.Capitalise(MeasureLabels.Get(campaign, measure))}, {GetStatisticLabel(campaign)}";
+        var name = MeasureLabels.Get(campaign, measure);
+        var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
+        Label = $"{Prose.Capitalise(noun)}, {GetStatisticLabel(campaign)}";
         _limitValues =
             [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
     }

@@ -86,6 +86,7 @@ internal sealed class FailuresBlock(MemoContext context)
     private MemoNote? DescribeNearestFailure()
     {
         if (context.GetFindings(FindingCode.AdjacentFailure) is not [{ Cell: { } number }, ..]
+            || number == context.Current?.Index
             || context.Data.FindCell(number) is not { } neighbour)
         {
             return null;
@@ -99,8 +100,13 @@ internal sealed class FailuresBlock(MemoContext context)
     {
         var shocks = context.GetFindings(FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight);
         List<string> items = [.. FindingText.GetSentences(context.Data, shocks)];
-        items.AddRange(context.Cells.Where(cell => cell.StressCases.Count == 0 && cell.Limits.Length > 0)
-            .Select(cell => $"Stress cases in {context.Name(cell)}."));
+        var unstressed = context.Cells.Where(cell => cell.StressCases.Count == 0).ToList();
+        if (unstressed.Count > 0)
+        {
+            var hasOthers = unstressed.Count < context.Cells.Count;
+            items.Add(hasOthers ? $"Stress cases in {context.Name(unstressed[0])}." : "Stress cases.");
+        }
+
         items.AddRange(attacks.GetUntested());
         return items.Count == 0 ? null : new MemoNote("Not tested", string.Join(' ', items));
     }
@@ -110,16 +116,16 @@ internal sealed class FailuresBlock(MemoContext context)
         List<string> sentences = [];
         if (failedCount > MaxStressCases)
         {
-            sentences.Add($"The table shows the worst {MaxStressCases} of {failedCount} that do not pass.");
+            sentences.Add($"Only the worst {MaxStressCases} of {failedCount} cases that do not pass are shown.");
         }
 
         var unconfirmed = context.Cells.TakeLast(1).SelectMany(cell => cell.StressCases).Count(result =>
             result is { IsAccepted: true, IsInconclusive: false } && result.Limits.Any(l => l.Verdict != Verdict.Pass));
         if (unconfirmed > 0)
         {
-            sentences.Add($"In {unconfirmed}, no limit is breached, but the paths are too few to confirm this.");
+            sentences.Add($"Too few paths to confirm the limits: {Prose.Count(unconfirmed, "stress case")}.");
         }
 
-        return sentences.Count == 0 ? null : new MemoNote("Stress cases", string.Join(' ', sentences));
+        return sentences.Count == 0 ? null : new MemoNote("Stress", string.Join(' ', sentences));
     }
 }

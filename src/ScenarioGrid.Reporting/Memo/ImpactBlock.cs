@@ -24,9 +24,7 @@ internal sealed class ImpactBlock(MemoContext context)
 
     private IReadOnlyList<MemoTable> CreateTable()
     {
-        var limits = context.Limits.SelectMany(limit => new Row[] { new(limit, false), new(limit, true) })
-            .Where(row => !row.IsUnderAttack || context.Cells.Any(cell => IsBrokenByAttack(cell, row.Criterion)))
-            .OrderBy(row => context.Cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value)));
+        var limits = context.Limits.Select(GetRows).OrderBy(rows => rows.Min(Rank)).SelectMany(rows => rows);
         var objectives = context.Objectives.Where(objective => !objective.IsLimited);
         var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
         table.AddText("Measure", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
@@ -51,7 +49,7 @@ internal sealed class ImpactBlock(MemoContext context)
         var campaign = context.Campaign;
         var cell = context.Cells[0].Index;
         var measures = Enumerable.Range(0, campaign.Measures.Count);
-        var table = new TableBuilder<int>(measures.OrderByDescending(measure => campaign.Measures[measure].Port.IsLoss));
+        var table = new TableBuilder<int>(measures.OrderByDescending(index => campaign.Measures[index].Port.IsLoss));
         table.AddText("Measure", measure => campaign.Measures[measure].Name);
         foreach (var statistic in campaign.Statistics.Intersect(["mean", "p50", "p95", "p99", "es99"]))
         {
@@ -78,8 +76,16 @@ internal sealed class ImpactBlock(MemoContext context)
         }
     }
 
-    private bool IsBrokenByAttack(EvaluatedCell cell, Criterion limit) =>
-        GetVerdict(cell, new Row(limit, IsUnderAttack: true)).Verdict != Verdict.Pass;
+    /// <summary>Returns the row of a limit, and a second one if a tactic gives it a worse verdict.</summary>
+    private Row[] GetRows(Criterion limit)
+    {
+        bool IsBroken(EvaluatedCell cell) => FindAttack(cell, limit) is { Verdict: not Verdict.Pass } attack
+            && Evaluate(attack, limit) is { Verdict: not Verdict.Pass } result
+            && MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict);
+        return context.Cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
+    }
+
+    private int Rank(Row row) => context.Cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value));
 
     /// <summary>Returns the attacker's best response in the base case, or null if no attack is carried out.</summary>
     private AttackCaseResult? FindAttack(EvaluatedCell cell, Criterion limit)
@@ -99,14 +105,15 @@ internal sealed class ImpactBlock(MemoContext context)
         : context.GetEstimate(cell, row.Criterion);
 
     private string FormatValue(EvaluatedCell cell, Row row) =>
-        GetEstimate(cell, row) is { } estimate ? row.Criterion.Format(estimate.Value) : "none found";
+        GetEstimate(cell, row) is { } estimate ? row.Criterion.Format(estimate.Value) : "";
 
-    private string FormatChangeOrInterval(Row row) => context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
-    {
-        [{ } only] => row.Criterion.FormatInterval(only),
-        [{ } from, { } to] => Figures.FormatChange(to.Value - from.Value, row.Criterion.Unit),
-        _ => "",
-    };
+    private string FormatChangeOrInterval(Row row) =>
+        context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
+        {
+            [{ } only] => row.Criterion.FormatInterval(only),
+            [{ } from, { } to] => Figures.FormatChange(to.Value - from.Value, row.Criterion.Unit),
+            _ => "",
+        };
 
     private static MemoValue FormatWorstCase(List<EvaluatedCell> cells, Row row)
     {
@@ -140,9 +147,12 @@ internal sealed class ImpactBlock(MemoContext context)
         var limit = row.Criterion;
         if (row.IsUnderAttack)
         {
-            var attack = FindAttack(cell, limit);
-            var counts = attack is { Verdict: not Verdict.Pass };
-            return MemoContext.FormatVerdict(counts ? Evaluate(attack!, limit).Verdict : Verdict.Pass);
+            return FindAttack(cell, limit) switch
+            {
+                { Verdict: not Verdict.Pass } attack => MemoContext.FormatVerdict(Evaluate(attack, limit).Verdict),
+                _ when context.HasTacticSearch(cell) => MemoContext.FormatVerdict(cell.Limits[limit.Position].Verdict),
+                _ => new MemoValue("not tested", Verdict.Undecided),
+            };
         }
 
         var verdict = cell.Limits[limit.Position].Verdict;

@@ -36,7 +36,8 @@ public static class MemoAppendix
     {
         var data = context.Data;
         var members = data.Cells.Where(cell => data.IsOnFrontier(cell.Index)).ToList();
-        var shown = context.Cells.Concat(members).DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
+        var shown = context.Cells.Concat(members.OrderByDescending(cell => cell.Passes))
+            .DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
         var hidden = members.Count - shown.Count(cell => data.IsOnFrontier(cell.Index));
         var caption = $"Pareto frontier (base case, ignoring limits): {members.Count} of "
             + Prose.Count(data.Cells.Count, "configuration") + (hidden > 0 ? $", {hidden} of them not shown" : "");
@@ -44,20 +45,21 @@ public static class MemoAppendix
         string[] CreateRow(EvaluatedCell cell)
         {
             var role = context.Cells.Any(other => other.Index == cell.Index) ? context.GetRole(cell) : null;
-            string?[] names = [role?.ToLowerInvariant(), data.IsOnFrontier(cell.Index) ? null : "dominated"];
+            var preset = data.Campaign.Sweep.GetPresetLabel(cell.Index);
+            string?[] names = [role?.ToLowerInvariant(), preset, data.IsOnFrontier(cell.Index) ? null : "dominated"];
             return
             [
                 $"{cell.Index}",
                 string.Join(", ", names.OfType<string>()),
                 .. cell.Settings.Select((value, axis) => context.FormatSetting(axis, value)),
                 .. context.Objectives.Select(objective => objective.Format(cell.Objectives[objective.Position].Value)),
-                MemoContext.FormatVerdict(cell).Text,
+                context.FormatQualifiedVerdict(cell).Text,
             ];
         }
 
         string[] headings =
         [
-            "--cell", "", .. data.Axes.Select((_, axis) => context.GetLabel(axis)),
+            "Cell", "", .. data.Axes.Select((_, axis) => context.GetLabel(axis)),
             .. context.Objectives.Select(objective => objective.Label), context.Limits.Count > 0 ? "Verdict" : "",
         ];
         var rows = members.Count == 0 || data.Cells.Count == 1 ? [] : shown.OrderBy(cell => cell.Index).ToList();

@@ -113,6 +113,10 @@ internal sealed class MemoContext
         return $"{limit.Label}: {limit.Format(limit.GetValue(verdicts[limit.Position]))} (limit {limit.LimitText})";
     }
 
+    /// <summary>Returns true if attackers' tactics were searched against a configuration.</summary>
+    public bool HasTacticSearch(EvaluatedCell cell) =>
+        Data.Outcome.Evidence.TacticSearches.Any(search => search.Cell == cell.Index && search.TacticsTried > 0);
+
     /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
     public string? FormatChangeCost(EvaluatedCell cell)
     {
@@ -129,6 +133,15 @@ internal sealed class MemoContext
     {
         var file = RunFolder is null ? "campaign.yaml" : Path.Combine(RunFolder, "campaign.yaml");
         return ShellCommand.Format(["run", file, .. arguments]);
+    }
+
+    /// <summary>Returns the verdict. A pass is qualified if tactics were searched only against other cells.</summary>
+    public MemoValue FormatQualifiedVerdict(EvaluatedCell cell)
+    {
+        var verdict = FormatVerdict(cell);
+        return verdict.Verdict == Verdict.Pass && !HasTacticSearch(cell) && Cells.Any(HasTacticSearch)
+            ? new MemoValue("pass, no tactic search", Verdict.Undecided)
+            : verdict;
     }
 
     /// <summary>Returns the verdict of a configuration, including the stress cases that it fails.</summary>

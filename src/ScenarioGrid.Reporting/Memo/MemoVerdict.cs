@@ -29,7 +29,10 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
         RunStatus.Fail => "No tested configuration can be recommended",
-        RunStatus.Pass when Counts.Total == 1 => "The scenario meets its limits",
+        RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
+            "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
+        _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
+            "No tested change prevents the failures under stress",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
         _ => "No recommendation",
@@ -77,7 +80,7 @@ internal sealed class MemoVerdict(MemoContext context)
         if (context.Current is not { } current)
         {
             return context.Data.Axes.Count == 1
-                ? $"Set {MemoContext.Shorten(context.GetLabel(0))} to {context.FormatSetting(0, proposed.Settings[0])}"
+                ? $"Set {NameParameter(0)} to {context.FormatSetting(0, proposed.Settings[0])}"
                 : "Adopt the recommended configuration";
         }
 
@@ -90,7 +93,15 @@ internal sealed class MemoVerdict(MemoContext context)
 
         var from = context.FormatSetting(axis, current.Settings[axis]);
         var to = context.FormatSetting(axis, proposed.Settings[axis]);
-        return $"Change {MemoContext.Shorten(context.GetLabel(axis))} from {from} to {to}{steps}";
+        return $"Change {NameParameter(axis)} from {from} to {to}{steps}";
+    }
+
+    /// <summary>Returns the label of a parameter for use within a sentence. Acronyms keep their capitals.</summary>
+    private string NameParameter(int axis)
+    {
+        var label = MemoContext.Shorten(context.GetLabel(axis));
+        var isOrdinaryWord = label.Split(' ')[0] is [_, .. var rest] && !rest.Any(char.IsUpper);
+        return isOrdinaryWord ? char.ToLowerInvariant(label[0]) + label[1..] : label;
     }
 
     private string DescribeStatus(EvaluatedCell cell)
@@ -159,13 +170,9 @@ internal sealed class MemoVerdict(MemoContext context)
             return DescribeRemedy(context.Cells[0]);
         }
 
-        if (Counts.Total > 1 && context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor)
-        {
-            return "No tested configuration does better under stress.";
-        }
-
         var verb = Counts.Passing == 1 ? "passes" : "pass";
-        return Counts.Total == 1 ? null : $"{Counts.Passing} of {Counts.Total} configurations {verb}.";
+        var scope = context.Campaign.StressCases is { IsUserDefined: false, All.Count: > 0 } ? " the base case" : "";
+        return Counts.Total == 1 ? null : $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}.";
     }
 
     private static string DescribeRemedy(EvaluatedCell cell) => cell switch

@@ -27,9 +27,9 @@ internal static class MethodBlock
     public static MemoBlock CreateReproduction(MemoContext context)
     {
         var run = context.Data.Outcome.Provenance;
-        var place = context.RunFolder is null ? $"Run this in the folder of run {run.Run}. " : "";
+        var place = context.RunFolder is null ? $"Run all commands in the folder of run {run.Run}. " : "";
         var plugins = context.Campaign.GetUsedPlugins().Select(plugin => $"Add --plugin for {plugin.Id.Name}. ");
-        var command = new MemoNote("Reproduce", $"{place}{string.Concat(plugins)}The file includes all overrides.")
+        var command = new MemoNote("Command", $"{place}{string.Concat(plugins)}The file includes all overrides.")
         {
             Command = context.GetRunCommand(),
         };

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -32,7 +31,7 @@ internal static class OptionsBlock
         table.AddFigures(hasPrices ? "Net gain" : "Gain", option =>
             option.Gain is { } gain ? Figures.FormatChange(gain.Value, context.Primary!.Unit) : "");
         table.AddFigures("Liquidatable", option => context.FormatChangeCost(option.Cell) ?? "");
-        table.Add(new MemoColumn("Verdict"), option => FormatVerdict(context, option.Cell));
+        table.Add(new MemoColumn("Verdict"), option => context.FormatQualifiedVerdict(option.Cell));
         return new MemoBlock("options", "Options", table.Build(option => option.Cell.Index), []);
     }
 
@@ -40,15 +39,4 @@ internal static class OptionsBlock
         context.Campaign.Sweep.GetPresetLabel(cell.Index) is { } preset
             ? Prose.Capitalise(preset)
             : context.DescribeDifferences(cell, baseline);
-
-    /// <summary>Returns the verdict. A pass is qualified if tactics were searched only against other cells.</summary>
-    private static MemoValue FormatVerdict(MemoContext context, EvaluatedCell cell)
-    {
-        var verdict = MemoContext.FormatVerdict(cell);
-        var searches = context.Data.Outcome.Evidence.TacticSearches.Where(search => search.TacticsTried > 0).ToList();
-        var lacksSearch = searches.Count > 0 && searches.TrueForAll(search => search.Cell != cell.Index);
-        return verdict.Verdict == Verdict.Pass && lacksSearch
-            ? new MemoValue("pass, no tactic search", Verdict.Undecided)
-            : verdict;
-    }
 }

@@ -25,8 +25,9 @@ internal static class ParametersBlock
         var table = new TableBuilder<int>(axes);
         table.AddText("Parameter", context.GetLabel);
         table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
+        var unchanged = context.RecommendsChange || IsKept(context) ? "keep" : "same";
         string FormatTarget(int axis, double[] settings) =>
-            settings[axis] == first.Settings[axis] ? "keep" : context.FormatSetting(axis, settings[axis]);
+            settings[axis] == first.Settings[axis] ? unchanged : context.FormatSetting(axis, settings[axis]);
 
         var recommendation = context.RecommendsChange ? context.Data.Recommendation : null;
         if (recommendation?.NextStepSettings is { } nextStep)
@@ -82,7 +83,7 @@ internal static class ParametersBlock
 
         if (context.FormatChangeCost(recommendation.Cell) is { } cost)
         {
-            yield return new MemoNote("Cost of change", $"Positions of {cost} become liquidatable at once.");
+            yield return new MemoNote("Cost of change", $"Positions that become liquidatable at once: {cost}.");
         }
 
         if (recommendation.NextStepSettings is not null)
@@ -99,7 +100,7 @@ internal static class ParametersBlock
             return "The first was not simulated.";
         }
 
-        var verdict = step.Limits.Length == 0 ? "" : $"Verdict of the first: {MemoContext.FormatVerdict(step).Text}.";
+        var verdict = step.Limits.Length == 0 ? "" : $"First step: {context.FormatQualifiedVerdict(step).Text}.";
         var cost = context.FormatChangeCost(step) is { } amount ? $" It makes {amount} liquidatable." : "";
         return (verdict + cost).Trim();
     }

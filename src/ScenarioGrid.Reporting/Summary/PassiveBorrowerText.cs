@@ -19,15 +19,11 @@ public static class PassiveBorrowerText
             [.. GetObjectiveRows(data, comparison), .. GetLimitRows(data, comparison)]))
         .Where(table => table.Rows.Count > 0);
 
-    /// <summary>Returns true if a finding states that something passes only with uncalibrated behaviour.</summary>
-    internal static bool IsReliance(Finding finding) =>
-        finding.Code is FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour;
-
     /// <summary>Describes the limits and stress cases that one cell passes only with uncalibrated behaviour.</summary>
     internal static string DescribeReliance(ReportData data, IReadOnlyList<Finding> findings)
     {
         var name = Name(data, findings[0].Cell!.Value);
-        var others = findings.Count > 1 ? $" The same applies to {Prose.Count(findings.Count - 1, "more result")}." : "";
+        var others = findings.Count > 1 ? $" This affects {findings.Count} results." : "";
         return $"The result of {name} relies on uncalibrated behaviour. "
             + $"With passive borrowers, it does not pass {DescribeSubject(data, findings[0])}.{others}";
     }
@@ -55,7 +51,7 @@ public static class PassiveBorrowerText
     {
         if (finding.Code == FindingCode.StressCaseReliesOnBehaviour)
         {
-            return $"the stress case {finding.Subject}";
+            return $"the stress case {Prose.Shorten(finding.Subject!, maxWords: 7)}";
         }
 
         var limit = data.Campaign.Limits.First(limit => limit.Text == finding.Subject);

@@ -48,7 +48,10 @@ public sealed class ReverseStressText(
         }
 
         List<string> sentences =
-            [$"{subject} fail with {DescribeStress(mildest.Evaluation)}: {DescribeViolation(mildest.Evaluation)}."];
+        [
+            $"{subject} fail with {DescribeStress(mildest.Evaluation)}. "
+                + $"{Prose.Capitalise(DescribeViolation(mildest.Evaluation))}.",
+        ];
         if (ReverseStressFindings.FindDepletedReserve(searchCampaign, baseCase, mildest.Evaluation) is { } reserve)
         {
             sentences.Add(DescribeReserve(reserve));

@@ -29,19 +29,11 @@ public static class VerdictText
         _ => "? Incomplete",
     };
 
-    /// <summary>Returns the headline of a report.</summary>
-    public static string GetHeadline(ReportData data) => GetHeadline(data.Assessment, data.Campaign.Limits.Count);
-
-    /// <summary>Returns the label of the status followed by the reason for it.</summary>
+    /// <summary>Returns the status and the reason for it, for a run that is too large for a memo.</summary>
     /// <param name="assessment">The assessment of the run.</param>
     /// <param name="limitCount">The number of limits of the campaign.</param>
-    public static string GetHeadline(RunAssessment assessment, int limitCount)
-    {
-        var headline = $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
-        return assessment.Status == RunStatus.Pass && assessment.Findings.Any(PassiveBorrowerText.IsReliance)
-            ? $"{headline} This relies on uncalibrated borrower behaviour."
-            : headline;
-    }
+    public static string GetHeadline(RunAssessment assessment, int limitCount) =>
+        $"{Label(assessment.Status)}: {GetReason(assessment, limitCount)}.";
 
     /// <summary>Returns "the limit", "both limits" or, for example, "all 3 limits".</summary>
     internal static string DescribeAllLimits(int count) => count switch
@@ -64,7 +56,7 @@ public static class VerdictText
                 + ReportData.DescribePathCount(estimate, data.Results[cell.Index])
                 + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
             var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);
-            var value = DisplayUnit.Format(estimate.Value, unit);
+            var value = Figures.Format(estimate.Value, unit, limit.Limit);
             return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
         });
 

@@ -47,8 +47,9 @@ public sealed class PassiveBorrowerTests : IDisposable
         Assert.Equal("pass", (string?)report["status"]);
         Assert.Contains("limit-relies-on-behaviour", GetCodes(report));
         var shown = (await ConsoleRun.RunAsync("show", _folder["limit"])).Expect(ExitCode.Ok).Out;
-        Assert.Matches("Pass: [^\n]*uncalibrated", shown);
-        Assert.Matches("liquidatedShare[^\n]* pass [^\n]* fail\n", shown);
+        Assert.Matches("\nWarning: [^\n]*uncalibrated", shown);
+        var details = (await ConsoleRun.RunAsync("show", _folder["limit"], "--details")).Out;
+        Assert.Matches("liquidatedShare[^\n]* pass [^\n]* fail\n", details);
         var page = await File.ReadAllTextAsync(Path.Combine(_folder["limit"], "report.html"));
         Assert.Contains("<section id=\"passive\"", page, StringComparison.Ordinal);
     }

@@ -67,13 +67,14 @@ public class RunCommandTests(SmallRun run)
         var file = Repository.Path("tests", "cases", "no-data.yaml");
         var ended = (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Undecided);
         Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" no data ", StringComparison.Ordinal)
-            && l.EndsWith("? undecided", StringComparison.Ordinal)));
-        Assert.Contains(ended.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
+            && l.EndsWith("  undecided", StringComparison.Ordinal)));
+        var details = await ConsoleRun.RunAsync("show", "nodata-01", "--runs", folder.Path, "--details");
+        Assert.Contains(details.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" 0 USD ", StringComparison.Ordinal));
         var listed = (await ConsoleRun.RunAsync("list", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
-        Assert.Contains("there is no data for ", report, StringComparison.Ordinal);
+        Assert.Contains("did not occur on any path", report, StringComparison.Ordinal);
         (await ConsoleRun.RunAsync("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);
     }
 

@@ -65,8 +65,9 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
-        Assert.Contains("cell 3 failed: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
-        Assert.Contains("; replay: scenariogrid trace small-01 --cell 3", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("First error: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
+        var details = await ConsoleRun.RunAsync("show", folder["small-01"], "--details");
+        Assert.Contains($"scenariogrid trace {folder["small-01"]} --cell 3", details.Out, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -94,7 +95,7 @@ public class SubmitCommandTests(SmallRun run)
         };
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
-        Assert.Contains("small-01  5/12 cells", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("5 of 12 configurations have a result", ended.Out, StringComparison.Ordinal);
         Assert.Contains("small-01 cancelled: 5/12 cells, 0 failed: enough", ended.Error, StringComparison.Ordinal);
     }
 

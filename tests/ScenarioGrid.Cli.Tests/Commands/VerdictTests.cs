@@ -104,7 +104,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.RunAsync("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Contains(", current)", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
+        Assert.Matches("B liquidity +100k USD +20M USD", ended.Expect(ExitCode.LimitViolated).Out);
     }
 
     [Fact]

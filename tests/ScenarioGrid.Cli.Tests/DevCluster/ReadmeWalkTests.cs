@@ -29,7 +29,7 @@ public class ReadmeWalkTests
             var shown = (await Run(folder, ["show", "small-01", .. remote])).Expect(ExitCode.Ok);
             var local = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(
                 ExitCode.Ok);
-            Assert.Equal(local.OutLines, shown.OutLines);
+            Assert.Equal(local.Out, shown.Out.Replace("there/", "here/", StringComparison.Ordinal));
 
             // An Orleans client sees the same campaign through the remaining silo.
             var direct = (await RunWithOrleansAsync(folder, state, "watch", "small-01")).Expect(ExitCode.Ok);

@@ -1,7 +1,7 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting;
@@ -12,7 +12,7 @@ public class AdjacentFailureTests
     public void A_neighbour_that_violates_a_limit_is_reported()
     {
         var sentence = Assert.Single(GetSentences(CreateReport(choicePasses: true, neighbourVerdict: Verdict.Fail)));
-        Assert.EndsWith("above the limit of 2.5M USD.", sentence, StringComparison.Ordinal);
+        Assert.EndsWith("3.75M USD (limit < 2.5M USD).", sentence, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -48,6 +48,7 @@ public class AdjacentFailureTests
         {
             Frontier = outcome.Frontier with
             {
+                Cells = [choice, neighbour, .. outcome.Frontier.Cells.Skip(2)],
                 Recommendation = outcome.Frontier.Recommendation! with
                 {
                     Reason = choicePasses ? DecisionReason.NoCurrent : DecisionReason.NonePasses, Cell = choice,
@@ -57,5 +58,6 @@ public class AdjacentFailureTests
         });
     }
 
-    private static List<string> GetSentences(ReportData data) => data.GetSentences(FindingCode.AdjacentFailure);
+    private static List<string> GetSentences(ReportData data) =>
+        [.. DecisionMemo.Create(data).Failures.Notes.Where(n => n.Label == "Nearest failure").Select(n => n.Text)];
 }

@@ -13,8 +13,8 @@ namespace ScenarioGrid.Tests.Reporting;
 public class BoundaryOptimumTests
 {
     [Theory]
-    [InlineData(0, Change.Worse, "below 1 minute and the liquidation threshold of vaults below 70 %.")]
-    [InlineData(53, Change.Worse, "above 12 hours and the liquidation threshold of vaults above 90 %.")]
+    [InlineData(0, Change.Worse, "below 1 minute. Try the liquidation threshold of vaults below 70 %.")]
+    [InlineData(53, Change.Worse, "above 12 hours. Try the liquidation threshold of vaults above 90 %.")]
     [InlineData(0, Change.NotSignificant, null)]
     [InlineData(0, Change.Better, null)]
     [InlineData(9, Change.Worse, null)]
@@ -32,7 +32,7 @@ public class BoundaryOptimumTests
 
     [Fact]
     public void A_boundary_at_the_bound_of_a_parameter_is_not_reported() => Assert.Matches(
-        ": the liquidation threshold of vaults below 70 %.$",
+        "range. Try the liquidation threshold of vaults below 70 %.$",
         Assert.Single(GetSentences(CreateReport(0, Change.Worse, lowestWindow: 1))));
 
     /// <summary>

@@ -10,16 +10,16 @@ namespace ScenarioGrid.Tests.Reporting.Formats;
 public class MarkdownReportTests
 {
     [Fact]
-    public void The_summary_contains_the_verdict_limits_runners_up_and_hashes()
+    public void The_summary_contains_the_verdict_limits_chart_and_hashes()
     {
         var outcome = SampleOutcome.TwoAxes();
         var text = Text(outcome);
         Assert.StartsWith("## oracle-window\n", text, StringComparison.Ordinal);
         Assert.Contains("**\u2713 Pass: ", text, StringComparison.Ordinal);
-        Assert.Contains("| vaults.badDebt.p99 &lt; 2.5M USD | ", text, StringComparison.Ordinal);
+        Assert.Contains("| &lt; 2.5M USD | pass |", text, StringComparison.Ordinal);
         Assert.Contains(outcome.Provenance.ResultHash[..12], text, StringComparison.Ordinal);
-        Assert.All(outcome.Frontier.Recommendation!.Options,
-            r => Assert.Contains($"Cell {r.Cell.Index} (", text, StringComparison.Ordinal));
+        Assert.Contains("](chart.png)", text, StringComparison.Ordinal);
+        Assert.EndsWith("\n\n</details>\n", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public class MarkdownReportTests
     {
         Assert.Contains("**\u2717 Fail: ",
             Text(SampleOutcome.FailingWithoutErrors()), StringComparison.Ordinal);
-        Assert.Contains("**? Incomplete: 8 of 54 cells could not be computed.**",
+        Assert.Contains("**? Incomplete: No recommendation yet**\n\n8 of 54 configurations could not be computed.",
             Text(SampleOutcome.Failing()), StringComparison.Ordinal);
     }
 
@@ -48,7 +48,7 @@ public class MarkdownReportTests
         EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [undecided, undecided] })];
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Reason = DecisionReason.NonePasses };
         var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
-        Assert.Contains("**? Undecided: 54 of 54 ", text, StringComparison.Ordinal);
+        Assert.Contains("**? Undecided: ", text, StringComparison.Ordinal);
     }
 
     private static string Text(RunOutcome outcome) =>

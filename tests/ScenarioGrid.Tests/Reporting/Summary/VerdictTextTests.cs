@@ -27,7 +27,7 @@ public class VerdictTextTests
             objectives: {near: minimise pool.mispricing.mean}
             limits: [pool.mispricing.mean < 0.005]
             """)));
-        Assert.Equal((status, line), (data.Assessment.Status, VerdictText.GetHeadline(data)));
+        Assert.Equal((status, line), (data.Assessment.Status, GetHeadline(data)));
     }
 
     [Fact]
@@ -35,6 +35,9 @@ public class VerdictTextTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
         Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
-        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", VerdictText.GetHeadline(data));
+        Assert.Matches(@"^\? Not tested: .*, but pump cannot work in this scenario\.$", GetHeadline(data));
     }
+
+    private static string GetHeadline(ReportData data) =>
+        VerdictText.GetHeadline(data.Assessment, data.Campaign.Limits.Count);
 }

@@ -1,0 +1,46 @@
+using System.Globalization;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Tests.Reporting.Formatting;
+
+public class FiguresTests
+{
+    [Theory]
+    [InlineData(1_962_000, 8e6, "1.96M USD")]
+    [InlineData(999_700, 8e6, "1M USD")]
+    [InlineData(7_999_000, 8e6, "7.999M USD")]
+    [InlineData(8_000_400, 8e6, "8.0004M USD")]
+    [InlineData(8e6, 8e6, "8M USD")]
+    [InlineData(1_234_600, 1_234_500, "1.235M USD")]
+    [InlineData(-53_749, 0, "-53.7k USD")]
+    [InlineData(1e-9, 100, "< 0.01 USD")]
+    [InlineData(1e-9, 0, "1e-9 USD")]
+    public void An_amount_has_three_digits_unless_its_limit_needs_more(double value, double limit, string expected) =>
+        Assert.Equal(expected, Figures.Format(value, Usd.Info, limit));
+
+    [Fact]
+    public void A_printed_share_is_always_on_the_same_side_of_the_limit_as_the_value()
+    {
+        var random = new Random(1);
+        for (var i = 0; i < 2000; i++)
+        {
+            var limit = random.Next(1, 9999) / 1e4;
+            var value = limit * (1 + (random.NextDouble() - 0.5) * Math.Pow(10, -random.Next(1, 5)));
+            var text = Figures.Format(value, Fraction.Info, limit);
+            var shown = decimal.Parse(text[..^2], CultureInfo.InvariantCulture) / 100;
+            Assert.True(shown.CompareTo((decimal)limit) == value.CompareTo(limit), $"{value} is {text}; limit {limit}");
+        }
+    }
+
+    [Fact]
+    public void Durations_and_shares_have_natural_units()
+    {
+        Assert.Equal("1.5 s", Figures.Format(1.5, Second.Info));
+        Assert.Equal("5.1 d", Figures.Format(440_640, Second.Info));
+        Assert.Equal("2.4 seconds", QuantityFormatter.FormatDuration(2.4));
+        Assert.Equal("99.97 %", Figures.Format(0.9997, Fraction.Info));
+        Assert.Equal("1 in 2.5M", Figures.Format(4e-7, Fraction.Info));
+        Assert.Equal("-2.5 points", Figures.FormatChange(-0.025, Fraction.Info));
+    }
+}

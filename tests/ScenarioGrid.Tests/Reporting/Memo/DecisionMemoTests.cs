@@ -1,0 +1,199 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Tests.Reporting.Memo;
+
+/// <summary>Tests the memo on a campaign whose results are given, so that every figure is known.</summary>
+public class DecisionMemoTests
+{
+    private const string Attack = "twap-manipulation";
+
+    private static readonly Dictionary<string, Func<RunOutcome>> Shapes = new()
+    {
+        ["presets"] = SampleOutcome.WithPresets,
+        ["one cell"] = SampleOutcome.NothingSwept,
+        ["four axes"] = SampleOutcome.FourAxes,
+        ["errors"] = SampleOutcome.Failing,
+        ["none passes"] = SampleOutcome.FailingWithoutErrors,
+        ["no objectives"] = SampleOutcome.WithoutObjectives,
+        ["long names"] = SampleOutcome.LongNames,
+        ["hostile names"] = () => SampleOutcome.Hostile("a\nb\t" + new string('x', 300)),
+        ["no results"] = () => Create([]),
+        ["long stress cases"] = () => SampleOutcome.AddStressCases(SampleOutcome.WithPresets(),
+            [.. Enumerable.Range(0, 40).Select(i => (i + string.Concat(Enumerable.Repeat(" a.b 5 %,", 30)), -0.5))]),
+    };
+
+    public static TheoryData<string> ShapeNames { get; } = [.. Shapes.Keys];
+
+    [Theory]
+    [MemberData(nameof(ShapeNames))]
+    public void The_memo_of_any_campaign_meets_the_limits_of_size(string shape) =>
+        MemoLimits.AssertMet(Shapes[shape]());
+
+    [Fact]
+    public void A_passing_current_configuration_is_kept_and_shown_with_its_interval()
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6]));
+
+        Assert.Equal((RunStatus.Pass, "No change required"), (memo.Status, memo.Title));
+        Assert.Equal("Liquidation threshold|85 %|keep", GetRow(memo.Parameters));
+        Assert.Equal("Bad debt, mean|3M USD|2.97M to 3.03M USD|3M USD|< 8M USD|pass", GetRow(memo.Impact));
+        Assert.Equal("Liquidation threshold 75 %|1M USD|+2M USD|pass", GetRow(memo.Options));
+    }
+
+    [Fact]
+    public void A_change_shows_both_base_cases_and_both_worst_stress_cases_instead_of_their_mean()
+    {
+        var evidence = new DecisionEvidence { ChangeCosts = [new ChangeCost(0, "vaults", 30e6, 120e6)] };
+
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], stressFactor: 5, evidence));
+
+        Assert.Equal((RunStatus.Fail, "Change liquidation threshold from 85 % to 75 %"), (memo.Status, memo.Title));
+        Assert.Equal(
+            "Bad debt, mean|3M USD|1M USD|-2M USD|15M \u2192 5M USD|< 8M USD|fail (stress) \u2192 pass",
+            GetRow(memo.Impact));
+        Assert.Contains("15M USD", memo.Verdict[1], StringComparison.Ordinal);
+        Assert.Contains("30M USD (25 %)", memo.Parameters.Notes[0].Text, StringComparison.Ordinal);
+        Assert.Contains(memo.Warnings, warning => warning.StartsWith("Provisional", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(7.99e6, false, 0, RunStatus.Undecided)]
+    [InlineData(3e6, true, 0, RunStatus.Incomplete)]
+    [InlineData(9e6, true, 0, RunStatus.Incomplete)]
+    [InlineData(3e6, false, 1, RunStatus.Disputed)]
+    public void A_run_without_a_firm_status_recommends_nothing(
+        double loss, bool isInProgress, long disputed, RunStatus status)
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, loss]) with { IsInProgress = isInProgress, DisputedCells = disputed });
+
+        Assert.Equal(status, memo.Status);
+        Assert.DoesNotMatch("Recommended|keep|No change|: Change", string.Join('\n', MemoLimits.GetSummary(memo)));
+    }
+
+    [Fact]
+    public void An_assumption_that_overturns_the_pass_is_the_first_warning()
+    {
+        var effect = new AssumptionEffect(
+            "vaults", "liquidationBonus", 0.05, 0.1, Cell: 2, Criterion: 1, Known(3e6), Known(9e6), Verdict.Fail, true);
+        var evidence = new DecisionEvidence { Assumptions = new AssumptionScreening(20, [effect]) };
+
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
+
+        Assert.Matches("overturns.*vaults.liquidationBonus at 10 %", memo.Warnings[0]);
+        Assert.EndsWith("|3M \u2192 9M USD|fail", GetRow(memo.Assumptions), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_tactic_that_breaks_the_current_configuration_is_shown_with_its_figures_and_command()
+    {
+        var tactic = CreateTactic(cell: 2, loss: 24e6, profit: 5e6, Verdict.Fail);
+        var griefing = CreateTactic(cell: 0, loss: 12e6, profit: -4e6, Verdict.Pass);
+        var evidence = new DecisionEvidence
+        {
+            AttackCases = [tactic],
+            TacticSearches =
+            [
+                new TacticSearchResult(2, Attack, null, 60) { Best = tactic },
+                new TacticSearchResult(0, Attack, null, 70) { CheapestGriefing = griefing },
+            ],
+        };
+
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
+
+        Assert.Equal(RunStatus.Fail, memo.Status);
+        Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
+        Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
+        var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
+        Assert.Contains("no profitable attack among 70 tactics", notes["Attack"].Text, StringComparison.Ordinal);
+        Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
+        Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
+        Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_summary_counts_the_warnings_and_parameters_that_do_not_fit()
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6]));
+        var table = memo.Parameters.Tables[0];
+        var longTable = table with { Rows = [.. Enumerable.Repeat(table.Rows[0], 50)] };
+        var crowded = memo with
+        {
+            Warnings = [.. Enumerable.Repeat("A caveat.", 50)],
+            Parameters = memo.Parameters with { Tables = [longTable] },
+        };
+
+        var lines = MemoLimits.GetSummary(crowded);
+
+        int Count(string start) => lines.Count(line => line.StartsWith(start, StringComparison.Ordinal));
+        Assert.Equal(ConsoleMemo.MaxLines, lines.Length);
+        Assert.Equal(1, Count($"({50 - Count("Warning")} more warnings"));
+        Assert.Equal(1, Count($"({50 - Count("Liquidation threshold")} more rows"));
+        Assert.True(new ConsoleMemo(crowded, "run").LayOutDetails().Count > 100);
+    }
+
+    private static DecisionMemo CreateMemo(RunOutcome outcome)
+    {
+        MemoLimits.AssertMet(outcome);
+        return DecisionMemo.Create(new ReportData(outcome));
+    }
+
+    private static string GetRow(MemoBlock block, int row = 0) =>
+        string.Join('|', block.Tables[0].Rows[row].Values.Select(value => value.Text));
+
+    private static Estimate Known(double value) => new(value, 0.99 * value, 1.01 * value, 0.005 * value, 64);
+
+    private static AttackCaseResult CreateTactic(long cell, double loss, double profit, Verdict verdict) =>
+        new(cell, Attack, null, [new InputOverride(Attack, "targetMultiple", 2.3)], [Known(loss), Known(loss)],
+            Estimate.Exact(profit, 64), verdict)
+        {
+            Capital = 40e6,
+            VictimLoss = loss,
+        };
+
+    /// <summary>Creates a run in which each cell has a given bad debt. Cell 2 is the current one.</summary>
+    private static RunOutcome Create(double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null)
+    {
+        var campaign = TestCampaigns.Parse("""
+            version: 1
+            campaign: memo
+            paths: 64
+            scenario:
+              horizon: 2h
+              tick: 12s
+              instances:
+                eth: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: eth, refillTime: 1m}
+                twap: {kind: twap-oracle, venue: pool}
+                vaults: {kind: cdp-lending, oracle: twap, router: pool}
+              stress:
+                - {attack: twap-manipulation, at: 10m, target: twap, lending: vaults}
+            sweep: {vaults.liquidationThreshold: [75 %, 80 %, 85 %]}
+            current: {vaults.liquidationThreshold: 85 %}
+            uncertainties: {vaults.debt: [200M USD]}
+            objectives: {loss: minimise vaults.badDebt.mean}
+            limits: [vaults.badDebt.mean < 8M USD]
+            """);
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var count = campaign.Measures.Count * campaign.Statistics.Count;
+        var badDebt = campaign.IndexOfMeasure("vaults.badDebt");
+        Estimate[] Fill(double loss) =>
+            [.. Enumerable.Range(0, count).Select(i => Known(i / campaign.Statistics.Count == badDebt ? loss : 0))];
+        var results = losses.Select((loss, cell) => new CellResult(cell, Fill(loss), null)
+        {
+            StressCases = [[Known(stressFactor * loss), Known(stressFactor * loss)]],
+        }).ToList();
+        var frontier = Frontier.Compute(campaign, grid, results, evidence?.AttackCases);
+        return new RunOutcome(campaign, grid, results, frontier, [], new Provenance("memo-01", "", "", "", ""))
+        {
+            Evidence = evidence ?? DecisionEvidence.None,
+        };
+    }
+}

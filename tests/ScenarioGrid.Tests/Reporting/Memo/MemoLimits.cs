@@ -1,0 +1,33 @@
+using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Tests.Reporting.Memo;
+
+/// <summary>The limits of size that every memo must meet.</summary>
+internal static partial class MemoLimits
+{
+    public static void AssertMet(RunOutcome outcome)
+    {
+        var data = new ReportData(outcome);
+        var memo = DecisionMemo.Create(data, $"runs/{outcome.Provenance.Run}");
+        var lines = GetSummary(memo, outcome.Provenance.Run);
+        Assert.InRange(lines.Length, 4, 35);
+        Assert.All(lines, line => Assert.True(line.Length <= 100, line));
+        Assert.InRange(memo.Verdict.Count, 1, 3);
+        Assert.Equal(5, memo.Method.Notes.Count);
+
+        var notes = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).SelectMany(block => block.Notes);
+        string[] texts = [memo.Title, .. memo.Verdict, .. memo.Warnings, .. notes.Select(note => note.Text)];
+        Assert.All(texts.Concat(lines), text => Assert.DoesNotMatch(@"(?<!-)[Cc]ell \d|NaN|Infinity", text));
+        var sentences = texts.Concat(MemoAppendix.GetSentences(data, memo)).SelectMany(text => text.Split(". "));
+        Assert.All(sentences, sentence => Assert.True(Word().Count(sentence) <= 25, sentence));
+    }
+
+    public static string[] GetSummary(DecisionMemo memo, string run = "run-01") =>
+        [.. new ConsoleMemo(memo, run).LayOutSummary().Select(line => string.Concat(line.Select(span => span.Text)))];
+
+    [GeneratedRegex(@"\S*\w\S*")]
+    private static partial Regex Word();
+}
