@@ -31,12 +31,12 @@ public static class MemoAppendix
         return tables.Where(table => table.Rows.Count > 0);
     }
 
-    /// <summary>Lists the frontier. The configurations of the memo are listed even if they are dominated.</summary>
+    /// <summary>Lists the frontier, and the memo's configurations and presets even if they are dominated.</summary>
     private static FormattedTable CreateFrontier(MemoContext context)
     {
         var data = context.Data;
         var members = data.Cells.Where(cell => data.IsOnFrontier(cell.Index)).ToList();
-        var shown = context.Cells.Concat(members.OrderByDescending(cell => cell.Passes))
+        var shown = context.Cells.Concat(data.NamedCells).Concat(members.OrderByDescending(cell => cell.Passes))
             .DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
         var hidden = members.Count - shown.Count(cell => data.IsOnFrontier(cell.Index));
         var caption = $"Pareto frontier (base case, ignoring limits): {members.Count} of "
