@@ -14,6 +14,7 @@ internal static class FindingRules
     [
         new LimitRule(),
         new StressCaseRule(),
+        new AssumptionRule(),
         new TacticRule(),
         new RefinementRule(),
         new UncalibratedBehaviourRule(),

@@ -7,6 +7,9 @@ namespace ScenarioGrid.Analysis.Evidence;
 /// <param name="Effects">Up to five inputs with the largest effect. Those that overturn a verdict come first.</param>
 public sealed record AssumptionScreening(int InputsScreened, IReadOnlyList<AssumptionEffect> Effects)
 {
+    /// <summary>The largest number of effects.</summary>
+    public const int MaxEffects = 5;
+
     /// <summary>
     /// The number of inputs that deserve screening: assumed defaults and sourced estimates. Nothing is known about the
     /// effect of those that were not screened.
@@ -19,7 +22,7 @@ public sealed record AssumptionScreening(int InputsScreened, IReadOnlyList<Assum
     /// </summary>
     public int InputsWithoutRange { get; init; }
 
-    /// <summary>The cells that were screened: the current and the recommended configuration.</summary>
+    /// <summary>The cells that were screened: the current and the recommended one, if the budget allowed.</summary>
     public IReadOnlyList<long> Cells { get; init; } = [];
 
     /// <summary>The number of paths that were simulated.</summary>
@@ -51,6 +54,9 @@ public sealed record AssumptionEffect(
 
     /// <summary>The run's verdict for the cell in the case that was screened.</summary>
     public Verdict VerdictBefore { get; init; }
+
+    /// <summary>True if the value turns a pass of the screened case into an undecided result.</summary>
+    public bool WeakensPass => VerdictBefore == Verdict.Pass && VerdictAfter == Verdict.Undecided;
 
     /// <summary>The name of the stress case in which the effect was measured, or null for the base case.</summary>
     public string? StressCase { get; init; }

@@ -10,12 +10,15 @@ namespace ScenarioGrid.Engine.Campaigns;
 public sealed class CampaignInputs
 {
     private readonly HashSet<string> _sweptKeys;
+    private readonly HashSet<string> _stressedKeys;
     private readonly Dictionary<string, CampaignInput> _byKey;
 
     /// <summary>Finds the inputs of a campaign.</summary>
     public CampaignInputs(Campaign campaign)
     {
         _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign, axis))];
+        var uncertainties = campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [];
+        _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign, axis))];
         var instances = campaign.Instances
             .Select(i => new Owner(i.Name, i.Kind, i.Values, i.WrittenParameters, i.Crisis));
         var shocks = campaign.Shocks.Select(s => new Owner(s.Name, s.Kind, s.Values, s.WrittenParameters, s.Crisis));
@@ -54,7 +57,10 @@ public sealed class CampaignInputs
             var (origin, source) = FindOrigin(owner, parameter);
             if (parameter.ExclusionReason is null && (origin == InputOrigin.File || !parameter.IsNumericalSetting))
             {
-                yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source);
+                yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source)
+                {
+                    IsStressed = _stressedKeys.Contains($"{owner.Name}.{parameter.Name}"),
+                };
             }
         }
     }

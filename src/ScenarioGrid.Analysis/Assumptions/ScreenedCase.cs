@@ -1,0 +1,70 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Assumptions;
+
+/// <summary>A configuration in the case that decides its verdict, with the results that the run obtained.</summary>
+/// <param name="Campaign">The campaign.</param>
+/// <param name="Cell">The configuration.</param>
+/// <param name="StressCase">The name of the stress case, or null for the base case.</param>
+/// <param name="Settings">The values of the axes, followed by those of the uncertainties in a stress case.</param>
+/// <param name="Criteria">The run's estimates of the objectives, followed by those of the limits.</param>
+/// <param name="Paths">The number of paths behind the estimates.</param>
+internal sealed record ScreenedCase(
+    Campaign Campaign, EvaluatedCell Cell, string? StressCase, double[] Settings, Estimate[] Criteria, int Paths)
+{
+    /// <summary>
+    /// Returns the case with the least headroom among those that the cell must pass. Default stress cases do not decide
+    /// the verdict, and neither does a single user-defined case if the campaign allows some to fail.
+    /// </summary>
+    public static ScreenedCase Find(Campaign campaign, EvaluatedCell cell, CellResult result)
+    {
+        var baseCase = ReadCriteria(campaign, result);
+        var tightest = new ScreenedCase(campaign, cell, null, cell.Settings, baseCase, result.Paths);
+        var cases = campaign.StressCases;
+        foreach (var (index, criteria) in result.StressCases.Index())
+        {
+            if (cases is { IsUserDefined: true, MaxFailures: 0 } && criteria.Length > 0
+                && tightest.GetMargin(criteria) < tightest.GetMargin(tightest.Criteria))
+            {
+                var uncertainties = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);
+                var paths = (int)Math.Max(1, PathBudget.CountPaths(criteria));
+                double[] settings = [.. cell.Settings, .. uncertainties];
+                tightest = new ScreenedCase(campaign, cell, cases.All[index].Name, settings, criteria, paths);
+            }
+        }
+
+        return tightest;
+    }
+
+    /// <summary>Returns the estimates of the objectives and limits in a result that has no error.</summary>
+    public static Estimate[] ReadCriteria(Campaign campaign, CellResult result) =>
+        [.. campaign.CriterionStatistics().Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
+
+    /// <summary>Returns the smallest relative headroom of any limit, or 0 if there is no limit.</summary>
+    public double GetMargin(Estimate[] criteria) =>
+        StressCaseVerdict.Evaluate(Campaign, criteria).Select(limit => limit.Margin).DefaultIfEmpty().Min();
+
+    /// <summary>Returns the verdict of all limits together.</summary>
+    public Verdict GetVerdict(Estimate[] criteria)
+    {
+        var limits = StressCaseVerdict.Evaluate(Campaign, criteria);
+        if (Array.Exists(limits, limit => limit.Verdict == Verdict.Fail))
+        {
+            return Verdict.Fail;
+        }
+
+        return Array.TrueForAll(limits, limit => limit.Verdict == Verdict.Pass) ? Verdict.Pass : Verdict.Undecided;
+    }
+
+    /// <summary>Returns the request for this case with some assumptions changed.</summary>
+    /// <param name="trials">The changes.</param>
+    /// <param name="paths">The number of paths. Importance splitting is used only with all of the run's paths.</param>
+    public CaseRequest CreateRequest(IEnumerable<Trial> trials, int paths) => new(Settings, paths)
+    {
+        Overrides = [.. trials.SelectMany(trial => trial.Overrides)],
+        SkipsSplitting = paths < Paths,
+    };
+}
