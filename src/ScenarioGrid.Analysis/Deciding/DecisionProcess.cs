@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
@@ -48,5 +49,6 @@ public static class DecisionProcess
         new TacticStep(),
         new MissingCellsStep(),
         new ChangeCostStep(),
+        new AssumptionStep(),
     ];
 }

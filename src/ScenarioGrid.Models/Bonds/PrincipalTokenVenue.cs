@@ -70,6 +70,7 @@ public sealed class PrincipalTokenVenue : Venue
         [Bounds(0.001, 10)] public Quantity<PerYear> MaxYield { get; init; } = new(0.3);
 
         /// <summary>Share of the fee that goes to the protocol instead of the pool (Pendle).</summary>
+        [Sourced("Pendle")]
         [Bounds(0, 1)] public Quantity<Fraction> ReserveShare { get; init; } = new(0.8);
     }
 

@@ -99,11 +99,13 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         public GasMarketParameters Gas { get; init; } = new();
 
         /// <summary>Slots of an epoch, the unit of voting.</summary>
+        [Sourced("Ethereum")]
         [Bounds(1, 1024, IsInteger = true)] public Quantity<Count> EpochSlots { get; init; } = new(32);
 
         /// <summary>
         /// Epochs of votes needed to finalise a block. On average, a block waits a further half epoch.
         /// </summary>
+        [Sourced("Ethereum")]
         [Bounds(1, 100, IsInteger = true)] public Quantity<Count> FinalityEpochs { get; init; } = new(2);
 
         /// <summary>Gas limit of a block (unverified; 30M until 2025).</summary>
@@ -154,12 +156,15 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <summary>
         /// Target number of blobs per block, at which the blob fee is constant (EIP-7691; 3 in EIP-4844).
         /// </summary>
+        [Sourced("EIP-7691")]
         [Bounds(1, 128)] public Quantity<Count> BlobTarget { get; init; } = new(6);
 
         /// <summary>Maximum number of blobs per block (EIP-7691; 6 in EIP-4844).</summary>
+        [Sourced("EIP-7691")]
         [Bounds(2, 256)] public Quantity<Count> MaxBlobs { get; init; } = new(9);
 
         /// <summary>Excess blob gas that multiplies the blob fee by e (EIP-7691; 3 338 477 in EIP-4844).</summary>
+        [Sourced("EIP-7691")]
         [Bounds(100_000, 1e9)] public Quantity<Gas> BlobUpdateFraction { get; init; } = new(5_007_716);
 
         /// <summary>Share of stake that proposes and votes (unverified).</summary>
@@ -171,6 +176,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         /// <summary>
         /// Total reward per block for its proposer and attesters (Ethereum with 34M ETH staked: 969,822 ETH a year).
         /// </summary>
+        [Sourced("Ethereum")]
         [Bounds(0, 1e6)] public Quantity<Token> BlockReward { get; init; } = new(0.369);
 
         /// <summary>Accidental reorgs.</summary>

@@ -60,12 +60,15 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Target time between blocks.</summary>
+        [Sourced("Bitcoin")]
         [Bounds(1, 3600)] public Quantity<Second> BlockTime { get; init; } = new(600);
 
         /// <summary>Newly issued tokens per block (Bitcoin since April 2024).</summary>
+        [Sourced("Bitcoin")]
         [Bounds(0, 1e6)] public Quantity<Token> Subsidy { get; init; } = new(3.125);
 
         /// <summary>Maximum block size in virtual bytes.</summary>
+        [Sourced("Bitcoin")]
         [Bounds(1e4, 1e9)] public Quantity<Gas> BlockSize { get; init; } = new(1e6);
 
         /// <summary>
@@ -113,6 +116,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         [Bounds(60, 31_536_000)] public Quantity<Second> HashResponse { get; init; } = new(1_209_600);
 
         /// <summary>Reorg probability below which a block counts as final (Nakamoto's example).</summary>
+        [Sourced("Nakamoto, 2008")]
         [Bounds(1e-9, 0.5)] public Quantity<Fraction> MaxReorgProbability { get; init; } = new(0.001);
 
         /// <summary>Accidental reorgs.</summary>

@@ -118,6 +118,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> TimeoutBlocks { get; init; } = new(20);
 
         /// <summary>Time until a block is final (two and a half epochs of Ethereum).</summary>
+        [Sourced("Ethereum")]
         [Bounds(0, 604_800)] public Quantity<Second> FinalityTime { get; init; } = new(960);
 
         /// <summary>Gas limit of one shard's block.</summary>

@@ -71,6 +71,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         [Bounds(0, 2)] public Quantity<PerYear> TokenCost { get; init; } = new(0.08);
 
         /// <summary>Target probability of ruin, used to compute the required capital.</summary>
+        [NumericalSetting]
         [Bounds(1e-6, 0.5)] public Quantity<Fraction> RuinTarget { get; init; } = new(0.01);
     }
 

@@ -36,9 +36,11 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     public sealed record Parameters
     {
         /// <summary>Service level at or above which the system counts as recovered.</summary>
+        [NumericalSetting]
         [Bounds(0.01, 1)] public Quantity<Fraction> FullService { get; init; } = new(0.95);
 
         /// <summary>Time for which the service level must stay at or above fullService to end an outage.</summary>
+        [NumericalSetting]
         [Bounds(0, 31_536_000)] public Quantity<Second> Hold { get; init; } = new(3600);
 
         /// <summary>Share of its initial depth that a venue needs for full service (assumed, not calibrated).</summary>
@@ -51,6 +53,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         [Bounds(1, 31_536_000)] public Quantity<Second> ToleratedDelay { get; init; } = new(3600);
 
         /// <summary>Service level below which a part has failed.</summary>
+        [NumericalSetting]
         [Bounds(0, 1)] public Quantity<Fraction> Failure { get; init; } = new(0.5);
     }
 

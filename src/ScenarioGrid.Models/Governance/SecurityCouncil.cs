@@ -46,6 +46,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
         [Bounds(0, 31_536_000)] public Quantity<Second> UpgradeDelay { get; init; } = new(259_200);
 
         /// <summary>Mean time to detect an incident and freeze the contracts (ZKsync: 5 h on a holiday).</summary>
+        [Sourced("ZKsync", IsEstimate = true)]
         [Bounds(1, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
         public Quantity<Second> ReactionTime { get; init; } = new(18_000);
 

@@ -66,26 +66,32 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         /// Time from a proposal until the snapshot of voting power (Compound: 44 h). With 0, flash-loaned tokens can
         /// vote.
         /// </summary>
+        [Sourced("Compound")]
         [Bounds(0, 31_536_000)] public Quantity<Second> VotingDelay { get; init; } = new(157_680);
 
         /// <summary>Duration of the vote (Compound: 66 h).</summary>
+        [Sourced("Compound")]
         [Bounds(0, 31_536_000)] public Quantity<Second> VotingPeriod { get; init; } = new(236_520);
 
         /// <summary>Time from the end of a vote until execution (Compound: 2 days).</summary>
+        [Sourced("Compound")]
         [Bounds(0, 31_536_000)] public Quantity<Second> Timelock { get; init; } = new(172_800);
 
         /// <summary>Minimum number of votes in favour of a proposal (Compound: 400,000).</summary>
+        [Sourced("Compound")]
         [Bounds(1, 1e15)] public Quantity<Token> Quorum { get; init; } = new(400_000);
 
         /// <summary>
         /// Median number of votes cast against a malicious proposal or for a useful one (Compound, July 2024: 633,636).
         /// </summary>
+        [Sourced("Compound, July 2024", IsEstimate = true)]
         [Bounds(0, 1e15)] public Quantity<Token> HonestVotes { get; init; } = new(633_636);
 
         /// <summary>
         /// Standard deviation of the log of the honest turnout. The default is that of 18 Uniswap votes. With two more
         /// votes that had a very low turnout, it is 0.96.
         /// </summary>
+        [Sourced("Uniswap votes", IsEstimate = true)]
         [Bounds(0, 3)] public Quantity<Number> TurnoutSpread { get; init; } = new(0.44);
 
         /// <summary>Number of delegates who hold the honest votes (assumed, not calibrated).</summary>
@@ -110,9 +116,11 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> ExitLimit { get; init; } = new(0);
 
         /// <summary>Number of guardians who can veto (Compound: 8). With 0, there is no veto.</summary>
+        [Sourced("Compound")]
         [Bounds(0, 64, IsInteger = true)] public Quantity<Count> Guardians { get; init; } = new(8);
 
         /// <summary>Number of guardians needed for a veto (Compound: 4).</summary>
+        [Sourced("Compound")]
         [Bounds(1, 64, IsInteger = true)] public Quantity<Count> VetoThreshold { get; init; } = new(4);
 
         /// <summary>Mean time until the guardians recognise a malicious proposal (assumed, not calibrated).</summary>

@@ -85,6 +85,7 @@ public sealed class CdpLending : Component, IPositionHolder
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
         /// </summary>
+        [Sourced("Aave v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.83);
 
         /// <summary>
@@ -98,32 +99,39 @@ public sealed class CdpLending : Component, IPositionHolder
         /// <summary>
         /// Liquidation threshold minus the maximum loan-to-value ratio (Aave v3 WETH: 83 % minus 80.5 %).
         /// </summary>
+        [Sourced("Aave v3")]
         [Bounds(0, 0.99)] public Quantity<Fraction> BorrowGap { get; init; } = new(DefaultBorrowGap);
 
         /// <summary>
         /// Collateral value that a liquidator receives on top of the debt repaid, as a share of that debt (Aave v3
         /// WETH: 5 %).
         /// </summary>
+        [Sourced("Aave v3")]
         [Bounds(0, 1)] public Quantity<Fraction> LiquidationBonus { get; init; } = new(0.05);
 
         /// <summary>Share of the bonus that goes to the treasury, in collateral (Aave v3: 10 %).</summary>
+        [Sourced("Aave v3")]
         [Bounds(0, 1)] public Quantity<Fraction> ProtocolFee { get; init; } = new(0.1);
 
         /// <summary>Maximum share of a debt that one liquidation may repay (Aave v3: 50 %).</summary>
+        [Sourced("Aave v3")]
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactor { get; init; } = new(0.5);
 
         /// <summary>Close factor that applies at or below fullCloseHealth (Aave v3: 100 %).</summary>
+        [Sourced("Aave v3")]
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactorFull { get; init; } = new(1);
 
         /// <summary>
         /// Health factor at or below which closeFactorFull applies and the grace period after a halt (sentinelGrace) is
         /// ignored (Aave v3: 0.95).
         /// </summary>
+        [Sourced("Aave v3")]
         [Bounds(0.5, 1)] public Quantity<Number> FullCloseHealth { get; init; } = new(0.95);
 
         /// <summary>
         /// Treatment of liquidations in which the bonus exceeds the position's equity (Aave v3 liquidates as usual).
         /// </summary>
+        [Sourced("Aave v3")]
         public ToxicRule ToxicStop { get; init; }
 
         /// <summary>
@@ -138,18 +146,23 @@ public sealed class CdpLending : Component, IPositionHolder
         [Bounds(0, 86_400)] public Quantity<Second> SentinelGrace { get; init; } = new(0);
 
         /// <summary>Share of the interest that goes to the reserve (Aave v3: 10 %).</summary>
+        [Sourced("Aave v3")]
         [Bounds(0, 1)] public Quantity<Fraction> ReserveFactor { get; init; } = new(0.1);
 
         /// <summary>Borrow rate at utilisation 0 (Aave v3 rateStrategyStableTwo: 0).</summary>
+        [Sourced("Aave v3")]
         [Bounds(0, 1)] public Quantity<PerYear> RateBase { get; init; } = new(0);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (rateStrategyStableTwo: 80 %).</summary>
+        [Sourced("Aave v3 rateStrategyStableTwo")]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> RateKink { get; init; } = new(0.8);
 
         /// <summary>Increase in the borrow rate from utilisation 0 to the kink (rateStrategyStableTwo: 4 %).</summary>
+        [Sourced("Aave v3 rateStrategyStableTwo")]
         [Bounds(0, 2)] public Quantity<PerYear> RateSlope { get; init; } = new(0.04);
 
         /// <summary>Increase in the borrow rate from the kink to utilisation 1 (rateStrategyStableTwo: 75 %).</summary>
+        [Sourced("Aave v3 rateStrategyStableTwo")]
         [Bounds(0, 10)] public Quantity<PerYear> RateSlopeHigh { get; init; } = new(0.75);
 
         public Loans.Parameters Loans { get; init; } = new();

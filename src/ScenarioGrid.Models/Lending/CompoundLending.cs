@@ -63,10 +63,12 @@ public sealed class CompoundLending : Component, IPositionHolder
     {
         /// <summary>Share of the collateral value that a new loan may reach (WETH 82.5 %, WBTC 70 %, COMP 65 %, UNI
         /// 75 %, LINK 79 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> BorrowFactor { get; init; } = new(0.825);
 
         /// <summary>Share of the collateral value that debt may reach before the account is absorbed (WETH 89.5 %, WBTC
         /// 77 %, COMP 70 %, UNI 81 %, LINK 85 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0.01, 0.999)] public Quantity<Fraction> LiquidationThreshold { get; init; } = new(0.895);
 
         /// <summary>
@@ -79,35 +81,45 @@ public sealed class CompoundLending : Component, IPositionHolder
 
         /// <summary>Share of the collateral value that an absorbed account is credited (WETH and WBTC 95 %, COMP, UNI
         /// and LINK 93 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0.5, 1)] public Quantity<Fraction> LiquidationFactor { get; init; } = new(0.95);
 
         /// <summary>
         /// Share of the liquidation penalty that buyers of seized collateral receive as a discount (50 %).
         /// </summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 1)] public Quantity<Fraction> StoreFront { get; init; } = new(0.5);
 
         /// <summary>Level of reserves above which the protocol stops selling seized collateral (5M).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 1e12)] public Quantity<Usd> TargetReserves { get; init; } = new(5e6);
 
         /// <summary>Borrow rate at utilisation 0 (1.5 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 1)] public Quantity<PerYear> BorrowBase { get; init; } = new(0.015);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (80 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> BorrowKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the borrow rate per unit of utilisation below the kink (3.5 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 2)] public Quantity<PerYear> BorrowLow { get; init; } = new(0.035);
 
         /// <summary>Rise of the borrow rate per unit of utilisation above the kink (25 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 20)] public Quantity<PerYear> BorrowHigh { get; init; } = new(0.25);
 
         /// <summary>Utilisation above which the supply rate rises steeply (80 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> SupplyKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the supply rate per unit of utilisation below the kink (3.25 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 2)] public Quantity<PerYear> SupplyLow { get; init; } = new(0.0325);
 
         /// <summary>Rise of the supply rate per unit of utilisation above the kink (40 %).</summary>
+        [Sourced("Compound v3")]
         [Bounds(0, 20)] public Quantity<PerYear> SupplyHigh { get; init; } = new(0.4);
 
         public Loans.Parameters Loans { get; init; } = new();

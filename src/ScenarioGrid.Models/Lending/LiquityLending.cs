@@ -74,6 +74,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a position is liquidated (110 %).</summary>
+        [Sourced("Liquity")]
         [Bounds(1.001, 10)] public Quantity<Number> MinimumRatio { get; init; } = new(1.1);
 
         /// <summary>
@@ -85,12 +86,15 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);
 
         /// <summary>Total collateral ratio below which the system is in recovery mode (150 %).</summary>
+        [Sourced("Liquity")]
         [Bounds(1.001, 10)] public Quantity<Number> CriticalRatio { get; init; } = new(1.5);
 
         /// <summary>Stablecoins paid to the liquidator per position (200).</summary>
+        [Sourced("Liquity")]
         [Bounds(0, 1e5)] public Quantity<Usd> GasCompensation { get; init; } = new(200);
 
         /// <summary>Share of the collateral that a liquidator is paid (0.5 %).</summary>
+        [Sourced("Liquity")]
         [Bounds(0, 0.05)] public Quantity<Fraction> GasShare { get; init; } = new(0.005);
 
         /// <summary>Initial size of the stability pool as a share of the debt (assumed).</summary>
@@ -105,15 +109,18 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         [Bounds(0, 1)] public Quantity<Fraction> DepositorsSell { get; init; } = new(0.5);
 
         /// <summary>Minimum fee rate for redemptions and new loans (0.5 %).</summary>
+        [Sourced("Liquity")]
         [Bounds(0, 0.5)] public Quantity<Fraction> FeeFloor { get; init; } = new(0.005);
 
         /// <summary>Maximum fee rate for new loans (5 %).</summary>
+        [Sourced("Liquity")]
         [Bounds(0, 0.5)] public Quantity<Fraction> MaxBorrowingFee { get; init; } = new(0.05);
 
         /// <summary>
         /// Divisor of the fee increase: the base rate rises by the redeemed share of the supply divided by this value
         /// (2).
         /// </summary>
+        [Sourced("Liquity")]
         [Bounds(0.1, 100)] public Quantity<Number> Beta { get; init; } = new(2);
 
         /// <summary>Volatility of the stablecoin's price (2 %).</summary>

@@ -39,6 +39,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         /// <summary>Collateral ratio below which a vault is liquidated (ETH-A: 150 %).</summary>
+        [Sourced("Maker")]
         [Bounds(1.001, 10)] public Quantity<Number> LiquidationRatio { get; init; } = new(1.5);
 
         /// <summary>
@@ -50,6 +51,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         public Quantity<Number> BookRatio { get; init; } = new(Quantity.None);
 
         /// <summary>Liquidation penalty, added to the debt that an auction must raise (13 %).</summary>
+        [Sourced("Maker")]
         [Bounds(0, 0.5)] public Quantity<Fraction> Penalty { get; init; } = new(0.13);
 
         /// <summary>Yearly fee on debt (4 %, unverified).</summary>
@@ -59,6 +61,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         /// Maximum amount that open auctions may have to raise at one time. Maker calls it the hole (35M for ETH vault
         /// types). With positions, there is no practical limit by default.
         /// </summary>
+        [Sourced("Maker")]
         [Bounds(1e3, MaxHole)] public Quantity<Usd> Hole { get; init; } = new(35e6);
 
         public Auctions.Parameters Auctions { get; init; } = new();

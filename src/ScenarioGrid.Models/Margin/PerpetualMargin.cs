@@ -122,6 +122,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         public MarginMode MarginMode { get; init; }
 
         /// <summary>Number of cohorts of identical positions on each side.</summary>
+        [NumericalSetting]
         [Bounds(2, 32, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(16);
 
         /// <summary>Initial value of all long positions, which equals that of all short positions.</summary>
@@ -131,11 +132,13 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         /// Median leverage that traders choose, weighted by open interest. With the default leverageSpread, a fall of
         /// 16 % liquidates about a tenth of the longs, as on 10 October 2025 (19.1bn of 217bn USD).
         /// </summary>
+        [Sourced("Liquidations of 10 October 2025", IsEstimate = true)]
         [Bounds(0.01, 1000)] public Quantity<Number> Leverage { get; init; } = new(1.5);
 
         /// <summary>
         /// Standard deviation of the logarithm of traders' leverage, calibrated together with leverage.
         /// </summary>
+        [Sourced("Liquidations of 10 October 2025", IsEstimate = true)]
         [Bounds(0, 2)] public Quantity<Number> LeverageSpread { get; init; } = new(1.1);
 
         /// <summary>
@@ -146,14 +149,17 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
 
         /// <summary>Share of the initial margin below which a position is liquidated (dYdX 60 %, small tokens 50 %;
         /// Hyperliquid 50 %).</summary>
+        [Sourced("dYdX")]
         [Bounds(0.01, 0.99)] public Quantity<Fraction> MaintenanceFraction { get; init; } = new(0.6);
 
         /// <summary>
         /// Maximum liquidation fee as a share of the liquidated value. It goes to the insurance fund (dYdX 1.5 %).
         /// </summary>
+        [Sourced("dYdX")]
         [Bounds(0, 0.1)] public Quantity<Fraction> LiquidationFee { get; init; } = new(0.015);
 
         /// <summary>Maximum share of a position that is closed per block (dYdX 10 %).</summary>
+        [Sourced("dYdX")]
         [Bounds(0.001, 1)] public Quantity<Fraction> ClosePerBlock { get; init; } = new(0.1);
 
         /// <summary>
@@ -166,6 +172,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         /// Maximum discount at which a bankrupt position may be sold, as a multiple of the maintenance margin rate
         /// (dYdX 1.5).
         /// </summary>
+        [Sourced("dYdX")]
         [Bounds(0.05, 10)] public Quantity<Number> FillSpread { get; init; } = new(1.5);
 
         /// <summary>Initial balance of the insurance fund (assumed: 1 % of the open interest).</summary>
@@ -192,6 +199,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path (assumed).
         /// With a file of positions, it applies to every row and the default is 0.
         /// </summary>
+        [Plausible(0, 0.6)]
         [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 
         /// <summary>Traders' free collateral at the exchange, as a share of their margin (assumed).</summary>

@@ -66,6 +66,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         /// Share of a position's value below which its equity is liquidated. The default of 0 liquidates when the
         /// margin is exhausted (assumed). GMX v2 uses 0.5 to 1 % (unverified).
         /// </summary>
+        [Plausible(0, 0.01)]
         [Bounds(0, 0.5)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0);
 
         /// <summary>Validity check of the oracle price.</summary>

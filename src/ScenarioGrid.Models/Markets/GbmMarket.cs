@@ -37,6 +37,7 @@ public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
         /// <summary>
         /// Annualised volatility of the price. The default is estimated from hourly ETH/USD closes, 2020-01 to 2023-06.
         /// </summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.93);
     }
 

@@ -45,23 +45,27 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
         /// Annualised volatility of the diffusion, excluding jumps. The default is fitted to daily ETH returns,
         /// 2020-2023. A fit without jumps gives 0.93.
         /// </summary>
+        [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
 
         /// <summary>
         /// Expected number of asset-specific jumps per year. A value of 0 gives geometric Brownian motion. The default
         /// is fitted to daily ETH returns, 2020-2023.
         /// </summary>
+        [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(46.4);
 
         /// <summary>
         /// Mean log size of an asset-specific jump. The default is fitted to daily ETH returns, 2020-2023.
         /// </summary>
+        [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.00556);
 
         /// <summary>
         /// Standard deviation of the log size of an asset-specific jump. The default is fitted to daily ETH returns,
         /// 2020-2023.
         /// </summary>
+        [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }
 

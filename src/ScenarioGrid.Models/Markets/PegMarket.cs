@@ -93,6 +93,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.01);
 
         /// <summary>Tokens outstanding at the start. Default: USDC in March 2023.</summary>
+        [Sourced("USDC, March 2023", IsEstimate = true)]
         [Bounds(1, 1e15)] public Quantity<Token> Supply { get; init; } = new(40e9);
 
         /// <summary>Initial reserve divided by the value of the supply at par.</summary>
@@ -123,6 +124,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         /// Share of the initial supply that the issuer can redeem per year. The default corresponds to 2.34 billion of
         /// 40 billion USDC in one day.
         /// </summary>
+        [Sourced("USDC, March 2023", IsEstimate = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> RedemptionCapacity { get; init; } = new(21.4);
 
         /// <summary>

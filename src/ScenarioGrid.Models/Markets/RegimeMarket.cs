@@ -76,21 +76,27 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         public MarketParameters Market { get; init; } = new();
 
         /// <summary>Transition rate from the calm to the elevated regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0.01, 1e6)] public Quantity<PerYear> CalmToElevated { get; init; } = new(958);
 
         /// <summary>Transition rate from the calm to the turbulent regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> CalmToTurbulent { get; init; } = new(6.4);
 
         /// <summary>Transition rate from the elevated to the calm regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0.01, 1e6)] public Quantity<PerYear> ElevatedToCalm { get; init; } = new(681);
 
         /// <summary>Transition rate from the elevated to the turbulent regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> ElevatedToTurbulent { get; init; } = new(266);
 
         /// <summary>Transition rate from the turbulent to the calm regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1e6)] public Quantity<PerYear> TurbulentToCalm { get; init; } = new(0);
 
         /// <summary>Transition rate from the turbulent to the elevated regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0.01, 1e6)] public Quantity<PerYear> TurbulentToElevated { get; init; } = new(1514);
 
         /// <summary>
@@ -100,12 +106,15 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         public bool IsShared { get; init; } = true;
 
         /// <summary>Annualised volatility in the calm regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 20)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.294);
 
         /// <summary>Annualised volatility in the elevated regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 20)] public Quantity<Volatility> ElevatedVolatility { get; init; } = new(0.803);
 
         /// <summary>Annualised volatility in the turbulent regime.</summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 20)] public Quantity<Volatility> TurbulentVolatility { get; init; } = new(2.242);
 
         /// <summary>Expected number of asset-specific jumps per year in the calm regime.</summary>
@@ -156,6 +165,7 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         /// Weight that shifts correlations towards 1 in the turbulent regime. The default of 0.17 raises a correlation
         /// of 0.84 to 0.865, as on the worst days of BTC.
         /// </summary>
+        [Sourced("BTC and ETH, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Fraction> TurbulentStress { get; init; } = new(0.17);
     }
 

@@ -39,6 +39,7 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingC
         [Bounds(0, 1)] public Quantity<Fraction> Spread { get; init; } = new(0.015);
 
         /// <summary>Trading fee as a share of the notional value (Derive: 3 basis points).</summary>
+        [Sourced("Derive")]
         [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0003);
 
         /// <summary>Notional value quoted for each contract (assumed, not calibrated).</summary>

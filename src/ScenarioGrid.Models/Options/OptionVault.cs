@@ -80,6 +80,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
         /// Equity that the exchange requires, as a share of the notional value of the puts and calls (Derive: 9 %
         /// each).
         /// </summary>
+        [Sourced("Derive")]
         [Bounds(0, 1)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.09);
 
         /// <summary>Initial capital of the vault.</summary>

@@ -63,6 +63,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Depth { get; init; } = new(2e6 / 86_400);
 
         /// <summary>Trading fee as a share of the notional value (Derive: 3 basis points).</summary>
+        [Sourced("Derive")]
         [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.0003);
 
         /// <summary>Gas used per trade (assumed, not calibrated).</summary>

@@ -92,15 +92,18 @@ public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
         [Bounds(1, 16, IsInteger = true)] public Quantity<Count> MinSources { get; init; } = new(2);
 
         /// <summary>Price age above which a source counts as frozen. The default is Liquity's 14,400 s.</summary>
+        [Sourced("Liquity")]
         [Bounds(1, 2_592_000)] public Quantity<Second> FreezeAge { get; init; } = new(14_400);
 
         /// <summary>
         /// Change between consecutive prices of the first source above which it is no longer trusted. The default is
         /// Liquity's 50 %.
         /// </summary>
+        [Sourced("Liquity")]
         [Bounds(0.001, 1)] public Quantity<Fraction> BreakLimit { get; init; } = new(0.5);
 
         /// <summary>Largest relative difference at which two sources agree. The default is Liquity's 5 %.</summary>
+        [Sourced("Liquity")]
         [Bounds(0, 10)] public Quantity<Fraction> Agreement { get; init; } = new(0.05);
 
         /// <summary>

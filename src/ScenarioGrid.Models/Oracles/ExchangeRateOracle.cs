@@ -61,11 +61,13 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
         /// Largest growth of the exchange rate since the snapshot, without compounding. The default is Aave's value for
         /// wstETH in 2024. Use none for no cap.
         /// </summary>
+        [Sourced("Aave")]
         [Bounds(0, 100, AllowsNone = true)] public Quantity<PerYear> MaxRateGrowth { get; init; } = new(0.0968);
 
         /// <summary>
         /// Age of the cap's snapshot at the start. The default is the minimum that Aave requires for wstETH.
         /// </summary>
+        [Sourced("Aave")]
         [Bounds(0, 315_360_000)] public Quantity<Second> SnapshotAge { get; init; } = new(604_800);
 
         /// <summary>Exchange rate in the cap's snapshot. Use none for the true rate at that time.</summary>

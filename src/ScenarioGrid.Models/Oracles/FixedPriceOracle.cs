@@ -27,6 +27,7 @@ public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component
         /// Absolute log deviation from the market price above which the price counts as false. The default is that of
         /// the other oracles.
         /// </summary>
+        [NumericalSetting]
         [Bounds(0.0001, 10)]
         public Quantity<Number> FalseLimit { get; init; } = new OracleAnswerParameters().FalseLimit;
     }

@@ -66,6 +66,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         /// Age above which the price counts as stale in staleTime and in service levels (assumed). It does not stop any
         /// protocol. To reject old prices, set maxPriceAge on the lender or exchange.
         /// </summary>
+        [NumericalSetting]
         [Bounds(1, 31_536_000)] public Quantity<Second> StaleAge { get; init; } = new(86_400);
     }
 

@@ -79,6 +79,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         public Average Mean { get; init; } = Average.Geometric;
 
         /// <summary>Averaging window. The default is 30 min, as in Euler.</summary>
+        [Sourced("Euler")]
         [Bounds(1, 604_800)] public Quantity<Second> Window { get; init; } = new(1800);
 
         /// <summary>Time between the samples stored in the ring buffer. It is capped at the window.</summary>
@@ -97,6 +98,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         /// Number of observations that the pool stores, one for each block in which it is touched. The maximum in
         /// Uniswap v3 is 65,535.
         /// </summary>
+        [Sourced("Uniswap v3")]
         [Bounds(1, 65_535, IsInteger = true)] public Quantity<Count> Cardinality { get; init; } = new(65_535);
 
         /// <summary>

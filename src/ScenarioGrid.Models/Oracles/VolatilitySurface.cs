@@ -63,12 +63,15 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         [Bounds(60, 31_536_000)] public Quantity<Second> ShockTime { get; init; } = new(86_400);
 
         /// <summary>Skew of the smile. A negative value makes puts more expensive than calls.</summary>
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)]
         [Bounds(-0.99, 0.99)] public Quantity<Number> Skew { get; init; } = new(-0.27);
 
         /// <summary>Curvature of the smile. Use 0 for the same volatility at all strikes.</summary>
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)]
         [Bounds(0, 2)] public Quantity<Number> Curvature { get; init; } = new(0.81);
 
         /// <summary>Exponent with which the curvature decays as the total variance to expiry grows.</summary>
+        [Sourced("Deribit quotes, 2026", IsEstimate = true)]
         [Bounds(0.01, 0.5)] public Quantity<Number> Decay { get; init; } = new(0.48);
 
         /// <summary>Gas used by one publication, assuming that it writes 20 storage words.</summary>

@@ -53,12 +53,14 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
         /// Number of price and volatility moves under which the margin calculation revalues each option. The default is
         /// that of Derive.
         /// </summary>
+        [Sourced("Derive")]
         [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Scenarios { get; init; } = new(33);
 
         /// <summary>Gas to read and transfer one position. The default assumes four storage slots.</summary>
         [Bounds(0, 1e7)] public Quantity<Gas> PositionGas { get; init; } = new(20_000);
 
         /// <summary>Maximum gas per transaction, which is 2^24 on Ethereum.</summary>
+        [Sourced("Ethereum")]
         [Bounds(1e5, 1e11)] public Quantity<Gas> GasLimit { get; init; } = new(16_777_216);
 
         /// <summary>Notional value of one position (assumed, not calibrated).</summary>

@@ -111,6 +111,7 @@ public sealed class ServicePool : Component
         /// Tail probability of the latency quantiles p99, criticalP99 and criticalP99Max. Set it to 0.1 % to report
         /// 99.9th percentiles.
         /// </summary>
+        [NumericalSetting]
         [Bounds(0.0001, 0.2)] public Quantity<Fraction> TailShare { get; init; } = new(0.01);
 
         /// <summary>
@@ -120,6 +121,7 @@ public sealed class ServicePool : Component
         [Bounds(0.01, 3600)] public Quantity<Second> LatencyWindow { get; init; } = new(5);
 
         /// <summary>Method used to simulate the queues.</summary>
+        [NumericalSetting]
         public QueueModel Resolution { get; init; } = QueueModel.Auto;
 
         public ServingParameters Serving { get; init; } = new();

@@ -19,6 +19,7 @@ public sealed class ChainHalt(ChainHalt.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Duration of the halt at severity 1.</summary>
+        [Sourced("Solana, February 2024", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(17_160);
     }
 

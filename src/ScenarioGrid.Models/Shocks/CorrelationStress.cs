@@ -22,6 +22,7 @@ public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Weight of perfect correlation in the blend with the normal correlation.</summary>
+        [Sourced("BTC and ETH, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Fraction> Weight { get; init; } = new(0.17);
 
         /// <summary>Duration of the increased correlation.</summary>

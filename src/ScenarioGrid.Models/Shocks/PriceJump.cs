@@ -24,9 +24,11 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         /// <summary>
         /// Relative price change at the extreme of the move. For example, -16 % leaves 84 % of the price.
         /// </summary>
+        [Sourced("ETH, 10 October 2025", IsEstimate = true)]
         [Bounds(-0.999, 100)] public Quantity<Fraction> Size { get; init; } = new(-0.16);
 
         /// <summary>Time from the onset to the extreme of the move. 0 means an instantaneous jump.</summary>
+        [Sourced("ETH, 10 October 2025", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> Fall { get; init; } = new(2400);
 
         /// <summary>Half-life of the recovery of the log price. 0 makes the move permanent.</summary>

@@ -19,9 +19,11 @@ public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Share of the reserve that is unavailable.</summary>
+        [Sourced("USDC, March 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Fraction> Fraction { get; init; } = new(0.0825);
 
         /// <summary>Time until the reserve is restored.</summary>
+        [Sourced("USDC, March 2023", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(216_000);
     }
 

@@ -24,14 +24,17 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Volatility as a multiple of its normal level.</summary>
+        [Sourced("ETH, March 2020", IsEstimate = true)]
         [Bounds(0.01, 100)] public Quantity<Number> Multiple { get; init; } = new(5.3);
 
         /// <summary>Time for which the full multiple applies.</summary>
+        [Sourced("ETH, March 2020", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> For { get; init; } = new(259_200);
 
         /// <summary>
         /// Half-life with which the log of the multiple decays afterwards. 0 ends the shock immediately.
         /// </summary>
+        [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> HalfLife { get; init; } = new(16_000);
     }
 

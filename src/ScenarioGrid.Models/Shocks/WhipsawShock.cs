@@ -29,6 +29,7 @@ public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Volatility that the swings add to the normal volatility.</summary>
+        [Sourced("ETH, March 2020", IsEstimate = true)]
         [Bounds(0, 50)] public Quantity<Volatility> Volatility { get; init; } = new(4.04);
 
         /// <summary>Time for which the swings have their full volatility.</summary>

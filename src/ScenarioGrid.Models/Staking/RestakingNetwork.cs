@@ -45,6 +45,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     {
         /// <summary>Share of all stake that secures services too (EigenLayer in 2024: about a tenth of staked
         /// ether).</summary>
+        [Sourced("EigenLayer, 2024", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Fraction> RestakedShare { get; init; } = new(0.1);
 
         /// <summary>Number of operators, each with the same stake.</summary>

@@ -87,6 +87,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// <summary>
         /// Issuance factor: the annual yield times the square root of the staked tokens (Ethereum: 166.32).
         /// </summary>
+        [Sourced("Ethereum")]
         [Bounds(0.001, 1e9)] public Quantity<Number> Issuance { get; init; } = new(166.323155814);
 
         /// <summary>Fees that stakers earn per year (assumed, not calibrated).</summary>
@@ -98,9 +99,11 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(0.03);
 
         /// <summary>Unbonding period, excluding the exit queue (Ethereum: 27 h, Cosmos: 21 days).</summary>
+        [Sourced("Ethereum")]
         [Bounds(0, 31_536_000)] public Quantity<Second> UnbondingTime { get; init; } = new(98_304);
 
         /// <summary>Largest share of the stake that leaves in a year (Ethereum 0.17 % a day).</summary>
+        [Sourced("Ethereum")]
         [Bounds(0.001, 100_000)] public Quantity<PerYear> ExitLimit { get; init; } = new(0.62);
 
         /// <summary>
@@ -121,6 +124,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// <summary>
         /// Share of the attackers' stake that is slashed if a third of all stake attacks (Ethereum: all of it).
         /// </summary>
+        [Sourced("Ethereum")]
         [Bounds(0, 1)] public Quantity<Fraction> SlashedShare { get; init; } = new(1);
 
         /// <summary>Mean time until an attack is proven and slashed (assumed, not calibrated).</summary>

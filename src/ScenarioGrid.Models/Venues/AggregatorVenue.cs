@@ -72,6 +72,7 @@ public sealed class AggregatorVenue : Venue
         /// Value of the orders within 2 % of the market price on each side. The default is that of the BTC-USD bids on
         /// Coinbase on 7 August 2026.
         /// </summary>
+        [Sourced("Coinbase order books", IsEstimate = true)]
         [Bounds(100, 1e11)]
         public Quantity<Usd> DepthAt2Percent { get; init; } = new(18.6e6);
 
@@ -79,12 +80,14 @@ public sealed class AggregatorVenue : Venue
         /// Exponent with which the depth grows with the distance up to 2 %. The default is the mean of four Coinbase
         /// books, which range from 0.6 to 1.9.
         /// </summary>
+        [Sourced("Coinbase order books", IsEstimate = true)]
         [Bounds(0.2, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
         /// <summary>
         /// Exponent with which the depth grows from 2 % to 50 %. Use 0 for no depth beyond 2 %. The default is at the
         /// low end of four Coinbase books, which range from 0.17 to 1.04.
         /// </summary>
+        [Sourced("Coinbase order books", IsEstimate = true)]
         [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(0.2);
 
         /// <summary>Multiplier on the depth at every distance, with or without a table.</summary>
@@ -92,6 +95,7 @@ public sealed class AggregatorVenue : Venue
         public Quantity<Number> DepthScale { get; init; } = new(1);
 
         /// <summary>Half-life with which consumed depth is replenished (assumed, not calibrated).</summary>
+        [Plausible(120, 3600)]
         [Bounds(0.01, 2_592_000), Uncertain("thinner pools", AdverseDirection.Higher)]
         public Quantity<Second> RefillHalfLife { get; init; } = new(600);
 

@@ -109,12 +109,15 @@ public sealed class ConcentratedLiquidityVenue : Venue
         /// Half-width of the uniform range, or standard deviation of the bell shape, in log price. The default is
         /// fitted to the WBTC/WETH 0.3 % pool of Uniswap v3.
         /// </summary>
+        [Sourced("Uniswap v3 WBTC/WETH pool", IsEstimate = true)]
         [Bounds(0.0005, 3)] public Quantity<Number> Range { get; init; } = new(0.75);
 
         /// <summary>Share of the pool's value that is full-range liquidity (fitted together with range).</summary>
+        [Sourced("Uniswap v3 WBTC/WETH pool", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Fraction> TailShare { get; init; } = new(0.1);
 
         /// <summary>Number of bins into which the range is divided.</summary>
+        [NumericalSetting]
         [Bounds(2, 128, IsInteger = true)] public Quantity<Count> Bins { get; init; } = new(32);
 
         /// <summary>

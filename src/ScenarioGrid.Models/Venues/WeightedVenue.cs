@@ -58,6 +58,7 @@ public sealed class WeightedVenue : Venue
     public sealed record Parameters : PoolParameters
     {
         /// <summary>Weight of the base coin in the pool's value. The default matches Balancer's 80/20 pools.</summary>
+        [Sourced("Balancer")]
         [Bounds(0.01, 0.99)] public Quantity<Fraction> WeightBase { get; init; } = new(0.8);
     }
 

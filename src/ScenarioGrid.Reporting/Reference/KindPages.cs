@@ -16,7 +16,7 @@ internal static class KindPages
 {
     private const string RelativeTiming = "after or with (time it relative to another entry)";
 
-    private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "meaning"];
+    private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "origin", "meaning"];
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
     public static Explanation CreateKindPage(ComponentKind kind) => new(
@@ -211,13 +211,23 @@ internal static class KindPages
         parameter.Unit is null ? Text("") : Value(parameter, parameter.Low),
         parameter.Unit is null ? Text("") : Value(parameter, parameter.High),
         Text(DescribeType(parameter)),
+        Text(DescribeOrigin(parameter)),
         Text(JoinLines(XmlDocs.Summary(parameter.Property))),
     ];
+
+    private static string DescribeOrigin(ParameterInfo parameter) => parameter switch
+    {
+        { IsNumericalSetting: true } => "numerical setting",
+        { DefaultSource: { } source } => $"follows {source}",
+        { Sourced: { } sourced } => sourced.Source,
+        _ => "assumed",
+    };
 
     private static Explanation Parameter(ComponentKind kind, ParameterInfo parameter)
     {
         List<Fact> facts =
             [Fact.FromText("unit", DescribeType(parameter)), new("default", Value(parameter, parameter.Default))];
+        facts.Add(Fact.FromText("origin", DescribeOrigin(parameter)));
         if (parameter.Unit is { } unit)
         {
             facts.Add(new Fact("low", Value(parameter, parameter.Low)));

@@ -13,6 +13,7 @@ public sealed record ConfirmationParameters : PartParameters
     /// Value that an attacker deposits and then spends again on the branch that replaces the deposit (Ethereum Classic,
     /// August 2020: 5.6M USD).
     /// </summary>
+    [Sourced("Ethereum Classic, August 2020", IsEstimate = true)]
     [Bounds(0, 1e12), Uncertain("larger double spends", AdverseDirection.Higher)]
     public Quantity<Usd> DoubleSpendAmount { get; init; } = new(5.6e6);
 }

@@ -6,12 +6,15 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 public sealed record GasMarketParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Length of a slot, which is the time allotted to one block.</summary>
+    [Sourced("Ethereum")]
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
 
     /// <summary>Gas limit divided by the gas target (EIP-1559).</summary>
+    [Sourced("EIP-1559")]
     [Bounds(1.01, 20)] public Quantity<Number> Elasticity { get; init; } = new(2);
 
     /// <summary>Divisor of the change of the base fee per block (EIP-1559).</summary>
+    [Sourced("EIP-1559")]
     [Bounds(8, 100_000)] public Quantity<Number> FeeDenominator { get; init; } = new(8);
 
     /// <summary>
@@ -26,9 +29,11 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     /// Long-run standard deviation of log demand. The default is that of the log gas price, 0.92, times the demand
     /// elasticity.
     /// </summary>
+    [Sourced("Ethereum gas prices", IsEstimate = true)]
     [Bounds(0, 3)] public Quantity<Number> DemandDeviation { get; init; } = new(0.46);
 
     /// <summary>Half-life of a deviation of log demand from its normal level. Default: 11.3 days, fitted.</summary>
+    [Sourced("Ethereum gas prices", IsEstimate = true)]
     [Bounds(60, 31_536_000)] public Quantity<Second> DemandHalfLife { get; init; } = new(978_000);
 
     /// <summary>
@@ -37,12 +42,14 @@ public sealed record GasMarketParameters : PartParameters, IConstrainedParameter
     [Bounds(0, 10)] public Quantity<Number> VolatilityCoupling { get; init; } = new(0.3);
 
     /// <summary>Volatility at or below which demand is normal. Default: ETH 2020-2023, hourly.</summary>
+    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 
     /// <summary>
     /// Maximum demand multiplier due to volatility. The default corresponds to a 15-fold gas price, the largest
     /// unexpected daily rise of 2015-2021.
     /// </summary>
+    [Sourced("Ethereum gas prices", IsEstimate = true)]
     [Bounds(1, 100)] public Quantity<Number> MaxVolatilityDemand { get; init; } = new(3.9);
 
     /// <summary>Mean time after which a pending transaction is abandoned.</summary>

@@ -4,11 +4,13 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 public sealed record ReorgParameters : PartParameters
 {
     /// <summary>Accidental deep reorgs per year (Bitcoin had two from 2009 to 2025).</summary>
+    [Plausible(0, 0.125)]
     [Bounds(0, 1000)] public Quantity<PerYear> AccidentRate { get; init; } = new(0);
 
     /// <summary>
     /// Mean depth of an accidental reorg (Bitcoin, March 2013: 24 blocks; Beacon chain, May 2022: 7 blocks).
     /// </summary>
+    [Sourced("Beacon chain, May 2022", IsEstimate = true)]
     [Bounds(1, 100_000)] public Quantity<Block> AccidentDepth { get; init; } = new(7);
 }
 

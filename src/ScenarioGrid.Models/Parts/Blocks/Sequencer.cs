@@ -20,9 +20,11 @@ public enum DataLocation
 public sealed record SequencerParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Time between blocks of the rollup (Arbitrum One: 0.25 s).</summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0.01, 60)] public Quantity<Second> BlockTime { get; init; } = new(0.25);
 
     /// <summary>Gas price on the rollup, excluding data costs (Arbitrum One: 0.01 gwei).</summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0, 1000)] public Quantity<Gwei> GasFloor { get; init; } = new(0.01);
 
     /// <summary>Gas that the sequencer can execute in a second (Arbitrum One: 7 M; unverified).</summary>
@@ -59,15 +61,19 @@ public sealed record SequencerParameters : PartParameters, IConstrainedParameter
     /// Maximum of the delay buffer, a time allowance that sequencer outages use up. Users can force inclusion sooner
     /// once it runs low (Arbitrum One: 14,400 blocks of 12 s).
     /// </summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0, 31_536_000)] public Quantity<Second> MaxDelayBuffer { get; init; } = new(172_800);
 
     /// <summary>Sequencer delay that does not consume the delay buffer: 150 blocks of 12 s on Arbitrum One.</summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0, 31_536_000)] public Quantity<Second> BufferThreshold { get; init; } = new(1800);
 
     /// <summary>Share of elapsed time that fills the buffer: 500 basis points on Arbitrum One.</summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0, 1)] public Quantity<Fraction> BufferReplenish { get; init; } = new(0.05);
 
     /// <summary>Longest wait before anyone can force inclusion: 24 h on Arbitrum One.</summary>
+    [Sourced("Arbitrum One")]
     [Bounds(0, 31_536_000)] public Quantity<Second> ForcedDelay { get; init; } = new(86_400);
 
     /// <inheritdoc/>

@@ -7,17 +7,20 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// Challenge window: the time on the honest party's clock, after which an undisputed claim is final (302,400 s in
     /// the OP Stack).
     /// </summary>
+    [Sourced("OP Stack")]
     [Bounds(1, 5_184_000)] public Quantity<Second> Window { get; init; } = new(302_400);
 
     /// <summary>
     /// Number of moves that the honest party must get included to refute a claim: 37 of the 73 levels in the OP Stack,
     /// and 72 in BoLD, Arbitrum's dispute protocol.
     /// </summary>
+    [Sourced("OP Stack")]
     [Bounds(1, 1000, IsInteger = true)] public Quantity<Count> Moves { get; init; } = new(37);
 
     /// <summary>
     /// Minimum time on the honest party's clock at the start of each later turn (10,800 s in the OP Stack).
     /// </summary>
+    [Sourced("OP Stack")]
     [Bounds(0, 604_800)] public Quantity<Second> ClockExtension { get; init; } = new(10_800);
 
     /// <summary>Time that the dishonest party takes per move. The total is capped at the window (unverified).</summary>
@@ -81,11 +84,13 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Bond posted with a claim and lost if the claim is refuted: 3600 ETH in BoLD, valued at 2000 USD per ETH.
     /// </summary>
+    [Sourced("BoLD")]
     [Bounds(0, 1e10)] public Quantity<Usd> Bond { get; init; } = new(7_200_000);
 
     /// <summary>
     /// Bond posted with a challenge and lost if the challenge fails: 555 ETH in BoLD, valued at 2000 USD per ETH.
     /// </summary>
+    [Sourced("BoLD")]
     [Bounds(1, 1e10)] public Quantity<Usd> ChallengeBond { get; init; } = new(1_110_000);
 
     /// <summary>

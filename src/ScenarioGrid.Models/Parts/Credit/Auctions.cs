@@ -75,6 +75,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         public AuctionKind Auction { get; init; } = AuctionKind.Clip;
 
         /// <summary>Collateral per flip auction (Maker: 50 ETH).</summary>
+        [Sourced("Maker")]
         [Bounds(0.01, 1e6)] public Quantity<Token> LotSize { get; init; } = new(50);
 
         /// <summary>Time without a higher bid after which a flip auction closes (10 minutes, unverified).</summary>
@@ -96,6 +97,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         /// Mean number of bidders per flip auction when all are able to bid. With 7.31, 1 % of lots have a single
         /// bidder at normal gas prices, and 36 % do at six times the normal gas price, as in March 2020.
         /// </summary>
+        [Sourced("Maker auctions, March 2020", IsEstimate = true)]
         [Bounds(0, 1000)] public Quantity<Count> Bidders { get; init; } = new(7.31);
 
         /// <summary>
@@ -105,18 +107,21 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         [Bounds(0, 0.9)] public Quantity<Fraction> BidMargin { get; init; } = new(0.1);
 
         /// <summary>Starting price of a clip auction as a multiple of the oracle price (1.2 to 1.3).</summary>
+        [Sourced("Maker")]
         [Bounds(0.5, 3)] public Quantity<Number> TopMultiple { get; init; } = new(1.2);
 
         /// <summary>Price decay function of a clip auction.</summary>
         public AuctionPriceDecay PriceDecay { get; init; }
 
         /// <summary>Factor by which the price of a clip auction is multiplied per step (99 %).</summary>
+        [Sourced("Maker")]
         [Bounds(0.5, 0.99999)] public Quantity<Fraction> Cut { get; init; } = new(0.99);
 
         /// <summary>
         /// Duration of one price step in a clip auction (90 s). With exponential decay, the price also falls by the
         /// factor cut over this time.
         /// </summary>
+        [Sourced("Maker")]
         [Bounds(1, 3600)] public Quantity<Second> StepTime { get; init; } = new(90);
 
         /// <summary>Time in which the price of a clip auction with linear decay reaches zero (assumed).</summary>

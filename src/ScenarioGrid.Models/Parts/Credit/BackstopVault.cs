@@ -15,6 +15,7 @@ public sealed record BackstopVaultParameters : PartParameters, IConstrainedParam
     /// <summary>
     /// Share of the maintenance margin below which the backstop vault may take a position over (Hyperliquid 2/3).
     /// </summary>
+    [Sourced("Hyperliquid")]
     [Bounds(0, 1)] public Quantity<Fraction> BackstopThreshold { get; init; } = new(2.0 / 3);
 
     /// <summary>

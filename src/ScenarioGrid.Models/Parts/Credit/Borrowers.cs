@@ -74,6 +74,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         public bool BorrowersAdapt { get; init; }
 
         /// <summary>Number of cohorts of identical positions per path.</summary>
+        [NumericalSetting]
         [Bounds(2, 128, IsInteger = true)] public Quantity<Count> Cohorts { get; init; } = new(64);
 
         /// <summary>
@@ -87,21 +88,25 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Initial health factor of the weakest cohort. Collateral ratios range from this value divided by the
         /// liquidation threshold up to ratioHigh.
         /// </summary>
+        [Plausible(1.005, 1.1)]
         [Bounds(1.001, 2)] public Quantity<Number> MinInitialHealthFactor { get; init; } = new(1.02);
 
         /// <summary>Initial collateral ratio of the strongest cohort.</summary>
+        [Plausible(2, 12)]
         [Bounds(1.01, 1000)] public Quantity<Number> RatioHigh { get; init; } = new(6);
 
         /// <summary>
         /// Rate at which debt decays with the collateral ratio. A cohort has the weight exp(-ratioDecay * (ratio /
         /// lowest ratio - 1)). A value of 1 gives a mean ratio of about 2.
         /// </summary>
+        [Plausible(0.5, 4)]
         [Bounds(0, 20)] public Quantity<Number> RatioDecay { get; init; } = new(1);
 
         /// <summary>Debt of a single position. Each liquidated position costs one transaction's gas.</summary>
         [Bounds(100, 1e9)] public Quantity<Usd> PositionSize { get; init; } = new(50_000);
 
         /// <summary>Number of whales: borrowers with one large position each, in addition to the cohorts.</summary>
+        [Plausible(0, 3)]
         [Bounds(0, 8, IsInteger = true)] public Quantity<Count> Whales { get; init; } = new(0);
 
         /// <summary>
@@ -118,6 +123,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// <summary>
         /// Probability that a cohort monitors its positions and responds, drawn once per path and cohort (assumed).
         /// </summary>
+        [Plausible(0, 0.6)]
         [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 
         /// <summary>Cash that a responsive cohort can add, as a share of its initial debt (30 %).</summary>
@@ -151,6 +157,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         [Bounds(1.2, 30)] public Quantity<Number> ReleverageHealthFactor { get; init; } = new(8);
 
         /// <summary>Fee and slippage that an automation bot expects on a swap (Uniswap: 30 bps).</summary>
+        [Sourced("Uniswap")]
         [Bounds(0, 0.05)] public Quantity<Fraction> BotCost { get; init; } = new(0.003);
 
         /// <summary>Number of cohorts. A row of the book that is divided by responsiveness gives two.</summary>

@@ -41,6 +41,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         /// Share of deposits withdrawn per year and per unit of perceived loss. With 0 there are no runs. Holders of a
         /// pegged token use 4380 (12 per day), which is close to the run on Anchor in May 2022.
         /// </summary>
+        [Plausible(0, 4380)]
         [Bounds(0, 1e6)] public Quantity<PerYear> DepositRunSpeed { get; init; } = new(0);
 
         /// <summary>

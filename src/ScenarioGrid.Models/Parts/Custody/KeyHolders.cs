@@ -6,9 +6,11 @@ namespace ScenarioGrid.Models.Parts.Custody;
 public sealed record KeyParameters : PartParameters, IConstrainedParameters
 {
     /// <summary>Number of keys n: 19 at Wormhole, 9 at Ronin, 5 at Harmony.</summary>
+    [Sourced("Wormhole")]
     [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Signers { get; init; } = new(19);
 
     /// <summary>Signatures needed k: 13 at Wormhole, 5 at Ronin, 2 at Harmony.</summary>
+    [Sourced("Wormhole")]
     [Bounds(1, 64, IsInteger = true)] public Quantity<Count> Threshold { get; init; } = new(13);
 
     /// <summary>Keys held by the largest organisation: 4 of 9 at Ronin.</summary>

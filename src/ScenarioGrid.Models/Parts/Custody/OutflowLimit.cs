@@ -31,6 +31,7 @@ public sealed record OutflowLimitParameters : PartParameters
     [Bounds(0, 1e9)] public Quantity<UsdPerSecond> BucketRate { get; init; } = new(200);
 
     /// <summary>Maximum value that the governor releases in 24 hours: 10M USD for Ethereum at Wormhole.</summary>
+    [Sourced("Wormhole")]
     [Bounds(0, 1e12)] public Quantity<Usd> DailyLimit { get; init; } = new(10_000_000);
 }
 

@@ -36,20 +36,24 @@ public sealed record OptionMarginParameters : PartParameters
     /// Margin methodology. The value derive selects Derive's portfolio margin (PMRM2), and gives Derive's own scenarios
     /// at the default priceRange and volatilityShock. The grids are generic and do not reproduce any exchange's margin.
     /// </summary>
+    [Sourced("Derive")]
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
     /// <summary>Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %).</summary>
+    [Sourced("Derive")]
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
     /// <summary>
     /// Relative increase in volatility in a grid's upward scenarios, for a 30-day expiry (Deribit and Derive 50 %). The
     /// model grid-16 instead applies an absolute shift of one fifth of this value.
     /// </summary>
+    [Sourced("Derive")]
     [Bounds(0, 1.5)] public Quantity<Fraction> VolatilityShock { get; init; } = new(0.5);
 
     /// <summary>
     /// Equity above the maintenance margin that a liquidation restores, as a share of that margin (Derive 15 %).
     /// </summary>
+    [Sourced("Derive")]
     [Bounds(0.01, 5)] public Quantity<Fraction> LiquidationBuffer { get; init; } = new(0.15);
 }
 

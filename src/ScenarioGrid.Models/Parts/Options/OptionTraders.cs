@@ -10,6 +10,7 @@ public sealed record OptionTraderParameters : PartParameters
     [Bounds(0.01, 0.99)] public Quantity<Fraction> OptionShare { get; init; } = new(0.6);
 
     /// <summary>Number of accounts per kind of trader, each with a different collateral buffer.</summary>
+    [NumericalSetting]
     [Bounds(1, 16, IsInteger = true)] public Quantity<Count> Levels { get; init; } = new(4);
 
     /// <summary>

@@ -60,6 +60,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// Length of the returns from which the realised volatility is estimated. It is capped at volatilityHalfLife. The
     /// default is the customary five minutes (Liu, Patton and Sheppard, 2015).
     /// </summary>
+    [NumericalSetting]
     [Bounds(1, 86_400)] public Quantity<Second> VolatilityInterval { get; init; } = new(300);
 
     /// <summary>
@@ -73,6 +74,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// fourth root of the number of days needed to turn over the whole supply (estimated for equities by Almgren et
     /// al., 2005). The default corresponds to 24 days, as for ETH.
     /// </summary>
+    [Sourced("Almgren et al., 2005", IsEstimate = true)]
     [Bounds(0, 100)] public Quantity<Number> Impact { get; init; } = new(0.695);
 
     /// <summary>

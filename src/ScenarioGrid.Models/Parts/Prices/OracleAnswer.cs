@@ -7,6 +7,7 @@ public sealed record OracleAnswerParameters : PartParameters
     /// Absolute log deviation from the market price above which a valid price counts as false. The default of 5 % is
     /// Liquity's limit on the difference between two oracles.
     /// </summary>
+    [NumericalSetting]
     [Bounds(0.0001, 10)] public Quantity<Number> FalseLimit { get; init; } = new(0.05);
 
     /// <summary>

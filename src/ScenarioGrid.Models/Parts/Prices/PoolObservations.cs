@@ -44,6 +44,7 @@ public sealed record PoolObservationParameters : PartParameters
     /// Liquity's 14,400 s. It does not stop any protocol. To reject old prices, set maxPriceAge on the lender or
     /// exchange.
     /// </summary>
+    [NumericalSetting]
     [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
     /// <summary>Deviation |ln mean/spot| above which the price is frozen. Use none for no limit.</summary>

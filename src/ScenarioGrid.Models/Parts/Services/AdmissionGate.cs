@@ -12,6 +12,7 @@ public sealed record AdmissionParameters : PartParameters
     /// Number of requests that a throttled client sends for each accepted one. The Site Reliability Engineering book
     /// recommends 2.
     /// </summary>
+    [Sourced("Site Reliability Engineering")]
     [Bounds(1, 100)] public Quantity<Number> ThrottleMultiple { get; init; } = new(2);
 
     /// <summary>

@@ -15,6 +15,7 @@ public sealed record TrafficParameters : PartParameters
     /// <summary>
     /// Volatility at which the load equals the base load. The default is that of hourly ETH returns in 2020-2023.
     /// </summary>
+    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 
     /// <summary>Load during a burst, as a multiple of the load between bursts.</summary>

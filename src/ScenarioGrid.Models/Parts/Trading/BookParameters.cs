@@ -44,6 +44,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// Representation of the depth: discrete price levels, or the continuous power law (shape) that they follow. Both
     /// cover the same price range.
     /// </summary>
+    [NumericalSetting]
     public BookMode Mode { get; init; } = BookMode.Levels;
 
     /// <summary>Number of price levels on each side of the book.</summary>
@@ -63,6 +64,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// to this power. An exponent of 2 gives square-root marginal price impact. The default is the mean of fits to
     /// the bids of four Coinbase books from 10 to 200 bps: 0.6 for BTC, and 1.0, 1.6 and 1.9 for three thin tokens.
     /// </summary>
+    [Sourced("Coinbase order books", IsEstimate = true)]
     [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
     /// <summary>Half-spread that market makers quote in calm markets. The default is 1 bp.</summary>
@@ -106,6 +108,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     public Matching Matching { get; init; } = Matching.PriceTime;
 
     /// <summary>Size of the maker order at the best price whose queue position is tracked.</summary>
+    [NumericalSetting]
     [Bounds(1, 1e9)] public Quantity<Usd> TrackedSize { get; init; } = new(100);
 
     /// <summary>Time from a match in the book to its settlement on the chain (assumed to be one block).</summary>
@@ -135,9 +138,11 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// Largest order that counts as small in the effective spread measures. All orders of a block are netted and
     /// count as one.
     /// </summary>
+    [NumericalSetting]
     [Bounds(1, 1e9)] public Quantity<Usd> SizeSmall { get; init; } = new(10_000);
 
     /// <summary>Smallest order that counts as large in the effective spread measures.</summary>
+    [NumericalSetting]
     [Bounds(1, 1e11)] public Quantity<Usd> SizeLarge { get; init; } = new(250_000);
 
     /// <summary>Relative distance from the best price to the end of the last level.</summary>

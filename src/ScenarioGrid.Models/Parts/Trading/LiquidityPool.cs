@@ -13,6 +13,7 @@ public abstract record PoolParameters : PartParameters
     /// <summary>
     /// Trading fee. The default is 30 bps (Uniswap v2 and v3), or 4 bps for a stableswap pool (Curve).
     /// </summary>
+    [Sourced("Uniswap and Curve")]
     [Bounds(0, 0.1)] public Quantity<Fraction> Fee { get; init; } = new(0.003);
 
     /// <summary>

@@ -15,6 +15,7 @@ public sealed record NoiseTraderParameters : PartParameters
     /// Branching ratio of the self-exciting order flow: the mean number of further trades that each trade triggers. Use
     /// 0 for no self-excitation. A typical value is 0.6.
     /// </summary>
+    [Plausible(0, 0.6)]
     [Bounds(0, 0.95)] public Quantity<Number> Excitation { get; init; } = new(0);
 
     /// <summary>Mean delay between a trade and the trades that it triggers (assumed, not calibrated).</summary>
@@ -36,6 +37,7 @@ public sealed record NoiseTraderParameters : PartParameters
     /// Volatility of a calm day, at which volume is normal and market makers quote their normal spread and depth. The
     /// default is 93 % per year (ETH, hourly data, 2020 to 2023), or 2 % per year for a pegged pair.
     /// </summary>
+    [Sourced("ETH/USD, hourly, 2020 to 2023", IsEstimate = true)]
     [Bounds(0.01, 10)] public Quantity<Volatility> CalmVolatility { get; init; } = new(0.93);
 }
 
