@@ -11,18 +11,20 @@ namespace ScenarioGrid.Analysis.Assumptions;
 /// <code>
 /// duration                  value * 3
 /// volatility                value * 1.5
+/// sourced estimate          value * 1.5, whatever the unit
 /// share between 0 and 1     odds * 2, where odds = value / (1 - value)
 /// ratio of at least 1       1 + (value - 1) * 2
 /// any other quantity        value * 2
 /// </code>
 /// The adverse end reaches at least the value of the default stress cases. No multiple exists for a choice, a switch,
-/// zero or <c>none</c>. Prices are not varied, because they must agree with each other and with the data.
+/// zero, 100 % or <c>none</c>, which switch a mechanism off. Prices are not varied, because they must agree with each
+/// other and with the data.
 /// </remarks>
 internal static class PlausibleValues
 {
     private const double GeneralFactor = 2;
     private const double DurationFactor = 3;
-    private const double VolatilityFactor = 1.5;
+    private const double EstimateFactor = 1.5;
 
     /// <summary>Returns up to two values in ascending order. They are within the bounds and differ from the default.
     /// </summary>
@@ -49,15 +51,16 @@ internal static class PlausibleValues
 
     private static double[] Scale(ParameterInfo parameter, double value)
     {
-        if (parameter.Unit is not { } unit || unit == UsdPerToken.Info || value is 0 or Quantity.None)
+        if (parameter.Unit is not { } unit || unit == UsdPerToken.Info || value is 0 or Quantity.None
+            || (unit == Fraction.Info && value == 1))
         {
             return [];
         }
 
         var factor = unit switch
         {
+            _ when unit == Volatility.Info || parameter.Sourced is not null => EstimateFactor,
             _ when unit == Second.Info => DurationFactor,
-            _ when unit == Volatility.Info => VolatilityFactor,
             _ => GeneralFactor,
         };
         double Multiply(double multiple) => parameter switch

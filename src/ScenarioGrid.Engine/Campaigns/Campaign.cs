@@ -200,8 +200,8 @@ public sealed record InstanceSpec(
     /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
 
-    /// <summary>The name of the library crisis that contains this attack, or null.</summary>
-    public string? Crisis { get; init; }
+    /// <summary>The library crisis that contains this attack, or null.</summary>
+    public CrisisOrigin? Crisis { get; init; }
 
     /// <summary>True for an attack whose budget the campaign file leaves at the default.</summary>
     public bool HasDefaultBudget { get; init; }
@@ -242,8 +242,8 @@ public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values,
     /// <summary>The names of the parameters that the campaign file or <see cref="Crisis"/> sets.</summary>
     public IReadOnlyList<string> WrittenParameters { get; init; } = [];
 
-    /// <summary>The name of the library crisis that contains this shock, or null.</summary>
-    public string? Crisis { get; init; }
+    /// <summary>The library crisis that contains this shock, or null.</summary>
+    public CrisisOrigin? Crisis { get; init; }
 }
 
 /// <summary>A library crisis in the stress schedule. Its shocks and attacks are timed relative to it.</summary>

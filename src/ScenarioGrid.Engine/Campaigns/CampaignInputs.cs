@@ -75,7 +75,9 @@ public sealed class CampaignInputs
 
         return parameter switch
         {
-            _ when isWritten => (InputOrigin.SourcedDefault, $"crisis {owner.Crisis}"),
+            _ when isWritten && owner.Crisis!.Assumed.Contains($"{owner.Kind.Name}.{parameter.Name}") =>
+                (InputOrigin.AssumedDefault, null),
+            _ when isWritten => (InputOrigin.SourcedDefault, $"crisis {owner.Crisis!.Name}"),
             { IsDefaultFromData: true } => (InputOrigin.Data, null),
             { DefaultSource: { } name } => FindOrigin(owner, owner.Kind.Parameters[owner.Kind.IndexOf(name)]),
             { Sourced: { } sourced } => (InputOrigin.SourcedDefault, sourced.Source),
@@ -84,5 +86,5 @@ public sealed class CampaignInputs
     }
 
     private sealed record Owner(
-        string Name, ComponentKind Kind, double[] Values, IReadOnlyList<string> Written, string? Crisis);
+        string Name, ComponentKind Kind, double[] Values, IReadOnlyList<string> Written, CrisisOrigin? Crisis);
 }

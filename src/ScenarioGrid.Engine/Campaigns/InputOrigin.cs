@@ -9,9 +9,9 @@ public enum InputOrigin
     /// <summary>A data file, such as a book of positions.</summary>
     Data,
 
-    /// <summary>A default that has a source, or a value of a library crisis.</summary>
+    /// <summary>A default that has a source, or a sourced value of a library crisis.</summary>
     SourcedDefault,
 
-    /// <summary>A default without a source.</summary>
+    /// <summary>A default or a value of a library crisis that has no source.</summary>
     AssumedDefault,
 }

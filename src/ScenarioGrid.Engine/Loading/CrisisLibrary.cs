@@ -13,7 +13,11 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="Events">The shocks and attacks. An event is omitted unless all its roles are assigned.</param>
 public sealed record Crisis(
     string Name, string Id, string Description, string Source, IReadOnlyList<CrisisRole> Roles,
-    IReadOnlyList<CrisisEvent> Events);
+    IReadOnlyList<CrisisEvent> Events)
+{
+    /// <summary>The values of the events that have no source, each written as "kind.parameter".</summary>
+    public IReadOnlyList<string> Assumed { get; init; } = [];
+}
 
 /// <summary>A role in a crisis.</summary>
 /// <param name="Name">Key in the campaign file.</param>
@@ -65,16 +69,20 @@ public static class CrisisLibrary
             throw new FormatException($"{file}: {problems.Sorted().Select(p => p.ToString()).FirstOrDefault()}");
         }
 
-        keys.CheckKnown(map, ["id", "description", "source", "roles", "stress"]);
+        keys.CheckKnown(map, ["id", "description", "source", "assumed", "roles", "stress"]);
         var roles = keys.Map(map, "roles")?.Entries
             .Select(e => new CrisisRole(e.Key, keys.As<SpecScalar>(e.Value, e.Key, "text")?.Text ?? "")).ToList();
         var stress = keys.Required(map, "stress") as SpecList;
         var id = keys.Text(map, "id")?.Text ?? "";
         var description = keys.Text(map, "description")?.Text ?? "";
         var source = keys.Text(map, "source")?.Text ?? "";
+        var assumed = keys.OptionalList(map, "assumed")?.Items ?? [];
         var entries = (stress?.Items ?? []).Select(item => keys.As<SpecMap>(item, "an entry of stress", "a map"));
         CrisisEvent[] events = [.. entries.OfType<SpecMap>().Select(entry => CreateEvent(entry, roles ?? []))];
-        var crisis = new Crisis(Path.GetFileNameWithoutExtension(file), id, description, source, roles ?? [], events);
+        var crisis = new Crisis(Path.GetFileNameWithoutExtension(file), id, description, source, roles ?? [], events)
+        {
+            Assumed = [.. assumed.OfType<SpecScalar>().Select(item => item.Text)],
+        };
         return problems.HasErrors || crisis.Events.Count == 0
             ? throw new FormatException($"{file}: {problems.Sorted().Select(p => p.ToString()).FirstOrDefault()}")
             : crisis;

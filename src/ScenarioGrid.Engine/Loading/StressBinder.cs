@@ -120,7 +120,7 @@ internal sealed class StressBinder(
             _shocks.Add(new ShockSpec(name, kind, numbers, targetName, time)
             {
                 WrittenParameters = KindReader.FindWritten(map, kind),
-                Crisis = FindLibraryName(),
+                Crisis = FindCrisis(),
             });
             _entries[name] = _crisis?.Map ?? map;
         }
@@ -128,8 +128,11 @@ internal sealed class StressBinder(
         return first;
     }
 
-    /// <summary>Returns the library's name of the crisis whose events are being read, or null.</summary>
-    private string? FindLibraryName() => _crisis is null ? null : _crises[^1].Crisis;
+    /// <summary>Returns the crisis whose events are being read, or null.</summary>
+    private CrisisOrigin? FindCrisis() =>
+        _crisis is not null && CrisisLibrary.Find(_crises[^1].Crisis) is { } crisis
+            ? new CrisisOrigin(crisis.Name, crisis.Assumed)
+            : null;
 
     private void CheckTarget(ComponentKind kind, string slot, string name, SpecNode at)
     {
@@ -177,7 +180,7 @@ internal sealed class StressBinder(
         instances.Add(new InstanceSpec(name, kind, numbers, slots, time)
         {
             WrittenParameters = KindReader.FindWritten(map, kind),
-            Crisis = FindLibraryName(),
+            Crisis = FindCrisis(),
             HasDefaultBudget = !map.TryGet(WellKnownNames.Parameters.Budget, out _),
             OverrideName = parent is null && (name == kind.Name || map.TryGet("name", out _)) ? name : map.Path,
             PinnedTactics = _crisis is null ? TacticPins.Read(map, kind, keys) : kind.Tactics,

@@ -59,6 +59,7 @@ public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p
         public MarketParameters Market { get; init; } = new();
 
         /// <summary>Factor applied to every historical log return.</summary>
+        [Plausible(1, 1)]
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
         /// <summary>Mean length of a block. Longer blocks preserve more volatility clustering.</summary>

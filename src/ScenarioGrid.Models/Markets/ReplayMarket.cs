@@ -57,6 +57,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
         public MarketParameters Market { get; init; } = new();
 
         /// <summary>Factor applied to every historical log return. It preserves the shape of the path.</summary>
+        [Plausible(1, 1)]
         [Bounds(0, 10)] public Quantity<Number> Scale { get; init; } = new(1);
 
         /// <summary>Time from the start of the scenario to the first bar. The price is constant until then.</summary>

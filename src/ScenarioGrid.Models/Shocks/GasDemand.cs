@@ -28,7 +28,7 @@ public sealed class GasDemand(GasDemand.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Demand for gas as a multiple of its normal level.</summary>
-        [Sourced("Ethereum gas prices, March 2020", IsEstimate = true)]
+        [Sourced("Etherscan, March 2020", IsEstimate = true)]
         [Bounds(0.01, 1000)] public Quantity<Number> Multiple { get; init; } = new(2.45);
 
         /// <summary>Duration of the surge, including the ramp-up.</summary>

@@ -81,6 +81,7 @@ public sealed class AggregatorVenue : Venue
         /// books, which range from 0.6 to 1.9.
         /// </summary>
         [Sourced("Coinbase order books", IsEstimate = true)]
+        [Plausible(0.6, 1.9)]
         [Bounds(0.2, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
         /// <summary>
@@ -88,6 +89,7 @@ public sealed class AggregatorVenue : Venue
         /// low end of four Coinbase books, which range from 0.17 to 1.04.
         /// </summary>
         [Sourced("Coinbase order books", IsEstimate = true)]
+        [Plausible(0.17, 1.04)]
         [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(0.2);
 
         /// <summary>Multiplier on the depth at every distance, with or without a table.</summary>

@@ -16,7 +16,8 @@ internal static class KindPages
 {
     private const string RelativeTiming = "after or with (time it relative to another entry)";
 
-    private static readonly string[] ParameterColumns = ["name", "default", "low", "high", "unit", "origin", "meaning"];
+    private static readonly string[] ParameterColumns =
+        ["name", "default", "low", "high", "unit", "origin", "meaning"];
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
     public static Explanation CreateKindPage(ComponentKind kind) => new(
@@ -218,6 +219,7 @@ internal static class KindPages
     private static string DescribeOrigin(ParameterInfo parameter) => parameter switch
     {
         { IsNumericalSetting: true } => "numerical setting",
+        { IsDefaultFromData: true } => "data",
         { DefaultSource: { } source } => $"follows {source}",
         { Sourced: { } sourced } => sourced.Source,
         _ => "assumed",

@@ -5,6 +5,7 @@ description: >-
 source: >-
   arXiv 2212.07306, hackernoon. The rise of 70 % from the low is unverified. The loss of depth is assumed, not
   calibrated.
+assumed: [liquidity-flight.fraction, liquidity-flight.halfLife, liquidity-flight.for, liquidity-flight.recovery]
 roles:
   debt: market of the borrowed token (the lender's borrowed slot)
   venues: venues that trade the token

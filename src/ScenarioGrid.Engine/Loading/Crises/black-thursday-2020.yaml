@@ -9,6 +9,7 @@ source: >-
   (whiterabbit); forum.makerdao.com 1433, 7180, 7628. Order-book depth was not published, so the loss of 57 % is taken
   from the FTX collapse of 2022. The timing of the rise of DAI and the correlation weight are assumed, not calibrated.
   The volatility of BTC is derived from its worst hour.
+assumed: [price-jump.fall, price-jump.recovery, correlation.weight]
 roles:
   eth: market of ether
   btc: market of bitcoin

@@ -8,6 +8,7 @@ source: >-
   Hourly closes of Gemini and Bitfinex; The Block 188845 (Kaiko); forklog and cointime.ai. SOL and FTT are each modelled
   as a single fall. The correlation weight is assumed, not calibrated. The volatility of BTC is derived from its worst
   hour.
+assumed: [correlation.weight]
 roles:
   eth: market of ether
   btc: market of bitcoin

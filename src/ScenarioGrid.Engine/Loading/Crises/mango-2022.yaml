@@ -6,6 +6,7 @@ description: >-
 source: >-
   theindustryspread, coinmash, cryptoandcoin (complaint of the CFTC). The price is held for ten minutes, the time needed
   to take out the loans (assumed, not calibrated).
+assumed: [twap-manipulation.holdTime]
 roles:
   oracle: oracle of the token
   lending: protocol that accepts the token as collateral

@@ -7,6 +7,7 @@ source: >-
   Hourly closes of Gemini (ETH) and Bitfinex (BTC); gas from Etherscan; Cointelegraph Consulting and Covalent, "tsunami
   of liquidations". The correlation weight is assumed, not calibrated. The volatility of BTC is derived from its worst
   hour.
+assumed: [correlation.weight]
 roles:
   eth: market of ether
   btc: market of bitcoin

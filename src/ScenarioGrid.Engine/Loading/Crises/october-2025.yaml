@@ -7,6 +7,7 @@ description: >-
 source: >-
   followin.io, Amberdata, CoinShares, krishnannair.com, spectropunk. The recovery times, the correlation weight and the
   surge in gas demand are assumed, not calibrated.
+assumed: [price-jump.recovery, liquidity-flight.recovery, correlation.weight, gas-demand.multiple]
 roles:
   btc: market of bitcoin
   eth: market of ether

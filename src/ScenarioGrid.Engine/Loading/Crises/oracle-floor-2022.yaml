@@ -6,6 +6,7 @@ description: >-
 source: >-
   cryptonews.com.au, halborn.com, rekt.news. The duration of the fall is rounded to 24 hours. The share of liquidity
   withdrawn is assumed, not calibrated.
+assumed: [liquidity-flight.fraction]
 roles:
   luna: market of the token
   venues: venues that trade the token

@@ -5,6 +5,7 @@ description: >-
   signers and the signature threshold are parameters of the bridge, so this crisis models only a persistent attacker.
 source: >-
   pymnts, livemint. The effort, budget and cost are assumed, not calibrated.
+assumed: [bridge-key-compromise.addedBreachRate, bridge-key-compromise.budget, bridge-key-compromise.spending]
 roles:
   bridge: bridge secured by signing keys
 stress:

@@ -5,6 +5,7 @@ description: >-
 source: >-
   forklog.com, CoinDesk, nansen.ai, coincodex (7 September 2022), The Defiant (12 and 13 May 2022). The recovery times
   are assumed, not calibrated.
+assumed: [price-jump.recovery]
 roles:
   steth: market of the staked token, in ether or dollars
   eth: market of ether

@@ -6,6 +6,7 @@ description: >-
 source: >-
   The Block 218993, cryptoslate, crypto1stnews; hourly closes of Gemini for ETH. The timing on 11 March and the share of
   liquidity withdrawn are assumed, not calibrated.
+assumed: [price-jump.fall, liquidity-flight.fraction]
 roles:
   usdc: market of USDC
   dai: market of DAI

@@ -7,6 +7,7 @@ source: >-
   Hourly closes of Gemini and Bitfinex; ViaBTC, DefiLlama wiki and press reports of May 2022 for UST, LUNA, Anchor and
   Curve. The timing within each day, the share of liquidity withdrawn and the correlation weight are assumed, not
   calibrated. The volatility of BTC is derived from its worst hour.
+assumed: [liquidity-flight.fraction, correlation.weight]
 roles:
   eth: market of ether
   btc: market of bitcoin

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// <summary>Parameters of <see cref="GasMarket"/>.</summary>
 public sealed record GasMarketParameters : PartParameters, IConstrainedParameters
 {
-    /// <summary>Length of a slot, which is the time allotted to one block.</summary>
+    /// <summary>Length of a slot, which is the time allotted to one block (Ethereum: 12 s).</summary>
     [Sourced("Ethereum")]
     [Bounds(0.01, 3600)] public Quantity<Second> Slot { get; init; } = new(12);
 

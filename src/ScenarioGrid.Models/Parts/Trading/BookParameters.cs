@@ -65,6 +65,7 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// the bids of four Coinbase books from 10 to 200 bps: 0.6 for BTC, and 1.0, 1.6 and 1.9 for three thin tokens.
     /// </summary>
     [Sourced("Coinbase order books", IsEstimate = true)]
+    [Plausible(0.6, 1.9)]
     [Bounds(0.5, 4)] public Quantity<Number> DepthPower { get; init; } = new(1.3);
 
     /// <summary>Half-spread that market makers quote in calm markets. The default is 1 bp.</summary>
