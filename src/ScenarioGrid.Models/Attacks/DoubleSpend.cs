@@ -52,6 +52,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         /// <summary>
         /// Rental price of hash power divided by its mining revenue (Ethereum Classic, August 2020: 2.2).
         /// </summary>
+        [Sourced("Ethereum Classic, August 2020", IsEstimate = true)]
         [Bounds(0.1, 100)] public Quantity<Number> Rent { get; init; } = new(2.2);
 
         /// <summary>

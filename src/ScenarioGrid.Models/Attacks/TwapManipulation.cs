@@ -89,6 +89,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// <summary>
         /// Target oracle price as a multiple of the fair price (Bentley: 1.35). Below 1, the price is pushed down.
         /// </summary>
+        [Sourced("Bentley")]
         [Bounds(0.001, 1000), Tactic] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
 
         /// <summary>

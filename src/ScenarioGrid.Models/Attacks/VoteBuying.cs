@@ -67,6 +67,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         [Bounds(0, 10)] public Quantity<Fraction> Margin { get; init; } = new(0.1);
 
         /// <summary>Fall in the token price once the attack is public (Compound: 6 %).</summary>
+        [Sourced("Compound, July 2024", IsEstimate = true)]
         [Bounds(0, 0.99)] public Quantity<Fraction> Fall { get; init; } = new(0.06);
 
         /// <summary>Maximum price impact accepted per block of buying or selling (assumed, not calibrated).</summary>
@@ -84,6 +85,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         [Bounds(0, 315_360_000)] public Quantity<Second> MaxWait { get; init; } = new(2_592_000);
 
         /// <summary>Flash loan fee (Aave: 0.05 %).</summary>
+        [Sourced("Aave")]
         [Bounds(0, 0.1)] public Quantity<Fraction> LoanFee { get; init; } = new(0.0005);
 
         /// <summary>

@@ -90,12 +90,14 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         public OracleAnswerParameters Answer { get; init; } = new();
 
         /// <summary>Number of nodes. The default is 31, as for Chainlink ETH/USD.</summary>
+        [Sourced("Chainlink")]
         [Bounds(1, MaxNodes, IsInteger = true)] public Quantity<Count> Nodes { get; init; } = new(31);
 
         /// <summary>
         /// Share of the nodes that must be up to produce a report. The default is 2/3, as in Chainlink's offchain
         /// reporting.
         /// </summary>
+        [Sourced("Chainlink")]
         [Bounds(0, 1)] public Quantity<Fraction> Quorum { get; init; } = new(2.0 / 3);
 
         /// <summary>Standard deviation of a node's persistent bias, in log price (assumed, not calibrated).</summary>
@@ -123,9 +125,11 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// Deviation threshold: the relative price move that triggers a push. It is 0.5 % on mainnet and 0.05 to 0.25 %
         /// on rollups.
         /// </summary>
+        [Sourced("Chainlink")]
         [Bounds(0, 1)] public Quantity<Fraction> Deviation { get; init; } = new(0.005);
 
         /// <summary>Maximum time between pushes. It is 3600 s for ETH/USD and 86,400 s for USDC/USD.</summary>
+        [Sourced("Chainlink")]
         [Bounds(1, 604_800)] public Quantity<Second> Heartbeat { get; init; } = new(3600);
 
         /// <summary>Time from a report to its inclusion on an uncongested chain.</summary>
@@ -155,6 +159,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// Age above which the price counts as stale in staleTime and in service levels. The default is Liquity's
         /// 14,400 s. It does not stop any protocol. To reject old prices, set maxPriceAge on the lender or exchange.
         /// </summary>
+        [NumericalSetting]
         [Bounds(1, 2_592_000)] public Quantity<Second> StaleAge { get; init; } = new(14_400);
 
         /// <summary>
