@@ -89,8 +89,12 @@ internal sealed class GroupSearch(ScreenedCase screened, EffectScale scale, Path
     private static IEnumerable<Group> Divide(Trial[] trials, int groups) =>
         trials.Chunk((trials.Length + groups - 1) / groups).Select(chunk => new Group(chunk, Priority: 1));
 
-    private CaseRequest CreateRequest(Trial[] trials, uint seedOffset) =>
-        screened.CreateRequest(trials, Paths) with { SeedOffset = seedOffset, SkipsSplitting = true };
+    private CaseRequest CreateRequest(Trial[] trials, uint seedOffset) => screened.CreateRequest(trials, Paths) with
+    {
+        SeedOffset = seedOffset,
+        SkipsSplitting = true,
+        KeepsTimeGrid = true,
+    };
 
     /// <summary>Selects the most adverse set of paths. Returns false if none could be simulated.</summary>
     private bool ChoosePaths(int count)

@@ -28,4 +28,10 @@ public sealed record CaseRequest(double[] Settings, int Paths)
 
     /// <summary>True to use crude Monte Carlo, on any number of paths, even if the campaign has a rare event.</summary>
     public bool SkipsSplitting { get; init; }
+
+    /// <summary>
+    /// True to keep the sweep's time grid even if an override would change it. Cases that differ only in their
+    /// overrides then have exactly the same random numbers.
+    /// </summary>
+    public bool KeepsTimeGrid { get; init; }
 }

@@ -78,7 +78,7 @@ public static class CaseSimulator
             Sweep = isSameCell ? sweep : sweep with { ExtraCells = [.. sweep.ExtraCells, cell] },
             StressCases = stressCases with { BaseValues = [.. stressCases.Axes.Zip(stressCases.BaseValues, Override)] },
         };
-        return GridScheduler.Reschedule(changed) ?? changed;
+        return request.KeepsTimeGrid ? changed : GridScheduler.Reschedule(changed) ?? changed;
     }
 
     private static Campaign Apply(Campaign campaign, InputOverride input)

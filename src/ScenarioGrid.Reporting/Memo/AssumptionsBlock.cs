@@ -96,7 +96,8 @@ internal static class AssumptionsBlock
     private static string DescribeScreening(AssumptionScreening? screening) => screening switch
     {
         null or { InputsScreened: 0 } => "Defaults were not screened.",
-        { Effects.Count: 0 } => $"None of the {screening.InputsScreened} that were screened has a measurable effect.",
+        { Effects.Count: 0 } =>
+            $"Screened: {screening.InputsScreened} of {screening.InputsEligible}, with no clear effect.",
         _ => $"Screened: {screening.InputsScreened} of {screening.InputsEligible}.",
     };
 }
