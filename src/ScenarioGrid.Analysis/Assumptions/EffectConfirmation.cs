@@ -38,7 +38,7 @@ internal sealed class EffectConfirmation(ScreenedCase screened, EffectScale scal
         var count = (int)Math.Clamp(paths / PreferredPaths - 1, AssumptionScreening.MaxEffects, MaxCandidates);
         Trial[] leaders =
         [
-            .. candidates.OrderByDescending(candidate => candidate.Size + candidate.Approach)
+            .. candidates.OrderByDescending(candidate => EffectScale.GetPriority(candidate.Size, candidate.Approach))
                 .Select(candidate => candidate.Trial)
                 .DistinctBy(trial => trial.Assumption)
                 .Take(count),

@@ -47,6 +47,12 @@ internal sealed class EffectScale
 
     private int CriterionCount => _case.Criteria.Length;
 
+    /// <summary>
+    /// Returns the rank of a change among those that deserve more simulations. A change that covers half the distance
+    /// to a limit precedes any change that cannot alter the verdict, however large.
+    /// </summary>
+    public static double GetPriority(double size, double approach) => size / (1 + size) + 2 * approach;
+
     /// <summary>Returns the response in a result that has no error.</summary>
     public double[] Read(CellResult result)
     {

@@ -160,9 +160,8 @@ internal sealed class GroupSearch(ScreenedCase screened, EffectScale scale, Path
             : new Group(rest, Math.Min(HiddenEffect, parent.Priority));
     }
 
-    /// <summary>Returns the size of an effect, which counts twice if it could change the verdict.</summary>
     private double GetPriority(double[] response) =>
-        scale.GetSize(_baseline, response) + scale.GetApproach(_baseline, response);
+        EffectScale.GetPriority(scale.GetSize(_baseline, response), scale.GetApproach(_baseline, response));
 
     /// <summary>Trials that are applied together.</summary>
     /// <param name="Trials">The trials.</param>

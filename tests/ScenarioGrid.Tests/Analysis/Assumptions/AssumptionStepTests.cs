@@ -136,7 +136,6 @@ public class AssumptionStepTests
     {
         var screening = Screen(TestCampaigns.Parse(TestCampaigns.ReadCase("depeg-with-default-borrowers")))
             .Evidence.Assumptions!;
-        File.WriteAllLines("/tmp/asdepeg.txt", screening.Effects.Select(e => e.ToString()).Append(screening.ToString()));
         Assert.Contains(screening.Effects, effect => effect.Parameter is "ratioDecay" or "ratioHigh");
     }
 

@@ -10,7 +10,7 @@ public class PlausibleValuesTests
     [InlineData("cdp-lending", "reactionDelay", 200.0, 1800.0)]
     [InlineData("cdp-lending", "initialUtilisation", 0.5385, 0.8235)]
     [InlineData("cdp-lending", "targetHealth", 1.125, 1.5)]
-    [InlineData("cdp-lending", "liquidationsPerBlock", 43.0, 170.0)]
+    [InlineData("token-governance", "noticeStages", 2.0)]
     [InlineData("cdp-lending", "ratioDecay", 0.5, 4.0)]
     [InlineData("gbm-market", "volatility", 0.62, 1.395)]
     [InlineData("constant-product-venue", "refillTime", 300.0)]
