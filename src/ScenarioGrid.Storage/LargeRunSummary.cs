@@ -62,6 +62,11 @@ public sealed record LargeRunSummary(
 
         for (var objective = 0; objective < best.Length; objective++)
         {
+            if (campaign.Objectives[objective].IsReportOnly)
+            {
+                continue;
+            }
+
             var maximise = campaign.Objectives[objective].Maximise;
             if (best[objective] is not { } bestSoFar || IsBetter(cell, bestSoFar, objective, maximise))
             {

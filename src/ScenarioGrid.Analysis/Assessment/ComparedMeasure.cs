@@ -64,6 +64,7 @@ public sealed record ComparedMeasure(
     private static bool? IsLowerBetter(Campaign campaign, int measure, string statistic)
     {
         var fromObjectives = campaign.Objectives
+            .Where(objective => !objective.IsReportOnly)
             .Where(objective => objective.Measure == measure && objective.Statistic == statistic)
             .Select(objective => (bool?)!objective.Maximise);
         var fromLimits = campaign.Limits

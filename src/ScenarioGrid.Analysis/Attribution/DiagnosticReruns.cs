@@ -17,7 +17,7 @@ public static class DiagnosticReruns
 
     /// <summary>
     /// Selects the cells for feedback attribution. In order of priority, they are the recommended cell, the current
-    /// configuration, the first runner-up and the cells next to the recommended one in the sweep.
+    /// configuration, the first option and the cells next to the recommended one in the sweep.
     /// </summary>
     public static IReadOnlyList<long> SelectFeedbackCells(Campaign campaign, Frontier frontier)
     {
@@ -93,7 +93,7 @@ public static class DiagnosticReruns
     }
 
     /// <summary>
-    /// Returns the recommended cell and one to compare it with: the current configuration or the runner-up.
+    /// Returns the recommended cell and one to compare it with: the current configuration or the first option.
     /// </summary>
     private static long[] SelectChartedCells(Campaign campaign, Frontier frontier)
     {

@@ -24,6 +24,7 @@ public sealed class SweepDecision
 
     private readonly Campaign _campaign;
     private readonly CellGrid _grid;
+    private readonly Goal _goal;
     private readonly long _capacity;
     private readonly RunAssessor _omitted;
     private readonly List<CellResult> _named = [];
@@ -36,6 +37,7 @@ public sealed class SweepDecision
     {
         _campaign = campaign;
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        _goal = DecisionRule.Create(campaign, _grid).Goal;
         _omitted = RunAssessor.Create(campaign, _grid);
         var criteria = campaign.CriterionStatistics().Count;
         var resultBytes = CellResult.GetByteCount(
@@ -103,23 +105,18 @@ public sealed class SweepDecision
     {
         if (_grid.Count <= _capacity || result.Error is not null)
         {
-            return new Promise(Rank: int.MaxValue, FailedCases: 0, Cost: 0, result.Cell);
+            return new Promise(Rank: int.MaxValue, Fragility: (0, 0), Cost: 0, result.Cell);
         }
 
         var cell = Frontier.EvaluateCell(_campaign, _grid, result);
-        var cost = _campaign.Objectives switch
-        {
-            [] => 0,
-            [{ Maximise: true }, ..] => -cell.Objectives[0].Value,
-            _ => cell.Objectives[0].Value,
-        };
-        return new Promise(Frontier.Rank(cell), cell.StressCases.Count(c => c.Fails), cost, result.Cell);
+        return new Promise(Frontier.Rank(cell), CellRanking.GetFragility(cell), _goal.GetCost(cell), result.Cell);
     }
 
     /// <summary>The sort key of a cell. A larger value in any field makes the cell less promising.</summary>
-    private readonly record struct Promise(int Rank, int FailedCases, double Cost, long Cell) : IComparable<Promise>
+    private readonly record struct Promise(int Rank, (int Single, int All) Fragility, double Cost, long Cell)
+        : IComparable<Promise>
     {
         public int CompareTo(Promise other) =>
-            (other.Rank, other.FailedCases, other.Cost, other.Cell).CompareTo((Rank, FailedCases, Cost, Cell));
+            (other.Rank, other.Fragility, other.Cost, other.Cell).CompareTo((Rank, Fragility, Cost, Cell));
     }
 }

@@ -94,24 +94,6 @@ public sealed record EvaluatedCell(
         .Min();
 
     /// <summary>
-    /// Returns the objective estimates, indexed by case, cell and objective. The base case comes first, followed by the
-    /// stress cases in which all of the cells were evaluated.
-    /// </summary>
-    public static IReadOnlyList<Estimate[][]> GetObjectivesByCase(IReadOnlyList<EvaluatedCell> cells)
-    {
-        ArgumentNullException.ThrowIfNull(cells);
-        var byName = cells.Select(cell => cell.StressCases.ToDictionary(c => c.Name, c => c.Objectives)).ToArray();
-        var sharedCases = cells[0].StressCases
-            .Select(result => result.Name)
-            .Where(name => Array.TrueForAll(byName, ofCell => ofCell.ContainsKey(name)));
-        return
-        [
-            [.. cells.Select(cell => cell.Objectives)],
-            .. sharedCases.Select(name => byName.Select(ofCell => ofCell[name]).ToArray()),
-        ];
-    }
-
-    /// <summary>
     /// Removes stress cases that had no effect, so that they do not count as passed. Cases are considered ineffective
     /// if every cell passes them and two of them give identical results in every cell, although those results have
     /// sampling error.

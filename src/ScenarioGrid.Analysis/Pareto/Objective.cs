@@ -19,9 +19,6 @@ public sealed record Objective(string Axis, string Measure, Direction Direction)
     /// <summary>Upper bound of the measure.</summary>
     public double UpperBound { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Lower bound of the measure.</summary>
-    public double LowerBound { get; init; } = double.NegativeInfinity;
-
     /// <summary>True for a result that has no preferred direction, so <see cref="Direction"/> is meaningless.</summary>
     public bool IsReportOnly { get; init; }
 

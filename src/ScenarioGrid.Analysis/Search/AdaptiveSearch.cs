@@ -29,8 +29,8 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
 /// </para>
 /// <para>
-/// The promising cells are the recommendation, its runners-up, the cells that are nearly as good, and the frontier of
-/// the cells that may pass.
+/// The promising cells are those that the <see cref="DecisionRule"/> would choose if every cell that may pass did pass,
+/// the cells that are nearly as good on the goal, the options, and the frontier of the cells that may pass.
 /// </para>
 /// <para>
 /// The selection of cells depends only on results, so the search is deterministic. All cells use common random numbers,
@@ -55,7 +55,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private const int MinCoarseCells = 64;
 
     /// <summary>
-    /// Largest gap to the recommendation at which a cell is still promising, as a share of an objective's range.
+    /// Largest gap to the best cost at which a cell is still promising, as a share of the range of costs.
     /// </summary>
     private const double NearTolerance = 0.03;
 
@@ -68,6 +68,8 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);
     private readonly SortedDictionary<long, CellResult> _screened = [];
     private readonly SortedDictionary<long, CellResult> _full = [];
+
+    private DecisionRule Rule => field ??= DecisionRule.Create(campaign, _grid);
 
     /// <summary>Returns the number of paths in a screening run.</summary>
     public static int GetScreeningPaths(Campaign campaign)
@@ -97,7 +99,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         }
 
         var levels = GetCoarseLevels();
-        var coarseCells = GetCoarseCells(levels).Concat(requiredCells);
+        var coarseCells = GetCoarseCells(levels).Concat(requiredCells).Concat(GetSingleChanges(levels));
         await RunMissingAsync(coarseCells, isScreening: true, SearchPhase.CoarseDesign);
 
         // A stride is the number of levels between two neighbours. It starts at the spacing of the coarse sample.
@@ -116,7 +118,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         }
         while (strides.Any(s => s > 1));
 
-        var finalists = FindPromising(_screened).Concat(FindExtremes()).Concat(requiredCells);
+        var finalists = FindPromising(_screened).Concat(requiredCells);
         await RunMissingAsync(finalists, isScreening: false, SearchPhase.Finalists);
         while (await RunMissingAsync(
             FindRecommendationNeighbours(), isScreening: false, SearchPhase.RecommendationNeighbours))
@@ -141,78 +143,105 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         return missing.Length > 0;
     }
 
-    /// <summary>
-    /// Returns the best and worst cell for each objective in each case, among the cells that pass the most stress
-    /// cases. The recommendation normalises objectives by these extremes.
-    /// </summary>
-    private IEnumerable<long> FindExtremes()
-    {
-        EvaluatedCell[] cells = [.. Frontier.Recommend(campaign, _grid, _screened.Values).Cells
-            .Where(c => c.Verdict != Verdict.Fail)];
-        var mostRobust = cells.Where(c => c.PassedCaseCount == cells.Max(o => o.PassedCaseCount)).ToArray();
-        return mostRobust.Length == 0 ? [] : EvaluatedCell.GetObjectivesByCase(mostRobust).SelectMany(estimates =>
-            Enumerable.Range(0, campaign.Objectives.Count).SelectMany(o => new[]
-            {
-                mostRobust[Enumerable.Range(0, mostRobust.Length).MinBy(c => estimates[c][o].Value)].Index,
-                mostRobust[Enumerable.Range(0, mostRobust.Length).MaxBy(c => estimates[c][o].Value)].Index,
-            }));
-    }
+    /// <summary>Returns a coarse sample of the cells that change only one of the current settings.</summary>
+    private IEnumerable<long> GetSingleChanges(int[] levels) => campaign.Current is { } current
+        ? GetNeighbours(_grid.Nearest(current), (axis, _) => SpreadLevels(_grid.Axes[axis], levels[axis]))
+        : [];
 
     /// <summary>
-    /// Returns the cells that the recommendation is compared with. Each has one parameter moved by one level or reset
+    /// Returns the cells that the rule's choices are compared with. Each has one parameter moved by one level or reset
     /// to its current value.
     /// </summary>
     private IEnumerable<long> FindRecommendationNeighbours()
     {
-        if (Frontier.Recommend(campaign, _grid, _full.Values).Recommendation?.Cell.Index is not { } choice)
+        var frontier = Frontier.Recommend(campaign, _grid, _full.Values);
+        if (frontier.Recommendation is not { } recommendation)
         {
             return [];
         }
 
-        var neighbours = GetNeighbours(choice, [.. _grid.Axes.Select(_ => 1)]);
+        int[] strides = [.. _grid.Axes.Select(_ => 1)];
+        return FindLeaders(frontier, cell => cell.Passes).Append(recommendation.Cell)
+            .SelectMany(cell => GetNeighbours(cell.Index, strides).Concat(GetReversions(cell.Index)));
+    }
+
+    /// <summary>Returns the cells in which one parameter of a cell is reset to its current value.</summary>
+    private IEnumerable<long> GetReversions(long cell)
+    {
         if (campaign.Current is not { } current)
         {
-            return neighbours;
+            return [];
         }
 
         var currentSettings = _grid.Settings(current);
-        IEnumerable<int> GetCurrentLevel(int axis)
-        {
-            var level = _grid.Axes[axis].Nearest(currentSettings[axis]);
-            return _grid.Axes[axis].Value(level) == currentSettings[axis] ? [level] : [];
-        }
+        return GetNeighbours(cell, (axis, _) => [_grid.Axes[axis].Nearest(currentSettings[axis])]);
+    }
 
-        return neighbours.Concat(GetNeighbours(choice, (axis, _) => GetCurrentLevel(axis)));
+    /// <summary>
+    /// Returns the rule's choice among the eligible cells, and the most robust cell with the best goal, against which
+    /// the choice is measured. If no cell is eligible, returns the one closest to passing.
+    /// </summary>
+    private EvaluatedCell[] FindLeaders(Frontier frontier, Func<EvaluatedCell, bool> isEligible)
+    {
+        var ranking = new CellRanking(Rule, frontier.Cells);
+        var robust = CellRanking.GetMostRobust([.. frontier.Cells.Where(isEligible)]);
+        return robust.Count == 0
+            ? [ranking.FindClosestToPassing()]
+            : [ranking.Choose(robust)!, robust.MinBy(Rule.Goal.GetCost)!];
     }
 
     /// <summary>Returns the cells that could be recommended or lie on the frontier.</summary>
     private IEnumerable<long> FindPromising(SortedDictionary<long, CellResult> results)
     {
         var frontier = Frontier.Recommend(campaign, _grid, results.Values);
-        if (frontier.Recommendation is not { } choice)
+        if (frontier.Recommendation is not { } recommendation)
         {
             return [];
         }
 
-        EvaluatedCell[] viable = [.. frontier.Cells.Where(c => c.Verdict != Verdict.Fail)];
-        Direction[] directions = [.. frontier.Objectives.Select(o => o.Direction)];
-        var rows = ObjectiveMatrix.Normalise(ObjectiveMatrix.ToMinimisation(
-            [.. viable.Select(c => c.Objectives.Select(m => m.Value).ToArray())], directions));
-        var chosen = Array.IndexOf(viable, choice.Cell);
-        var gaps = chosen < 0 ? [] : viable
-            .Select((cell, i) => (Cell: cell, Gap: rows[i].Zip(rows[chosen], (a, b) => a - b).Max()));
-        var near = gaps.Where(c => c.Cell.PassedCaseCount >= choice.Cell.PassedCaseCount && c.Gap <= NearTolerance)
-            .OrderBy(c => c.Gap).ThenBy(c => c.Cell.Index).Take(MaxNearCells).Select(c => c.Cell);
-        return choice.Options.Select(r => r.Cell).Prepend(choice.Cell).Concat(near).Concat(ThinFrontier(viable, rows))
-            .Select(c => c.Index);
+        // With few paths most cells are undecided, and an undecided cell must stay in the search.
+        EvaluatedCell[] viable = [.. frontier.Cells.Where(cell => cell.Verdict != Verdict.Fail)];
+        EvaluatedCell[] leaders =
+            [.. FindLeaders(frontier, c => c.Verdict != Verdict.Fail), .. FindLeaders(frontier, c => c.Passes)];
+        EvaluatedCell[] promising =
+        [
+            recommendation.Cell, .. leaders, .. recommendation.Options.Select(option => option.Cell),
+            .. FindNearlyBest(viable), .. ThinFrontier(viable),
+        ];
+        return promising.Select(cell => cell.Index);
     }
+
+    /// <summary>Returns the most robust cells whose goal is nearly the best, with the smallest changes first.</summary>
+    private IEnumerable<EvaluatedCell> FindNearlyBest(EvaluatedCell[] viable)
+    {
+        var costs = viable.Select(Rule.Goal.GetCost).Where(double.IsFinite).DefaultIfEmpty().ToList();
+        var robust = CellRanking.GetMostRobust(viable);
+        var highest = robust.Select(Rule.Goal.GetCost).DefaultIfEmpty().Min()
+            + NearTolerance * (costs.Max() - costs.Min());
+        return robust.Where(cell => Rule.Goal.GetCost(cell) <= highest)
+            .OrderBy(new CellRanking(Rule, viable).GetChangeSize)
+            .ThenBy(Rule.Goal.GetCost)
+            .Take(MaxNearCells);
+    }
+
+    private static IEnumerable<int> SpreadLevels(Axis axis, int count) =>
+        Enumerable.Range(0, count).Select(level => level * (axis.Levels - 1) / Math.Max(1, count - 1));
 
     /// <summary>
     /// Returns one non-dominated cell per box of the objective space, so that a few hundred cells represent a frontier
     /// of thousands (epsilon-dominance; Laumanns et al., Evolutionary Computation 10, 2002).
     /// </summary>
-    private static IEnumerable<EvaluatedCell> ThinFrontier(EvaluatedCell[] cells, double[][] rows)
+    private IEnumerable<EvaluatedCell> ThinFrontier(EvaluatedCell[] cells)
     {
+        var directed = Rule.Objectives.Index().Where(objective => !objective.Item.IsReportOnly).ToList();
+        if (directed.Count == 0)
+        {
+            return [];
+        }
+
+        double[][] values = [.. cells.Select(cell => directed.Select(o => cell.Objectives[o.Index].Value).ToArray())];
+        var rows = ObjectiveMatrix.Normalise(
+            ObjectiveMatrix.ToMinimisation(values, [.. directed.Select(objective => objective.Item.Direction)]));
         var kept = Dominance.FindNonDominated(rows, keepDuplicates: false);
         return Enumerable.Range(0, cells.Length).Where(i => kept[i])
             .GroupBy(i => string.Join(' ', rows[i].Select(v => (int)(v / BoxSize))))
@@ -245,7 +274,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         IEnumerable<long> cells = [0];
         foreach (var (axis, count) in _grid.Axes.Zip(levels))
         {
-            int[] kept = [.. Enumerable.Range(0, count).Select(l => l * (axis.Levels - 1) / Math.Max(1, count - 1))];
+            int[] kept = [.. SpreadLevels(axis, count)];
             cells = cells.SelectMany(c => kept.Select(l => c * axis.Levels + l));
         }
 

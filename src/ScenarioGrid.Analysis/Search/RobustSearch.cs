@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
@@ -12,7 +13,11 @@ namespace ScenarioGrid.Analysis.Search;
 /// The reverse stress test of the recommendation. It is null if no configuration passes or nothing can be stressed.
 /// </param>
 public sealed record RobustSearchResult(
-    Campaign Campaign, IReadOnlyCollection<CellResult> Results, ReverseStressResult? ReverseStress);
+    Campaign Campaign, IReadOnlyCollection<CellResult> Results, ReverseStressResult? ReverseStress)
+{
+    /// <summary>The settings to which <see cref="ReverseStress"/> refers, or null if no configuration passes.</summary>
+    public double[]? TestedSettings { get; init; }
+}
 
 /// <summary>An <see cref="AdaptiveSearch"/> whose recommendation must survive a reverse stress test.</summary>
 /// <remarks>
@@ -25,7 +30,7 @@ public static class RobustSearch
     private const int MaxAddedCases = 3;
 
     /// <summary>Searches the sweep of a campaign for the configuration to recommend.</summary>
-    /// <param name="campaign">A campaign with objectives and a sweep.</param>
+    /// <param name="campaign">A campaign with objectives or limits, and a sweep.</param>
     /// <param name="runRound">Runs the rounds of the search.</param>
     public static async Task<RobustSearchResult> RunAsync(Campaign campaign, RoundRunner runRound)
     {
@@ -49,6 +54,26 @@ public static class RobustSearch
         }
     }
 
+    /// <summary>
+    /// Returns the reverse stress test of the final recommendation. It is repeated if the evidence gathered after the
+    /// search, such as an attacker's best response, has changed the recommendation.
+    /// </summary>
+    /// <param name="found">The result of the search.</param>
+    /// <param name="decision">The results of the search together with the evidence.</param>
+    /// <param name="runRound">Runs the rounds of the test.</param>
+    public static async Task<ReverseStressResult?> TestDecisionAsync(
+        RobustSearchResult found, DecisionState decision, RoundRunner runRound)
+    {
+        if (decision.Frontier.Recommendation is not { Passes: true, Cell: var cell })
+        {
+            return null;
+        }
+
+        return found.TestedSettings is { } tested && CellRanking.AreSame(tested, cell.Settings)
+            ? found.ReverseStress
+            : await ReverseStressTest.RunAsync(decision.Campaign, cell.Index, runRound);
+    }
+
     private static async Task<RobustSearchResult> SearchOnceAsync(Campaign campaign, RoundRunner runRound)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
@@ -57,9 +82,12 @@ public static class RobustSearch
         var results = await search.RunAsync();
 
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        var reverseStress = Frontier.Recommend(campaign, grid, results).Recommendation is { Passes: true } recommended
-            ? await ReverseStressTest.RunAsync(campaign, recommended.Cell.Index, runRound)
-            : null;
-        return new RobustSearchResult(campaign, results, reverseStress);
+        if (Frontier.Recommend(campaign, grid, results).Recommendation is not { Passes: true, Cell: var cell })
+        {
+            return new RobustSearchResult(campaign, results, ReverseStress: null);
+        }
+
+        var reverseStress = await ReverseStressTest.RunAsync(campaign, cell.Index, runRound);
+        return new RobustSearchResult(campaign, results, reverseStress) { TestedSettings = cell.Settings };
     }
 }

@@ -46,7 +46,7 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
 
     /// <summary>Returns the default stress cases in which an estimate breaches a limit, but not clearly.</summary>
     private static IEnumerable<UndecidedCase> GetLikelyBreaches(EvaluatedCell cell, bool includeCombined) =>
-        cell.StressCases.Except(cell.BrokenCases)
+        cell.StressCases
             .Where(result => result is { IsAccepted: true, IsInconclusive: true })
             .Where(result => includeCombined || result.Kind != StressCaseKind.Combined)
             .Select(result => new UndecidedCase(cell.Index, result.Name));

@@ -52,12 +52,11 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
         var current = rule.CurrentSettings![axis];
         var reverted = ranking.Find(ranking.Revert(choice, axis));
         var lostCase = reverted?.BrokenCases.FirstOrDefault(lost => choice.BrokenCases.All(c => c.Name != lost.Name));
-        var breachesBaseCase = reverted is not null && (reverted.Limits.Any(limit => limit.Verdict == Verdict.Fail)
-            || reverted.AttackCases.Any(attack => attack is { StressCase: null, Verdict: Verdict.Fail }));
         var reason = reverted switch
         {
             null => ChangeReason.NotEvaluated,
-            _ when breachesBaseCase => ChangeReason.Limit,
+            _ when reverted.Limits.Any(limit => limit.Verdict == Verdict.Fail) => ChangeReason.Limit,
+            { AttackVerdict: Verdict.Fail } => ChangeReason.Limit,
             _ when lostCase is not null => ChangeReason.StressCase,
             { Verdict: Verdict.Fail } => ChangeReason.Limit,
             _ when rule.Goal.IsClearlyBetter(choice, reverted) => ChangeReason.Goal,
@@ -86,6 +85,7 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
         var value = change.Current + Math.CopySign(axis.MaxStep!.Value, change.Recommended - change.Current);
 
         // 0.83 - 0.03 must be the same number as 80 % in a campaign file.
-        return axis.Snap(double.Parse(value.ToString("G14", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture));
+        var rounded = value.ToString("G14", CultureInfo.InvariantCulture);
+        return axis.Snap(double.Parse(rounded, CultureInfo.InvariantCulture));
     }
 }

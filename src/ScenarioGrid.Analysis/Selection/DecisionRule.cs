@@ -17,7 +17,8 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="objectives">The objectives, with the primary one first. There may be none.</param>
 /// <param name="axes">The settings that vary, in the order of the cells' settings.</param>
 /// <param name="currentSettings">The settings of the current configuration, or null if there is none.</param>
-public sealed class DecisionRule(IReadOnlyList<Objective> objectives, IReadOnlyList<Axis> axes, double[]? currentSettings)
+public sealed class DecisionRule(
+    IReadOnlyList<Objective> objectives, IReadOnlyList<Axis> axes, double[]? currentSettings)
 {
     /// <summary>The objectives, with the primary one first.</summary>
     public IReadOnlyList<Objective> Objectives => objectives;
@@ -48,7 +49,6 @@ public sealed class DecisionRule(IReadOnlyList<Objective> objectives, IReadOnlyL
         {
             Label = MeasureLabels.Get(campaign, o.Measure, o.Statistic),
             UpperBound = campaign.GetUpperBound(o.Measure, o.Statistic),
-            LowerBound = campaign.GetBounds(o.Measure).Lowest,
             IsReportOnly = o.IsReportOnly,
             Worth = o.Worth,
         });
@@ -98,7 +98,7 @@ public sealed class DecisionRule(IReadOnlyList<Objective> objectives, IReadOnlyL
     internal static bool IsBetterSurvivor(EvaluatedCell cell, EvaluatedCell current)
     {
         bool Survives(StressCaseResult broken) => broken.Kind == StressCaseKind.OneFactor
-            && cell.StressCases.Except(cell.BrokenCases).Any(r => r.Name == broken.Name && !r.IsInconclusive);
+            && cell.StressCases.Any(r => r.Name == broken.Name && r is { IsAccepted: true, IsInconclusive: false });
         return cell.IsTested
             && CellRanking.CountSingleBreaks(cell) < CellRanking.CountSingleBreaks(current)
             && current.BrokenCases.Any(Survives);

@@ -47,7 +47,8 @@ public sealed record Frontier(
     /// <param name="results">Results, one per cell, in any order.</param>
     /// <param name="attacks">The results of the tactics that searches found, or null for none.</param>
     public static Frontier Compute(
-        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, IEnumerable<AttackCaseResult>? attacks = null)
+        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
+        IEnumerable<AttackCaseResult>? attacks = null)
     {
         var frontier = Recommend(campaign, grid, results, attacks);
         var cells = frontier.Cells;
@@ -88,7 +89,8 @@ public sealed record Frontier(
 
     /// <summary>Computes only the recommendation, without frontier membership or sensitivities.</summary>
     public static Frontier Recommend(
-        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results, IEnumerable<AttackCaseResult>? attacks = null)
+        Campaign campaign, CellGrid grid, IEnumerable<CellResult> results,
+        IEnumerable<AttackCaseResult>? attacks = null)
     {
         ArgumentNullException.ThrowIfNull(campaign);
         ArgumentNullException.ThrowIfNull(grid);

@@ -22,9 +22,8 @@ public sealed class Goal
         ArgumentNullException.ThrowIfNull(objectives);
         _objectives = objectives;
         PrimaryObjective = objectives is [{ IsReportOnly: false }, ..] ? 0 : null;
-        double GetWeight(Objective objective, int index) =>
-            (index == PrimaryObjective ? 1 : objective.Worth ?? 0) * (objective.Direction == Direction.Minimise ? 1 : -1);
-        Weights = [.. objectives.Select(GetWeight)];
+        double GetWorth(Objective objective, int index) => index == PrimaryObjective ? 1 : objective.Worth ?? 0;
+        Weights = [.. objectives.Select((o, j) => (o.Direction == Direction.Minimise ? 1 : -1) * GetWorth(o, j))];
     }
 
     /// <summary>The index of the primary objective, or null if there is none.</summary>
@@ -61,13 +60,19 @@ public sealed class Goal
             return false;
         }
 
+        // A cell without data has an unbounded error, but must not count as equal to one that has data.
         var gain = GetGain(cell, reference);
+        if (double.IsInfinity(gain.Value))
+        {
+            return gain.Value > 0;
+        }
+
         var difference = new Difference(
             reference.Objectives[primary], cell.Objectives[primary], gain, _objectives[primary].UpperBound);
         return gain.Value > 0 && difference.IsMaterial;
     }
 
-    /// <summary>Estimates the cost and its batch residuals, which are the weighted sums of those of its terms.</summary>
+    /// <summary>Estimates the cost and its batch residuals, which are weighted sums over its terms.</summary>
     private (Estimate Cost, float[] Residuals) EstimateCost(EvaluatedCell cell)
     {
         var residuals = new double[BatchResiduals.BatchCount];

@@ -31,7 +31,7 @@ public sealed record ObjectiveChange(string Measure, double From, double To, Est
     public double Relative => To == From ? 0 : (To - From) / Math.Abs(From);
 
     /// <summary>Compares every objective between two cells.</summary>
-    internal static ObjectiveChange[] Compare(
+    public static ObjectiveChange[] Compare(
         EvaluatedCell from, EvaluatedCell to, IReadOnlyList<Objective> objectives) =>
         [.. objectives.Select((o, j) => Create(o, Pareto.Difference.Compute(to, from, objectives, j)))];
 

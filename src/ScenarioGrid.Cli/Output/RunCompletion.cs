@@ -12,9 +12,15 @@ internal static class RunCompletion
     /// <returns>The outcome, or null for a large run, which gets no report.</returns>
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
     {
+        await DecideAsync(folder, workers, stop);
+        return folder.IsLarge ? null : await RunCancellableAsync(() => StoredRun.WriteReports(folder), stop);
+    }
+
+    /// <summary>Gathers and stores the evidence for the decision of a run, unless it is stored already.</summary>
+    public static async Task DecideAsync(RunFolder folder, int workers, CancellationToken stop)
+    {
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
         await RunCancellableAsync(() => StoredDecision.GetOrCompute(folder, folder.ResultHash, options), stop);
-        return folder.IsLarge ? null : await RunCancellableAsync(() => StoredRun.WriteReports(folder), stop);
     }
 
     /// <summary>Prints the results of a run.</summary>

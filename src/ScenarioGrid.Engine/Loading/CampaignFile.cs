@@ -86,9 +86,8 @@ public static class CampaignFile
         var measures = new MeasureBinder(system, keys, values, clock.ProvisionalGrid.Horizon);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
         var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
-        int? totalCost = costs.Count > 0 && sweep.Axes.All(a => a.IsDecision(system.Instances)) ? costs[^1] + 1 : null;
-        var objectives = new ObjectiveBinder(measures, keys, values)
-            .Read(keys.OptionalMap(map, "objectives"), totalCost);
+        var objectives = new ObjectiveBinder(measures, keys, values).Read(
+            keys.OptionalMap(map, "objectives"), costs, sweep.Axes.All(axis => axis.IsDecision(system.Instances)));
         var limits = measures.ReadLimits(keys.OptionalList(map, "limits"));
         var (initialPaths, paths) = ReadPaths(map, keys);
         map.TryGet("rareEvent", out var rareNode);
@@ -151,7 +150,8 @@ public static class CampaignFile
         var section = keys.OptionalMap(map, "sweep");
         var (sweep, current) = new PresetBinder(system, keys, values).Read(
             map, sweeps.Read(section, hasObjectives), hasObjectives);
-        return sweeps.ApplySubset(section, new SettingAnnotationBinder(keys, values).Read(map, sweep), current);
+        sweep = new SettingAnnotationBinder(system, keys, values).Read(map, sweep);
+        return sweeps.ApplySubset(section, sweep, current);
     }
 
     private static void CheckConsistency(

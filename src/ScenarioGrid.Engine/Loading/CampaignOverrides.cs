@@ -262,7 +262,8 @@ public static class CampaignOverrides
         string[] parts = path.Split('.');
         var maxDepth = parts[0] switch
         {
-            "sweep" or "uncertainties" or "current" => 1,
+            "change" when parts is [_, _, _, .., "step"] => parts.Length - 1,
+            "sweep" or "uncertainties" or "current" or "change" or "labels" => 1,
             "presets" => 2,
             _ => parts.Length,
         };

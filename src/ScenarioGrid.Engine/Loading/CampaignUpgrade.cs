@@ -78,7 +78,7 @@ internal static partial class CampaignUpgrade
         var settingStart = parts switch
         {
             ["scenario", "instances", ..] or ["presets", _, ..] => 2,
-            ["sweep" or Uncertainties or "current", ..] => 1,
+            ["sweep" or Uncertainties or "current" or "change" or "labels", ..] => 1,
             _ => 0,
         };
         var setting = string.Join('.', parts[settingStart..]);
@@ -180,7 +180,7 @@ internal static partial class CampaignUpgrade
         SpecNode?[] settingMaps =
         [
             GetChild(root, "sweep"), GetChild(root, "current"), uncertainties, .. listedCases,
-            .. GetChildren(GetChild(root, "presets")),
+            .. GetChildren(GetChild(root, "presets")), GetChild(root, "change"), GetChild(root, "labels"),
         ];
         foreach (var map in settingMaps.OfType<SpecMap>())
         {
@@ -260,7 +260,7 @@ internal static partial class CampaignUpgrade
     };
 
     private static IEnumerable<SpecScalar> GetScalars(SpecNode node) =>
-        node is SpecScalar scalar ? [scalar] : GetChildren(node).OfType<SpecScalar>();
+        node is SpecScalar scalar ? [scalar] : GetChildren(node).SelectMany(GetScalars);
 
     [GeneratedRegex("[A-Za-z][A-Za-z0-9_.-]*")]
     private static partial Regex DottedName();

@@ -13,9 +13,13 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
 
     /// <summary>Reads the objectives, and moves the primary one to the front.</summary>
     /// <param name="map">The <c>objectives</c> section, or null.</param>
-    /// <param name="totalCost">The index of the total cost if it is the primary objective, or null.</param>
-    public IReadOnlyList<ObjectiveSpec> Read(SpecMap? map, int? totalCost)
+    /// <param name="costs">The measures of the cost entries. The total follows the last of them.</param>
+    /// <param name="variesOnlyDecisions">False if the sweep varies circumstances, which must not be ranked.</param>
+    public IReadOnlyList<ObjectiveSpec> Read(SpecMap? map, IReadOnlyList<int> costs, bool variesOnlyDecisions)
     {
+        // 'objectives: {}' turns off all objectives, including the total cost.
+        var ranksByCost = costs.Count > 0 && variesOnlyDecisions && map is not { Entries.Count: 0 };
+        int? totalCost = ranksByCost ? costs[^1] + 1 : null;
         var errorsBefore = keys.Problems.Count;
         var entries = (map?.Entries ?? []).Select(ReadEntry).OfType<Entry>().ToList();
         if (entries.Count > MaxObjectives)
@@ -38,8 +42,19 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
                 + "the others are priced; remove its worth");
         }
 
+        foreach (var entry in entries.Where(e => e.Worth is not null && e != primary && IsCountedIn(primary, e)))
+        {
+            keys.Problems.Warn(entry.Worth!, "DOUBLE_COUNT", $"{entry.Objective.Axis} is already part of "
+                + $"{primary.Objective.Axis}, so its worth counts it a second time; remove the worth");
+        }
+
         return [primary.Objective, .. entries.Where(e => e != primary).Select(e => AddPrice(e, primary.Objective))];
     }
+
+    /// <summary>Returns true if an objective is the same statistic of a term of the primary objective.</summary>
+    private bool IsCountedIn(Entry primary, Entry entry) => entry.Objective.Statistic == primary.Objective.Statistic
+        && measures.ExpandSums([entry.Objective.Measure]) is [_, ..] terms
+        && terms.All(measures.ExpandSums([primary.Objective.Measure]).Contains);
 
     private Entry? CreateCostObjective(int? totalCost) => totalCost is { } measure
         ? new Entry(new ObjectiveSpec(measures.All[measure].Name, measure, "mean", Maximise: false), Worth: null)

@@ -1,11 +1,12 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The binder of the sections <c>change</c> and <c>labels</c>, which annotate the varied settings.</summary>
-internal sealed class SettingAnnotationBinder(KeyReader keys, ValueReader values)
+internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader keys, ValueReader values)
 {
     private const int MaxLabelLength = 40;
     private const string StepKey = "step";
@@ -25,7 +26,7 @@ internal sealed class SettingAnnotationBinder(KeyReader keys, ValueReader values
         var change = keys.OptionalMap(root, "change");
         if (change is { Entries.Count: > 0 } && !(root.TryGet("current", out var current) && current is SpecMap))
         {
-            keys.Problems.Add(change, "NO_EFFECT",
+            keys.Problems.Warn(change, "NO_EFFECT",
                 "a step is measured from the current configuration; add 'current' or remove 'change'");
         }
 
@@ -57,12 +58,14 @@ internal sealed class SettingAnnotationBinder(KeyReader keys, ValueReader values
             if (index >= 0)
             {
                 axes[index] = annotate(axes[index], entry);
-                continue;
             }
-
-            keys.Problems.Add(map!.File, entry.Line, entry.Column, "UNKNOWN_REF",
-                $"{Diagnostic.Quote(entry.Key)} is not a setting under sweep, presets or current"
-                + Suggestion.Text(entry.Key, axes.Select(axis => axis.Name)));
+            else if (new SettingFinder(system, keys.Problems).Find(map!, entry) is { } constant)
+            {
+                // This is not an error, so that a command can remove the sweep from a campaign.
+                annotate(constant, entry);
+                keys.Problems.Warn(entry.Value, "NO_EFFECT",
+                    $"{entry.Key} is not under sweep, presets or current, so this entry has no effect; remove it");
+            }
         }
     }
 
@@ -83,6 +86,11 @@ internal sealed class SettingAnnotationBinder(KeyReader keys, ValueReader values
         {
             keys.Problems.Add(scalar, "NO_EFFECT", $"{axis.Name} is a choice, so it cannot change in steps; remove it");
             return null;
+        }
+
+        if (axis.HasNoneLevel || axis.ExtraLabels.ContainsKey(Quantity.None))
+        {
+            keys.Problems.Warn(scalar, "NO_EFFECT", $"the step does not limit a change of {axis.Name} from or to none");
         }
 
         var step = DifferenceReader.Read(values, scalar, scalar.Text, $"the step of {axis.Name}", axis.Unit);

@@ -84,6 +84,21 @@ public sealed partial class CampaignSchema
     private static JsonObject Current() =>
         SettingsMap("The current configuration (baseline). Unlisted settings keep their scenario values.", minCount: 0);
 
+    private static JsonObject StepLimits() => MapOf(WithRequired(Map(("step", Scalar())), "step"));
+
+    private static JsonObject Labels() => SettingsMap("The names of settings in reports.", minCount: 0);
+
+    private static JsonObject Objective()
+    {
+        string[] verbs = ["minimise", "maximise", "minimize", "maximize", "report"];
+        var worth = Pattern(".+ per .+", "The price in terms of the primary objective, such as 40k USD per point.");
+        var statistics = verbs.Select(verb => (verb, Pattern(Measure, "instance.measure.statistic")));
+        var map = Map([.. statistics, ("worth", worth)]);
+        map["oneOf"] = new JsonArray([.. verbs.Select(verb => new JsonObject { ["required"] = StringArray([verb]) })]);
+        var text = Pattern($"({string.Join('|', verbs)}) +{Measure}", "minimise instance.measure.statistic");
+        return new JsonObject { ["anyOf"] = new JsonArray(text, map) };
+    }
+
     private static JsonObject SettingsMap(string description, int minCount) => new()
     {
         ["type"] = "object",

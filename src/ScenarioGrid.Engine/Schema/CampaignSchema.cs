@@ -65,11 +65,12 @@ public sealed partial class CampaignSchema
             ("presets", Presets()),
             ("uncertainties", Uncertainties()),
             ("current", Current()),
+            ("change", StepLimits()),
+            ("labels", Labels()),
             ("measures", MapOf(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
             ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'totalCost' is the total of all entries."))),
-            ("objectives", MapOf(
-                Pattern($"(minimi[sz]e|maximi[sz]e) +{Measure}", "minimise instance.measure.statistic"))),
+            ("objectives", MapOf(Objective())),
             ("limits", List(Pattern($"{Measure} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             ("rareEvent", Pattern(
                 $"{NameOrSlot}( +(rises|falls))?",

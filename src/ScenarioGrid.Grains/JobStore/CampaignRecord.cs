@@ -111,7 +111,7 @@ public readonly record struct CellSize(
         var statisticCount = campaign.Measures.Count * campaign.Statistics.Count;
         var criterionCount = campaign.CriterionStatistics().Count;
         var resultBytes = CellResult.GetByteCount(
-            statisticCount, campaign.StressCases.All.Count, criterionCount, criterionCount + campaign.Objectives.Count);
+            statisticCount, campaign.StressCases.All.Count, criterionCount, criterionCount);
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
         return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan));
     }

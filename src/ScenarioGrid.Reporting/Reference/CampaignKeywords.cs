@@ -32,9 +32,13 @@ public static class CampaignKeywords
         new("uncertainties", "Parameters that you cannot control. Their values define the stress cases.",
             "eth.volatility: [60 %/yr, 120 %/yr]"),
         new("current", "The configuration that is deployed now, used as the baseline.", "current: {twap.window: 30m}"),
+        new("change", "The largest change of a setting in one proposal. A larger change is split into a next step and "
+            + "a target.", "vaults.liquidationThreshold: {step: 3 points}"),
+        new("labels", "The names of settings in reports.", "guard.governance: Who may pause"),
         new("measures", "Custom measures, defined as sums of other measures.", "loss: vaults.badDebt + bridge.stolen"),
         new("costs", "Losses and expenses in USD, which the report breaks down and totals.", "debt: vaults.badDebt"),
-        new("objectives", "Statistics to minimise or maximise.", "robustness: minimise vaults.badDebt.es99"),
+        new("objectives", "Statistics to minimise, maximise or report. The first decides, or the total of the costs. "
+            + "Others count only if they have a worth.", "loss: minimise vaults.badDebt.es99"),
         new("limits", "Risk limits that a configuration must meet to pass.", "- vaults.badDebt.p99 < 8M USD"),
         new("rareEvent", "Enables importance splitting. Names a measure that rises as a rare event approaches.",
             "rareEvent: bridge.stolen"),

@@ -101,10 +101,6 @@ public sealed class ReportData
     /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
     public EvaluatedCell? FindCell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
 
-    /// <summary>Compares another cell with a chosen one.</summary>
-    public RunnerUp Compare(EvaluatedCell choice, EvaluatedCell other) =>
-        RunnerUp.Compare(other, choice, Frontier.Objectives);
-
     /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
     public string ChoiceName => GetChoiceName(Recommendation);
 

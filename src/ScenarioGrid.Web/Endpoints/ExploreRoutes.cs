@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
@@ -22,6 +23,7 @@ internal static class ExploreRoutes
             return Task.FromResult(http.Page<ExplorerPage, ExplorerView>(view));
         });
         MapData(app, cache, "", (_, model) => Results.Bytes(model.Json, JsonType));
+        MapData(app, cache, "/choice", GetChoice);
         MapData(app, cache, "/{cell:long}", GetDetails);
         MapData(app, cache, "/measures/{measure:int}", GetMeans);
     }
@@ -32,6 +34,16 @@ internal static class ExploreRoutes
             ? respond(http, await cache.GetOrComputeAsync(
                 run, CacheKey, http.Caller(), ExplorerModel.Read, http.RequestAborted))
             : Results.NotFound());
+
+    private static IResult GetChoice(HttpContext http, ExplorerModel model)
+    {
+        var query = http.Request.Query;
+        return ExplorerChoice.Create(model.Data, query["primary"], query["worths"], query["without"]) is { } choice
+            ? Results.Bytes(ChartJson.SerialiseToUtf8(choice), JsonType)
+            : Results.Text(
+                "The primary objective, a price or a stress case is not valid.",
+                statusCode: StatusCodes.Status400BadRequest);
+    }
 
     private static IResult GetDetails(HttpContext http, ExplorerModel model)
     {

@@ -24,6 +24,9 @@ public sealed class StarterCampaign
     /// <summary>The tolerated new bad debt as a share of all debt (assumed).</summary>
     private const double LimitShare = 0.01;
 
+    /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
+    private const double LtvWorthShare = 0.0003;
+
     private readonly BookExposure _exposure;
     private readonly StarterFactor[] _factors;
     private readonly StarterFiles _files;
@@ -212,13 +215,18 @@ public sealed class StarterCampaign
             sweep:  # percentage points off the threshold of the largest volatile collateral
               {{cut}}: [0 %, 2 %, 5 %]
             current: {{{cut}}: 0 %}
+            change:
+              {{cut}}: {step: 3 points}  # ASSUMED: the largest cut in one proposal
 
             """;
+        var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
         var limit = Dollars(_exposure.AtStart.DebtAboveCollateral + LimitShare * _exposure.Debt);
         return $"""
             {sweep}objectives:
-              robustness: minimise lending.badDebt.es99
-              efficiency: maximise lending.capitalEfficiency.mean
+              loss: minimise lending.badDebt.es99  # decides if a change is required
+              ltv:
+                maximise: lending.capitalEfficiency.mean
+                worth: {worth} per point  # ASSUMED: 0.03 % of the debt
               disruption: minimise lending.liquidatableAtStart.mean
             limits:
               - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any debt already above collateral

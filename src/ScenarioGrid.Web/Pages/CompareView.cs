@@ -89,7 +89,7 @@ public sealed class CompareView : IPageView
     }
 
     private ValueRow CreateSettingRow(Axis axis) => new(
-        Prose.Capitalise(ExplorerData.GetLabel(axis)),
+        axis.Label,
         FormatSetting(_baseline, axis),
         FormatSetting(_candidate, axis));
 

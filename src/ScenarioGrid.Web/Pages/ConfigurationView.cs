@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
@@ -66,8 +67,7 @@ public sealed class ConfigurationView
             var campaign = _data.Campaign;
             foreach (var (i, objective) in campaign.Objectives.Index())
             {
-                yield return CreateResultRow(
-                    i, objective.Measure, objective.Statistic, objective.Maximise ? "maximise" : "minimise");
+                yield return CreateResultRow(i, objective.Measure, objective.Statistic, objective.Verb);
             }
 
             foreach (var (i, limit) in campaign.Limits.Index())
@@ -98,7 +98,7 @@ public sealed class ConfigurationView
 
     private SettingRow CreateSettingRow(Axis axis, int index)
     {
-        var label = Prose.Capitalise(ExplorerData.GetLabel(axis));
+        var label = axis.Label;
         var value = _data.Label(index, _cell.Settings[index]);
         if (_data.Campaign.Current is not { } number || number == Cell || _data.FindCell(number) is not { } current)
         {
@@ -127,7 +127,7 @@ public sealed class ConfigurationView
 
     private ComparisonRow Compare(long linkedCell, string label, EvaluatedCell from, EvaluatedCell to)
     {
-        var changes = _data.Compare(from, to).Changes
+        var changes = ObjectiveChange.Compare(from, to, _data.Frontier.Objectives)
             .Select((change, i) => ChangeView.Create(_data, i, to.Objectives[i], change));
         var changedSettings = ConfigurationText.DescribeDifferences(_data, to, from);
         return new ComparisonRow(linkedCell, label, changedSettings, _data.ObjectiveLabels.Zip(changes));

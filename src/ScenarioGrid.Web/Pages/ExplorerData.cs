@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
@@ -40,6 +40,8 @@ internal sealed class ExplorerData(ExplorerModel model)
 
     public int LimitCount => _campaign.Limits.Count;
 
+    public bool HasAttacks => _campaign.Instances.Any(instance => instance.Kind.IsAttack);
+
     /// <summary>The measures whose means the script loads on demand.</summary>
     public IEnumerable<OtherMeasure> Others
     {
@@ -53,41 +55,21 @@ internal sealed class ExplorerData(ExplorerModel model)
         }
     }
 
-    /// <summary>The verdicts in the base case.</summary>
-    public string Verdicts => string.Concat(_data.Cells.Select(EncodeBaseVerdict));
-
     /// <summary>The stress cases in which at least one configuration was evaluated.</summary>
     public IEnumerable<StressCaseColumns> StressCases => _campaign.StressCases.All
         .Select((stressCase, number) => CreateStressCase(stressCase.Name, number)).OfType<StressCaseColumns>();
-
-    /// <summary>Whether the campaign file defines the stress cases.</summary>
-    public bool AreUserDefined => _campaign.StressCases.IsUserDefined;
-
-    /// <summary>The share of the stress cases that a configuration must pass.</summary>
-    public double MinPassShare => _campaign.StressCases.MinPassShare;
 
     /// <summary>The names of the current configuration and the presets, by cell number.</summary>
     public IReadOnlyDictionary<long, string> Names =>
         _data.NamedCells.ToDictionary(cell => cell.Index, cell => _campaign.GetCellName(cell.Index)!);
 
-    /// <summary>The cell that the report recommends, or null if none passes.</summary>
-    public long? Recommended => _data.Recommendation is { Passes: true } passing ? passing.Cell.Index : null;
+    /// <summary>The cell that the report recommends to keep or adopt, or null.</summary>
+    public long? Recommended =>
+        _data.Recommendation is { Action: not RecommendedAction.None } advice ? advice.Cell.Index : null;
 
-    /// <summary>The cell that is nearest to passing, if none passes.</summary>
-    public long? Nearest => _data.Recommendation is { Passes: false } failing ? failing.Cell.Index : null;
-
-    /// <summary>Returns the label of an axis without its article, such as "window of twap".</summary>
-    internal static string GetLabel(Axis axis) => ConfigurationText.DescribeAxis(axis)["the ".Length..];
-
-    private static char EncodeBaseVerdict(EvaluatedCell cell)
-    {
-        if (cell.Limits.All(limit => limit.Verdict == Verdict.Pass))
-        {
-            return 'p';
-        }
-
-        return cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) ? 'f' : 'u';
-    }
+    /// <summary>The price of each objective, as display units of the primary objective per display unit.</summary>
+    public IEnumerable<double?> Worths => _campaign.Objectives.Zip(
+        _data.ObjectiveUnits, (objective, unit) => objective.Worth * unit.Factor / _data.ObjectiveUnits[0].Factor);
 
     private static char EncodeVerdict(StressCaseResult? result) => result switch
     {
@@ -109,10 +91,10 @@ internal sealed class ExplorerData(ExplorerModel model)
         if (column.Info.Labels is null && axis.Suffix.Suffix.Length > 0 && axis.Unit!.IsCompatibleWith(Fraction.Info))
         {
             var unit = new DisplayUnit(axis.Suffix.Factor, axis.Suffix.Suffix);
-            return new Column(axis.Name, GetLabel(axis), unit.Name, [.. values.Select(unit.Convert)]);
+            return new Column(axis.Name, axis.Label, unit.Name, [.. values.Select(unit.Convert)]);
         }
 
-        return new Column(axis.Name, GetLabel(axis), column.Info.Unit, [.. values.Select(value => column.Place(value))])
+        return new Column(axis.Name, axis.Label, column.Info.Unit, [.. values.Select(value => column.Place(value))])
         {
             Labels = column.Info.Labels,
         };
@@ -127,11 +109,12 @@ internal sealed class ExplorerData(ExplorerModel model)
             : DisplayUnit.Choose(_campaign.GetUnit(measure, statistic), values);
         var limits = _campaign.Limits.Where(limit => limit.Measure == measure && limit.Statistic == statistic).ToList();
         var isHigherBetter = isObjective ? _campaign.Objectives[index].Maximise : limits[0].Sign[0] == '>';
+        var better = isHigherBetter ? "high" : "low";
         var id = $"{_campaign.Measures[measure].Name}.{statistic}";
         var label = MeasureLabels.Get(_campaign, measure, statistic);
         return new Column(id, label, unit.Name, [.. values.Select(unit.Convert)])
         {
-            Better = isHigherBetter ? "high" : "low",
+            Better = isObjective && _campaign.Objectives[index].IsReportOnly ? null : better,
             Limits = [.. limits.Select(limit => unit.Convert(limit.Limit))],
         };
     }
@@ -145,10 +128,8 @@ internal sealed class ExplorerData(ExplorerModel model)
             return null;
         }
 
-        var objectives = _data.ObjectiveUnits.Select((unit, objective) =>
-            results.Select(result => result is null ? null : unit.Convert(result.Objectives[objective].Value)));
         var verdicts = string.Concat(results.Select(EncodeVerdict));
-        return new StressCaseColumns(number, ConfigurationText.DescribeStressCase(_data, name), verdicts, objectives);
+        return new StressCaseColumns(number, ConfigurationText.DescribeStressCase(_data, name), verdicts);
     }
 
     /// <summary>The values of one setting or statistic.</summary>
@@ -168,9 +149,8 @@ internal sealed class ExplorerData(ExplorerModel model)
         public IReadOnlyList<double?> Limits { get; init; } = [];
     }
 
-    /// <summary>The verdicts and objectives of all configurations in one stress case.</summary>
-    internal sealed record StressCaseColumns(
-        int Number, string Name, string Verdicts, IEnumerable<IEnumerable<double?>> Objectives);
+    /// <summary>The verdicts of all configurations in one stress case.</summary>
+    internal sealed record StressCaseColumns(int Number, string Name, string Verdicts);
 
     /// <summary>A measure whose mean is neither an objective nor limited.</summary>
     internal sealed record OtherMeasure(int Number, string Id, string Name);

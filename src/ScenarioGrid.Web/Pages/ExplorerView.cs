@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>
-/// View model of the explorer, which plots all configurations and lets the user weight the objectives.
+/// View model of the explorer, which plots all configurations and lets the user vary the decision rule.
 /// </summary>
 /// <param name="Run">The run.</param>
 /// <param name="Version">A value that changes with the results, or null if there are none.</param>

@@ -1,4 +1,5 @@
-// The explorer. It plots all configurations of a run and finds the best one for the user's weights and stress cases.
+// The explorer. It plots all configurations of a run and shows what the decision rule recommends for the user's
+// primary objective, prices and stress cases. The server applies the rule (ExplorerChoice.cs).
 // The selection is stored in the URL. ExplorerData.cs describes the data. A configuration is identified by its index
 // in the columns, and by its cell number in URLs and text.
 'use strict';
@@ -7,7 +8,6 @@
   const main = document.getElementById('explorer');
   const find = (id, selector = '') => document.querySelector(`#${id} ${selector}`);
   const maxRows = 100;
-  const defaultWeight = 50;
   const initialQuery = new URLSearchParams(location.search);
 
   let data;
@@ -17,8 +17,9 @@
   let tableOrder;
   let passing; // 1 for each configuration that passes the base case and the selected stress cases
   let shown; // the indices of the plotted configurations
-  let regrets;
-  let best; // the index of the best configuration, or -1
+  let choice; // the outcome of the decision rule
+  let latestRequest = 0;
+  let best; // the index of the configuration to which the outcome refers, or -1
 
   // --- Formatting ---
 
@@ -40,81 +41,28 @@
     return magnitude.test(column.unit) ? number + column.unit : `${number} ${column.unit}`;
   };
   const formatCell = i => [data.cells[i], data.names[data.cells[i]]].filter(part => part !== undefined).join(', ');
-  const joinList = items => items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
   const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
 
   const objectives = () => data.criteria.slice(0, data.objectiveCount);
   const tableColumns = () => [...data.settings, ...data.criteria];
   const findColumn = id => columns.find(column => column.id === id);
-  const selectedCases = () => data.stressCases.filter(stressCase => state.cases.has(stressCase.number));
-  const defaultCases = () => new Set(data.areUserDefined ? data.stressCases.map(stressCase => stressCase.number) : []);
-  const areEqualSets = (a, b) => a.size === b.size && [...a].every(item => b.has(item));
+  const selectedCases = () => data.stressCases.filter(stressCase => !state.excluded.has(stressCase.number));
   const isShown = i => passing[i] || !state.onlyPassing;
-  const hasUndecided = () => data.verdicts.includes('u');
+  const hasUndecided = () => choice.verdicts.includes('u');
 
-  // --- Selection of the best configuration ---
+  // --- The decision rule ---
 
-  const applyLimits = () => {
-    const cases = selectedCases();
-    const maxFailures = Math.floor((1 - data.minPassShare) * cases.length + 1e-9);
-    const countFailures = i => cases.filter(({ verdicts }) => verdicts[i] === 'f' || verdicts[i] === 'u').length;
-    passing = Uint8Array.from(data.cells, (_, i) => data.verdicts[i] === 'p' && countFailures(i) <= maxFailures);
-    shown = [...passing.keys()].filter(isShown);
+  // The inputs in which the user's selection differs from the campaign file.
+  const getRuleQuery = () => {
+    const query = new URLSearchParams();
+    if (state.primary !== 0) query.set('primary', state.primary);
+    if (state.worths) query.set('worths', state.worths.join(','));
+    if (state.excluded.size > 0) query.set('without', [...state.excluded].join(','));
+    return query;
   };
 
-  // Minimax regret. The regret of a passing configuration is its distance from the best one, per case and objective,
-  // scaled to the range 0 to 1. An objective has the same scale in all cases, so a case in which all configurations
-  // perform alike contributes little.
-  const computeRegrets = () => {
-    const stressCases = selectedCases();
-    const cases = [objectives().map(column => column.values), ...stressCases.map(stressCase => stressCase.objectives)];
-    const candidates = [...passing.keys()].filter(i => passing[i]);
-    const signs = objectives().map(column => column.better === 'high' ? -1 : 1);
-    const ranges = cases.map(results => results.map((values, objective) => {
-      let low = Infinity;
-      let high = -Infinity;
-      for (const i of candidates) {
-        if (values[i] === null) continue;
-        low = Math.min(low, signs[objective] * values[i]);
-        high = Math.max(high, signs[objective] * values[i]);
-      }
-      return { low, high };
-    }));
-    const scales = signs.map((_, objective) =>
-      Math.max(...ranges.map(range => range[objective].high - range[objective].low), 0));
-    const maxRegret = (i, weights) => {
-      let worst = 0;
-      cases.forEach((results, caseIndex) => {
-        if (caseIndex > 0 && stressCases[caseIndex - 1].verdicts[i] === '-') return;
-        let sum = 0;
-        results.forEach((values, objective) => {
-          if (!(scales[objective] > 0)) return;
-          const distance = signs[objective] * values[i] - ranges[caseIndex][objective].low;
-          sum += weights[objective] * (values[i] === null ? 1 : distance / scales[objective]);
-        });
-        worst = Math.max(worst, sum);
-      });
-      return worst;
-    };
-    return { candidates, maxRegret };
-  };
-
-  // The report's recommendation applies until the user changes the weights or the stress cases.
-  const followsReport = () => passing[indexByCell.get(data.recommended)] && areEqualSets(state.cases, defaultCases())
-    && state.weights.every(weight => weight === state.weights[0]);
-
-  const selectBest = () => {
-    let minRegret = Infinity;
-    best = -1;
-    if (data.objectiveCount === 0 || !state.weights.some(weight => weight > 0)) return;
-    for (const i of followsReport() ? [indexByCell.get(data.recommended)] : regrets.candidates) {
-      const regret = regrets.maxRegret(i, state.weights);
-      if (regret < minRegret - 1e-12) {
-        best = i;
-        minRegret = regret;
-      }
-    }
-  };
+  const followsReport = () => getRuleQuery().toString() === '';
+  const getWorths = () => state.worths ?? data.worths.map(worth => state.primary === 0 ? worth : null);
 
   // --- The summary above the chart ---
 
@@ -123,11 +71,6 @@
     link.href = `?cell=${data.cells[i]}`;
     link.dataset.cell = data.cells[i];
     return link;
-  };
-
-  const describeBest = () => {
-    if (followsReport()) return 'recommended';
-    return data.objectiveCount > 1 ? 'best for these weights' : 'best';
   };
 
   // Failures are reported even for stress cases that the user has excluded.
@@ -142,71 +85,49 @@
       + `${names.length > 2 ? ', such as' : ''}: ${names.slice(0, 2).join('; ')}. `;
   }).join('');
 
-  const describeScope = () => {
-    const cases = selectedCases();
-    if (cases.length === 0) return 'in the base case';
-    const passed = best < 0 ? cases.length : cases.filter(stressCase => stressCase.verdicts[best] === 'p').length;
-    const count = passed < cases.length ? `${passed} of ${cases.length}` : cases.length;
-    return `in the base case and in ${count} stress case${cases.length === 1 ? '' : 's'}`;
-  };
-
-  // Returns a title and a hint.
-  const explainNoBest = () => {
-    if (data.objectiveCount === 0) {
-      return ['This campaign has no objectives, so no configuration is best.', 'You can plot any measure below.'];
-    }
-    if (regrets.candidates.length > 0) return ['All weights are zero.', 'Move a slider to weight an objective.'];
-    if (hasUndecided()) {
-      return [
-        `No configuration passes every limit ${describeScope()} at 95 % confidence.`,
-        'Some are undecided and need more paths.',
-      ];
-    }
-    const hint = selectedCases().length > 0 ? 'Exclude stress cases that do not apply, or check which limit fails.' : '';
-    return [`No configuration passes every limit ${describeScope()}.`, hint];
-  };
-
   const summariseBest = () => {
-    const settings = data.settings.map(column => `${column.name} to ${formatValue(column, best)}`);
-    const results = objectives().map(column => `${column.name} is ${formatValue(column, best, 3)}`);
-    const sentences = settings.length > 0 ? [`Set ${joinList(settings)}.`] : [];
-    sentences.push(`${capitalise(joinList(results))}.`);
-    if (data.limitCount > 0) {
-      sentences.push(`It passes every limit ${describeScope()}.`);
-      sentences.push(`${formatCount(regrets.candidates.length)} of ${formatCount(data.cells.length)} configurations pass.`);
-    }
-    return sentences.join(' ');
+    const settings = data.settings.map(column => `${column.name}: ${formatValue(column, best)}.`);
+    const results = objectives().map(column => `${capitalise(column.name)}: ${formatValue(column, best, 3)}.`);
+    const passed = passing.reduce((sum, passes) => sum + passes, 0);
+    const tally = `${formatCount(passed)} of ${formatCount(data.cells.length)} configurations pass.`;
+    return [choice.reason, ...settings, ...results, ...data.limitCount > 0 ? [tally] : []].join(' ');
   };
+
+  const listOptions = () => choice.options.flatMap((cell, position) => [
+    position === 0 ? ' Options: ' : ', ',
+    createLink(indexByCell.get(cell)),
+    data.limitCount > 0 ? ` (${badges[choice.verdicts[indexByCell.get(cell)]][1]})` : '',
+    position === choice.options.length - 1 ? '.' : '',
+  ]);
 
   const compareWithReport = () => {
-    const reported = indexByCell.get(data.recommended ?? data.nearest);
-    if (reported === undefined) return [];
-    if (data.recommended === null) return ['According to the report, ', createLink(reported), ' is nearest to passing.'];
-    if (reported === best) {
-      return [followsReport() ? 'This is the recommendation of the report.' : 'The report recommends the same one.'];
-    }
-    const reason = ' It weights all objectives equally, and ranks by the number of stress cases passed first.';
-    return ['The report recommends ', createLink(reported), '.', data.stressCases.length > 0 ? reason : ''];
+    if (best < 0) return [];
+    if (followsReport()) return ['This is the outcome in the report.'];
+    const reported = indexByCell.get(data.recommended);
+    const caveat = ' Tactics were searched only against the choices of the report.';
+    if (reported === undefined) return ['The report recommends no configuration.'];
+    if (reported === best) return ['The report recommends the same one.'];
+    return ['The report recommends ', createLink(reported), '.', data.hasAttacks ? caveat : ''];
   };
 
   const updateSummary = () => {
     const title = find('best', 'h2');
     if (best < 0) {
-      [title.textContent, find('summary').textContent] = explainNoBest();
+      title.textContent = 'This campaign has no recommendation.';
     } else {
       const name = data.names[data.cells[best]];
-      title.replaceChildren(createLink(best, 'Configuration'), name ? ` (${name})` : '', ` is ${describeBest()}`);
-      find('summary').textContent = summariseBest();
+      title.replaceChildren(createLink(best, 'Configuration'), name ? ` (${name})` : '', ` ${choice.outcome}`);
     }
+    find('summary').textContent = best < 0 ? choice.reason : summariseBest();
     find('caution').textContent = best < 0 ? '' : describeFailures(best);
-    find('report-choice').replaceChildren(...compareWithReport());
+    find('report-choice').replaceChildren(...compareWithReport(), ...listOptions());
   };
 
   // --- The chart ---
 
   const listMarks = () => [
     ...Object.entries(data.names).map(([cell, name]) => ({ i: indexByCell.get(Number(cell)), kind: 'named', name })),
-    ...best < 0 ? [] : [{ i: best, kind: 'choice' }],
+    ...choice.action === 'none' ? [] : [{ i: best, kind: 'choice' }],
     ...state.cell === null ? [] : [{ i: indexByCell.get(state.cell), kind: 'open' }],
   ].filter(mark => mark.i !== undefined && isShown(mark.i));
 
@@ -219,7 +140,7 @@
     } else {
       items.push(['passes', `${formatCount(shown.length)} configurations`]);
     }
-    if (best >= 0) items.push(['choice', describeBest()]);
+    if (choice.action !== 'none') items.push(['choice', 'recommended']);
     if (Object.keys(data.names).length > 0) items.push(['named', 'current or preset']);
     if (state.cell !== null) items.push(['open', 'selected']);
     find('scatter', '.marks').replaceChildren(...items.map(([kind, text]) => createElement('li', text, kind)));
@@ -258,8 +179,7 @@
     const values = [formatCell(i), ...tableColumns().map(column => formatValue(column, i))];
     row.append(...values.map(value => createElement('td', value)));
     if (data.limitCount > 0) {
-      const passesOnlyBaseCase = data.verdicts[i] === 'p' && !passing[i];
-      const [text, style] = passesOnlyBaseCase ? ['\u2717 in stress cases', 'fail'] : badges[data.verdicts[i]];
+      const [text, style] = badges[choice.verdicts[i]];
       row.insertCell().append(createElement('span', text, `badge ${style}`));
     }
     [...row.cells].forEach((cell, column) => { cell.dataset.name = titles[column]; });
@@ -295,45 +215,60 @@
     const query = new URLSearchParams({ x: state.x, y: state.y });
     if (state.size) query.set('size', state.size);
     if (state.onlyPassing) query.set('only', 'passing');
-    if (state.weights.some(weight => weight !== defaultWeight)) query.set('weights', state.weights.join('-'));
-    if (!areEqualSets(state.cases, defaultCases())) query.set('cases', [...state.cases].join('-'));
+    for (const [key, value] of getRuleQuery()) query.set(key, value);
     if (state.cell !== null) query.set('cell', state.cell);
     history.replaceState(null, '', `?${query}`);
   };
 
   const readState = () => {
-    const readNumbers = name => initialQuery.get(name)?.split('-').filter(Boolean).map(Number).filter(Number.isFinite);
+    const readNumbers = name => initialQuery.get(name)?.split(',').map(text => text === '' ? null : Number(text));
     const readColumn = name => findColumn(initialQuery.get(name))?.id ?? null;
     const defaults = [...data.criteria, ...data.settings].map(column => column.id);
     const cell = initialQuery.has('cell') ? Number(initialQuery.get('cell')) : null;
-    const weights = readNumbers('weights') ?? [];
+    const primary = Number(initialQuery.get('primary'));
     const x = readColumn('x') ?? defaults[0];
     return {
       x,
       y: readColumn('y') ?? defaults.find(id => id !== x) ?? defaults[0],
       size: readColumn('size'),
       onlyPassing: initialQuery.get('only') === 'passing',
-      weights: objectives().map((_, objective) => Math.min(100, Math.max(0, weights[objective] ?? defaultWeight))),
-      cases: new Set(readNumbers('cases') ?? defaultCases()),
+      primary: objectives()[primary]?.better ? primary : 0,
+      worths: readNumbers('worths') ?? null,
+      excluded: new Set(readNumbers('without')),
       cell: indexByCell.has(cell) ? cell : null,
     };
   };
 
   // --- Updates ---
 
-  const applyWeights = () => {
-    selectBest();
-    updateSummary();
-    updateMarks();
-  };
-
   const applyFilters = () => {
-    applyLimits();
-    regrets = computeRegrets();
-    selectBest();
-    updateSummary();
+    shown = [...passing.keys()].filter(isShown);
     updateChart();
     updateTable();
+  };
+
+  const applyRule = async () => {
+    const request = ++latestRequest;
+    const response = await fetch(`${main.dataset.source}/choice?${getRuleQuery()}`);
+    const outcome = response.ok ? await response.json() : await response.text();
+    if (request !== latestRequest) return;
+    if (!response.ok) {
+      // An edited URL can hold invalid inputs, which are replaced by those of the campaign.
+      const hadOwnInputs = !followsReport();
+      Object.assign(state, { primary: 0, worths: null, excluded: new Set() });
+      if (hadOwnInputs) await loadData();
+      find('caution').textContent = outcome;
+      return;
+    }
+    if (outcome.verdicts.length !== data.cells.length) {
+      await loadData(); // The run has produced more results in the meantime.
+      return;
+    }
+    choice = outcome;
+    best = indexByCell.get(choice.cell) ?? -1;
+    passing = Uint8Array.from(choice.verdicts, verdict => verdict === 'p');
+    updateSummary();
+    applyFilters();
   };
 
   // Measures that are neither objectives nor limited are loaded on demand.
@@ -400,7 +335,6 @@
     const input = Object.assign(createElement('input'), { type: 'checkbox', checked });
     input.addEventListener('change', () => {
       onChange(input.checked);
-      applyFilters();
       saveState();
     });
     const label = createElement('label');
@@ -408,43 +342,61 @@
     return label;
   };
 
-  const createCaseFilter = ({ name, number }) => createFilter(capitalise(name), state.cases.has(number), checked => {
-    if (checked) state.cases.add(number); else state.cases.delete(number);
+  const createCaseFilter = ({ name, number }) => createFilter(capitalise(name), !state.excluded.has(number), checked => {
+    if (checked) state.excluded.delete(number); else state.excluded.add(number);
+    applyRule();
   });
 
-  const updateWeightShares = () => {
-    const total = state.weights.reduce((sum, weight) => sum + weight, 0);
-    document.querySelectorAll('#weights output').forEach((output, objective) => {
-      output.textContent = total > 0 ? `${Math.round(100 * state.weights[objective] / total)} %` : '0 %';
+  const createPrimaryPicker = () => {
+    const select = createElement('select');
+    select.append(...objectives().flatMap((column, j) => column.better ? [new Option(column.name, j)] : []));
+    select.value = state.primary;
+    select.addEventListener('change', () => {
+      // Prices are in the unit of the primary objective, so they do not carry over.
+      Object.assign(state, { primary: Number(select.value), worths: null });
+      find('goal', 'div').replaceChildren(...createPriceInputs());
+      saveState();
+      applyRule();
     });
-  };
-
-  const createSlider = (column, objective) => {
-    const input = createElement('input');
-    Object.assign(input, { type: 'range', min: 0, max: 100, step: 5, value: state.weights[objective] });
-    input.addEventListener('input', () => {
-      state.weights[objective] = Number(input.value);
-      updateWeightShares();
-      applyWeights();
-    });
-    // Browsers limit the rate of URL changes, so the state is saved only when the slider is released.
-    input.addEventListener('change', saveState);
-    const label = createElement('label', capitalise(column.name));
-    label.append(createElement('output'), input);
+    const label = createElement('label', 'Decide by ');
+    label.append(select);
     return label;
   };
+
+  const createPriceInput = (column, objective) => {
+    const worth = getWorths()[objective];
+    const input = Object.assign(createElement('input'), { type: 'number', min: 0, step: 'any', placeholder: 'no price' });
+    input.value = worth === null ? '' : Number(worth.toPrecision(10));
+    input.addEventListener('change', () => {
+      if (!input.reportValidity()) return;
+      state.worths = [...getWorths()];
+      state.worths[objective] = input.value === '' ? null : Number(input.value);
+      saveState();
+      applyRule();
+    });
+    const nameUnit = ({ unit }) => ({ '%': 'point', '': 'unit' })[unit] ?? unit;
+    const label = createElement('label', `${capitalise(column.name)} is worth `);
+    label.append(input, ` ${nameUnit(objectives()[state.primary])} per ${nameUnit(column)}`);
+    return label;
+  };
+
+  const createPriceInputs = () =>
+    objectives().flatMap((column, j) => column.better && j !== state.primary ? [createPriceInput(column, j)] : []);
 
   const createControls = () => {
     const pickers = find('scatter', '.pickers');
     pickers.replaceChildren(
       createColumnPicker('X axis', 'x'), createColumnPicker('Y axis', 'y'), createColumnPicker('Size', 'size', 'uniform'));
     if (data.limitCount > 0) {
-      pickers.append(
-        createFilter('Only passing configurations', state.onlyPassing, checked => { state.onlyPassing = checked; }));
+      pickers.append(createFilter('Only passing configurations', state.onlyPassing, checked => {
+        state.onlyPassing = checked;
+        applyFilters();
+      }));
     }
-    find('weights').hidden = data.objectiveCount < 2;
-    find('weights').replaceChildren(find('weights', 'legend'), ...objectives().map(createSlider));
-    updateWeightShares();
+    const prices = createElement('div');
+    prices.append(...createPriceInputs());
+    find('goal').hidden = prices.childElementCount === 0;
+    find('goal').replaceChildren(find('goal', 'legend'), createPrimaryPicker(), prices);
     const cases = createElement('div');
     cases.append(...data.stressCases.map(createCaseFilter));
     find('stress-cases').hidden = data.stressCases.length === 0;
@@ -459,9 +411,7 @@
       find('best', 'h2').textContent = await response.text() || 'The configurations cannot be loaded.';
       return;
     }
-    const hadDefaultCases = state && areEqualSets(state.cases, defaultCases());
     data = await response.json();
-    if (hadDefaultCases) state.cases = defaultCases(); // New results may include more stress cases.
     data.others.forEach(column => { column.limits = []; });
     columns = [...tableColumns(), ...data.others];
     indexByCell = new Map(data.cells.map((cell, i) => [cell, i]));
@@ -469,7 +419,7 @@
     state ??= readState();
     await Promise.all([state.x, state.y, state.size].map(loadColumn));
     createControls();
-    applyFilters();
+    await applyRule();
     if (state.cell !== null) await showDetails(state.cell, false);
     main.dataset.ready = 'true';
   };

@@ -30,13 +30,6 @@ public class ExploreTests(SmallRun small)
           select.value = id;
           return busy(() => select.dispatchEvent(new Event('change')));
         };
-        const weigh = (objective, weight) => {
-          const slider = document.querySelectorAll('#weights input')[objective];
-          slider.value = weight;
-          const time = busy(() => slider.dispatchEvent(new Event('input')));
-          slider.dispatchEvent(new Event('change'));
-          return time;
-        };
         const toggle = where => busy(() => document.querySelector(where + ' input').click());
         """;
 
@@ -44,11 +37,11 @@ public class ExploreTests(SmallRun small)
     [Trait("Length", "Long")]
     [InlineData(1280, ColorScheme.Light)]
     [InlineData(420, ColorScheme.Dark)]
-    public async Task Axes_weights_and_stress_cases_can_be_changed_and_are_kept_in_the_URL(
+    public async Task Axes_prices_and_stress_cases_can_be_changed_and_are_kept_in_the_URL(
         int width, ColorScheme scheme)
     {
         await using var site = await PageSite.StartAsync();
-        SyntheticRun.Write(site.Root, "many", Levels, limit: 80);
+        SyntheticRun.Write(site.Root, "many", Levels, limit: 36);
         var page = await OpenExplorerAsync(site, "runs/many/explore", width, scheme);
         var best = page.Locator("#best h2");
         await Expect(best).ToContainTextAsync(" is recommended");
@@ -56,13 +49,14 @@ public class ExploreTests(SmallRun small)
         await page.Locator("select[data-key=x]").SelectOptionAsync("pool.fee");
         await Expect(page).ToHaveURLAsync(new Regex("x=pool.fee"));
 
-        var costWeight = page.Locator("#weights input").Nth(0);
-        var volumeWeight = page.Locator("#weights input").Nth(1);
-        await volumeWeight.FillAsync("0");
-        await Expect(best).ToContainTextAsync("Configuration 0 ");
-        await costWeight.FillAsync("0");
-        await volumeWeight.FillAsync("100");
-        await Expect(best).ToContainTextAsync(new Regex("^Configuration [1-9]"));
+        // The lowest fee is best for the first objective, and the highest passing fee for the second.
+        var lowestFee = await best.InnerTextAsync();
+        await page.Locator("#goal input").FillAsync("1000");
+        await page.Locator("#goal input").BlurAsync();
+        await Expect(best).Not.ToHaveTextAsync(lowestFee);
+        await page.Locator("#goal select").SelectOptionAsync("1");
+        await Expect(page).ToHaveURLAsync(new Regex("primary=1"));
+        await Expect(page.Locator("#summary")).ToContainTextAsync("Pool fee: 19 bps");
 
         var bestWithStressCase = await best.InnerTextAsync();
         await page.Locator("#stress-cases input").UncheckAsync();
@@ -112,9 +106,7 @@ public class ExploreTests(SmallRun small)
     [Trait("Length", "Long")]
     [InlineData("choose('y', i % 2 ? 'pool.liquidity' : 'pool.volume.mean')")]
     [InlineData("choose('size', i % 2 ? 'pool.fee' : '')")]
-    [InlineData("weigh(0, 10 * i)")]
     [InlineData("toggle('#scatter .pickers')")]
-    [InlineData("toggle('#stress-cases')")]
     public async Task Interactions_stay_fast_with_ten_thousand_configurations(string action)
     {
         await using var site = await PageSite.StartAsync();

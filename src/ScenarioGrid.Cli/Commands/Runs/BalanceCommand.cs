@@ -34,18 +34,23 @@ internal static class BalanceCommand
         {
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed);
-            CommonOptions.Require(campaign is { Objectives.Count: > 0, Sweep: { Axes.Count: > 0, Only: null } },
-                "a search needs objectives and a sweep without 'only'");
+            var hasCriteria = campaign.Limits.Count > 0 || campaign.Objectives.Any(o => !o.IsReportOnly);
+            CommonOptions.Require(
+                hasCriteria && campaign is { VariesOnlyDecisions: true, Sweep: { Axes.Count: > 0, Only: null } },
+                "a search needs objectives or limits, and a sweep of decision variables without 'only'");
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var (searched, results, reverseStress) = await rounds.SearchAsync(
-                    runRound => RobustSearch.RunAsync(campaign, runRound), stop);
+                var found = await rounds.SearchAsync(runRound => RobustSearch.RunAsync(campaign, runRound), stop);
+                var results = found.Results;
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),
-                    searched.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
+                    found.Campaign.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
+                await RunCompletion.DecideAsync(folder, parsed.GetValue(search.Workers), stop);
+                var reverseStress = await rounds.SearchAsync(
+                    runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
                 RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);
                 var outcome = await RunCompletion.WriteAsync(folder, parsed.GetValue(search.Workers), stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);

@@ -30,22 +30,6 @@ public class FrontierProbabilityTests
         Assert.NotEqual(first, FrontierProbability.Compute(cells, [Minimise, Minimise], 200, seed: 2));
     }
 
-    [Fact]
-    public void A_cell_best_at_everything_is_first_under_all_weights()
-    {
-        var (tau, first) = FrontierProbability.RankStability(
-            [[0, 0], [1, 1], [2, 2]], [Minimise, Minimise], draws: 100, seed: 1);
-        Assert.Equal(1, tau, 1e-12);
-        Assert.Equal([1, 0, 0], first);
-    }
-
-    [Fact]
-    public void Two_opposed_cells_share_the_weights_evenly()
-    {
-        var (_, first) = FrontierProbability.RankStability([[0, 1], [1, 0]], [Minimise, Minimise], 10_000, seed: 1);
-        Assert.Equal(0.5, first[0], 0.02);
-    }
-
     private static Estimate Normal(double value, double error) =>
         new(value, value - 2 * error, value + 2 * error, error, 1000);
 }

@@ -59,16 +59,25 @@ public class AdaptiveSearchTests
         Assert.InRange(screened / 8.0 + full, 1, 0.1 * Grid.Count);
     }
 
-    [Fact]
-    public async Task The_current_configuration_is_evaluated_even_if_it_fails_and_is_far_from_the_recommendation()
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData(1, 1.0)]
+    [InlineData(9099, null)]
+    public async Task The_search_evaluates_a_failing_current_configuration_and_finds_the_change_of_the_full_grid(
+        long currentCell, double? worthOfCost)
     {
-        var campaign = Campaign with { Current = 1 };
+        var cost = Campaign.Objectives[2] with { Worth = worthOfCost };
+        var campaign = Campaign with { Current = currentCell, Objectives = [.. Campaign.Objectives.Take(2), cost] };
 
         var found = await new AdaptiveSearch(campaign, (cells, _, _) =>
             Task.FromResult<IReadOnlyList<CellResult>>([.. cells.Select(Result)])).RunAsync();
 
         var current = Assert.Single(found, result => result.Cell == campaign.Current);
         Assert.Equal(Verdict.Fail, Frontier.EvaluateCell(campaign, Grid, current).Verdict);
+        var all = Enumerable.Range(0, (int)Grid.Count).Select(cell => Result(cell));
+        Assert.Equal(
+            Frontier.Recommend(campaign, Grid, all).Recommendation!.Cell.Index,
+            Frontier.Recommend(campaign, Grid, found).Recommendation!.Cell.Index);
     }
 
     /// <summary>
@@ -188,7 +197,7 @@ public class AdaptiveSearchTests
     /// <summary>Searches a campaign in which a formula replaces the simulation.</summary>
     /// <returns>
     /// The cheapest passing settings and the number of cells run. The recommendation may be a slightly more expensive
-    /// cell with more headroom.
+    /// cell with more passing neighbours.
     /// </returns>
     private static async Task<(double[] Settings, int Cells)> Search(
         string sweep, string limits, Func<double[], double[]> formula)
