@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
@@ -22,14 +23,14 @@ internal sealed class DecidingFigure
     }
 
     /// <summary>The position of the figure among the objectives followed by the limits, or null.</summary>
-    public int? Criterion { get; private init; }
+    public int? CriterionIndex { get; private init; }
 
     /// <summary>The position of the figure's limit among the limits, or null.</summary>
     public int? LimitIndex { get; private init; }
 
     public LimitSpec? Limit => LimitIndex is { } index ? _data.Campaign.Limits[index] : null;
 
-    public string Label => Prose.Capitalise(MeasureLabels.Get(_data.Campaign, _measure, _statistic));
+    public string Label => Criterion.GetLabel(_data.Campaign, _measure, _statistic);
 
     public UnitInfo Unit => _data.Campaign.GetUnit(_measure, _statistic);
 
@@ -65,7 +66,7 @@ internal sealed class DecidingFigure
             campaign.Limits[limit].Measure == goal.Measure && campaign.Limits[limit].Statistic == goal.Statistic);
         return onGoal.Count > 0
             ? FromLimit(data, onGoal[0])
-            : new DecidingFigure(data, goal.Measure, goal.Statistic) { Criterion = 0 };
+            : new DecidingFigure(data, goal.Measure, goal.Statistic) { CriterionIndex = 0 };
     }
 
     /// <summary>Returns the estimate in the base case.</summary>
@@ -74,7 +75,7 @@ internal sealed class DecidingFigure
 
     /// <summary>Picks the figure from the estimates of the objectives followed by those of the limits.</summary>
     public Estimate GetEstimate(IReadOnlyList<Estimate> criteria) =>
-        Criterion is { } index && index < criteria.Count ? criteria[index] : Estimate.NoData;
+        CriterionIndex is { } index && index < criteria.Count ? criteria[index] : Estimate.NoData;
 
     /// <summary>Formats a value, without rounding it across the limit.</summary>
     public string Format(double value) => Figures.Format(value, Unit, Limit is { } limit ? [limit.Limit] : []);
@@ -85,7 +86,7 @@ internal sealed class DecidingFigure
         return new DecidingFigure(data, limit.Measure, limit.Statistic)
         {
             LimitIndex = index,
-            Criterion = data.Campaign.Objectives.Count + index,
+            CriterionIndex = data.Campaign.Objectives.Count + index,
         };
     }
 

@@ -63,7 +63,8 @@ internal static class GridChart
         var name = ChartFont.Shorten($"Columns: {context.GetAxisName(across)}", Size, rest);
         picture.Bottom += HeadingHeight;
         picture.Add(new Caption(down, Picture.Margin, picture.Bottom, Size, Paint.Ink));
-        picture.Add(new Caption(name, Left + Width - Gap, picture.Bottom, Size, Paint.Ink) { Anchor = TextAnchor.End });
+        var heading = new Caption(name, Left + Width / 2.0, picture.Bottom, Size, Paint.Ink);
+        AddCentred(picture, heading with { X = Math.Max(heading.X, Left + Width - rest + heading.Width / 2) });
         picture.Bottom += HeadingHeight;
         var width = (double)Width / columns.Length;
         foreach (var (index, value) in columns.Index())

@@ -9,8 +9,8 @@ internal static class SettingChart
 
     public static Picture Create(ChartContext context)
     {
-        var picture = new Picture($"{context.Figure.Label}, by {context.GetAxisName(0)}");
-        picture.AddNote("Base case, with 95 % confidence intervals."
+        var picture = new Picture(context.Figure.Label);
+        picture.AddNote($"Rows: {context.GetAxisName(0)}. Base case, with 95 % confidence intervals."
             + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits." : ""));
         BarGroup CreateGroup(double value)
         {

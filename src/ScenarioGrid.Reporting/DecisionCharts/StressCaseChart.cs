@@ -15,7 +15,7 @@ internal static class StressCaseChart
     public static Picture Create(ChartContext context)
     {
         var names = RankCases(context);
-        var picture = new Picture(context.Figure.Label + (names.Count > 0 ? ", by stress case" : ""));
+        var picture = new Picture(context.Figure.Label + (names.Count > 0 ? " by stress case" : ""));
         picture.AddNote("With 95 % confidence intervals."
             + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits in its case." : ""));
         BarGroup CreateGroup(string label, Func<EvaluatedCell, Bar> createBar) => new(
@@ -54,7 +54,7 @@ internal static class StressCaseChart
             return result.Objectives[0].Value * (context.Data.Campaign.Objectives[0].Maximise ? 1 : -1);
         }
 
-        var results = context.Compared.SelectMany(entry => entry.Cell.StressCases).Where(_ => figure.Criterion >= 0);
+        var results = figure.CriterionIndex is null ? [] : context.Compared.SelectMany(entry => entry.Cell.StressCases);
         var ranked = results.OrderByDescending(result => result.Fails).ThenByDescending(result => result.IsInconclusive)
             .ThenBy(GetHeadroom);
         return [.. ranked.Select(result => result.Name).Distinct()];

@@ -53,6 +53,10 @@ internal sealed class Criterion
     /// <summary>The limit with its sign, such as "&lt; 8M USD". It is empty for an objective.</summary>
     public string LimitText => Limit is null ? "" : $"{Limit.Sign} {Figures.FormatExact(Limit.Limit, Unit)}";
 
+    /// <summary>Returns the <see cref="Label"/> of any statistic of a measure.</summary>
+    public static string GetLabel(Campaign campaign, int measure, string statistic) =>
+        new Criterion(campaign, measure, statistic, position: 0).Label;
+
     /// <summary>Returns the objectives of a campaign.</summary>
     public static Criterion[] FromObjectives(Campaign campaign) => [.. campaign.Objectives.Select((objective, index) =>
         new Criterion(campaign, objective.Measure, objective.Statistic, index)
