@@ -22,8 +22,8 @@ public class DecisionKeysTests
             eth: {kind: merton-jump-market}
             ethereum: {kind: proof-of-stake-chain, market: eth}
             pool: {kind: constant-product-venue, chain: ethereum, market: eth}
-            twap: {kind: twap-oracle, venue: pool}
-            router: {kind: optimal-router, venues: [pool]}
+            twap: {kind: twap-oracle, chain: ethereum, venue: pool}
+            router: {kind: optimal-router, chain: ethereum, venues: [pool]}
             vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router}
 
         """;
