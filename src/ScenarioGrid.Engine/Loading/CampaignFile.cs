@@ -138,6 +138,7 @@ public static class CampaignFile
             Tables = tables,
         };
         UnusedStressChecks.Warn(campaign, system, problems);
+        AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };
         StartChecks.Check(campaign, system, problems);
         return problems.HasErrors ? null : campaign;

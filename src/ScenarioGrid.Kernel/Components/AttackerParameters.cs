@@ -13,7 +13,8 @@ public sealed record AttackerParameters : PartParameters
     [Bounds(0, 1e13), AttackResource] public Quantity<Usd> MaxLoss { get; init; } = new(0);
 
     /// <summary>
-    /// True if the attacker acts only when the expected profit exceeds -maxLoss. Otherwise it acts at any loss.
+    /// True if the attacker acts only when the expected profit exceeds -maxLoss. Otherwise it makes its first
+    /// attempt at any loss.
     /// </summary>
     [AttackFact] public bool Rational { get; init; } = true;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Formulas.Probability;
-
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>
@@ -7,24 +5,25 @@ namespace ScenarioGrid.Models.Attacks;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A rational attacker starts at the onset if P * prize exceeds the spending over T. T is the duration that the budget
-/// can fund, r is addedBreachRate and h is the tick length. M is the mean time until enough organisations are breached
-/// at once, given the bridge's key rotation.
+/// The attacker pays until a theft occurs or the duration T ends. Here r is addedBreachRate and h is the tick length. M
+/// is the mean time until enough organisations are breached at once, given the bridge's key rotation.
 /// </para>
 /// <code>
-/// breached      ~ Binomial(intact organisations, 1 - exp(-r * T))
-/// P             = min(Pr(breached >= breaches needed), 1 - exp(-T / M))
-/// paid per tick = min(spending * h, budget - cost)
-/// applied rate  = r * paid per tick / (spending * h)
-/// profit        = stolen since the onset - cost
+/// breached        ~ Binomial(intact organisations, 1 - exp(-r * t))
+/// P(t)            = min(Pr(breached >= breaches needed), 1 - exp(-t / M))
+/// expected profit = P(T) * prize - spending * integral of (1 - P(t)) from 0 to T
+/// paid per tick   = min(spending * h, spending * T - paid so far)
+/// applied rate    = r * paid per tick / (spending * h)
+/// profit          = stolen since the attack began - cost
 /// </code>
 /// <para>
-/// The attack runs until its duration ends, the budget is spent or a theft occurs. It succeeds if anything is stolen
-/// after the onset.
+/// At the onset, the attacker chooses the longest T that the cash funds, that is at most <c>for</c>, and whose expected
+/// profit exceeds -maxLoss. After a theft it decides again for the rest of that time, with the stolen value as further
+/// cash. The attack succeeds if anything is stolen after it began.
 /// </para>
 /// <para>
 /// The breaches that a tick pays for reach the bridge in the next tick, at a rate that keeps their expected number. Any
-/// theft after the onset is attributed to the attacker. Compromised keys remain compromised when the attack ends.
+/// theft after the attack began is attributed to the attacker. Compromised keys remain compromised when it ends.
 /// </para>
 /// <para>
 /// Source: the cost and gain comparison common to all attacks, derived for this model. See also the post-mortem of
@@ -34,25 +33,38 @@ namespace ScenarioGrid.Models.Attacks;
 [Component("bridge-key-compromise", Family.Attacks)]
 public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Attack
 {
+    private const double MaxDuration = 315_360_000;
+
+    /// <summary>Shortest duration that is searched, as a share of the longest.</summary>
+    private const double MinSearchedDuration = 0.01;
+
+    private readonly BreachOutlook _fundedOutlook = new(p.AddedBreachRate, p.Spending);
+    private readonly BreachOutlook _unfundedOutlook = new(p.AddedBreachRate, p.Spending);
+
+    private double _horizon;
+
     /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
+        /// <summary>Conditions under which the attacker acts.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
+
         /// <summary>
         /// Additional breaches per year of each organisation while the attack is fully funded (unverified).
         /// </summary>
         [Bounds(0, 100_000), AttackResource] public Quantity<PerYear> AddedBreachRate { get; init; } = new(5);
 
-        /// <summary>Duration of the attack (unverified).</summary>
-        [Bounds(0, 315_360_000)] public Quantity<Second> For { get; init; } = new(7_776_000);
+        /// <summary>Longest duration of the attack, including repeats (unverified).</summary>
+        [Bounds(0, MaxDuration), Tactic] public Quantity<Second> For { get; init; } = new(7_776_000);
 
-        /// <summary>Attacker's spending rate. The default is 20,000 USD a day (unverified).</summary>
-        [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Spending { get; init; } = new(20_000 / 86_400.0);
+        /// <summary>Cost of sustaining the added breach rate. The default is 20,000 USD a day (unverified).</summary>
+        [Bounds(0, 1e9), AttackFact] public Quantity<UsdPerSecond> Spending { get; init; } = new(20_000 / 86_400.0);
 
-        /// <summary>Maximum total spending.</summary>
+        /// <summary>Initial cash.</summary>
         [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(2_000_000);
 
-        /// <summary>True if the attack starts only when it is expected to be profitable.</summary>
-        public bool Rational { get; init; } = true;
+        /// <summary>True if the attacker may attack the keys again after a theft.</summary>
+        [Tactic] public bool Repeat { get; init; } = true;
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
@@ -76,14 +88,32 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>Additional breach rate applied to each organisation of the bridge.</summary>
     public Lane<PerYear> Hazard { get; } = Lane.Push<PerYear>("target.compromiseRate");
 
-    /// <summary>Value stolen before the onset.</summary>
+    /// <summary>Expected loss that the attacker still accepts.</summary>
+    public LossAllowance LossAllowance { get; } = new(p.Attacker);
+
+    /// <summary>Value stolen before the attack began.</summary>
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
+
+    /// <summary>Value that the attacker had stolen when it last decided whether to attack.</summary>
+    public Lane<Usd> StolenAtDecision { get; } = Lane.State<Usd>();
+
+    /// <summary>Cumulative spending at which the current attempt ends.</summary>
+    public Lane<Usd> MaxCost { get; } = Lane.State<Usd>();
+
+    /// <summary>True from the start of an attempt until a theft.</summary>
+    public FlagLane IsAttacking { get; } = FlagLane.State();
 
     /// <summary>Attacker's cumulative spending.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Value stolen since the onset, minus the cost.</summary>
+    /// <summary>Value stolen since the attack began, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Largest cumulative spending at one time, net of earlier thefts.</summary>
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Value stolen from the target since the attack began.</summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Duration of the attack that the budget can fund, in seconds.</summary>
     private double FundedDuration => p.Spending > 0 ? Math.Min(p.For, p.Budget / p.Spending) : p.For;
@@ -94,6 +124,16 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => FundedDuration + TargetDelay[0][0];
+
+    /// <inheritdoc/>
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
+    {
+        var longest = Math.Clamp(_horizon - TargetDelay[0][0], MinSearchedDuration * _horizon, _horizon);
+        longest = Math.Min(longest, MaxDuration);
+        return [new("for", MinSearchedDuration * longest, longest, TacticScale.Logarithmic), new("repeat", 0, 1)];
+    }
+
+    protected override void Start(in Tick tick, int i) => _horizon = tick.Horizon;
 
     protected override void Step(in Tick tick, int i)
     {
@@ -106,25 +146,28 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
 
     private void Act(in Tick tick, int i)
     {
-        var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
-        if (tick.PreviousStart < Onset)
+        StolenBefore[i] = Vec.Select(Attempted[i], StolenBefore[i], TargetStolen[i]);
+        var stolen = Vec.Max(TargetStolen[i] - StolenBefore[i], 0);
+        var isNewTheft = stolen > VictimLoss[i];
+        VictimLoss[i] = stolen;
+        IsAttacking[i] &= !isNewTheft;
+
+        var timeLeft = tick.Start >= Onset ? Math.Max(Onset + p.For - tick.Start, 0) : 0;
+        var repeats = (stolen > StolenAtDecision[i]) & !isNewTheft & (TargetPrize[i] > 0) & p.Repeat;
+        var decides = repeats | (tick.PreviousStart < Onset);
+        if (timeLeft > 0 && decides.Any)
         {
-            StolenBefore[i] = TargetStolen[i];
-            if (isActive)
-            {
-                Decide(i);
-            }
+            Decide(i, decides, timeLeft);
         }
 
-        var stolen = TargetStolen[i] - StolenBefore[i];
-        var isAttacking = !(stolen > 0) & Attempted[i];
-        var activeSeconds = isActive ? Math.Min(tick.Seconds, Onset + p.For - tick.Start) : 0;
+        var activeSeconds = Math.Min(tick.Seconds, timeLeft);
         var fullSpending = p.Spending * activeSeconds;
-        var paid = Vec.Where(isAttacking, Vec.Min(fullSpending, Vec.Max(p.Budget - Cost[i], 0)));
+        var paid = Vec.Where(IsAttacking[i], Vec.Min(fullSpending, Vec.Max(MaxCost[i] - Cost[i], 0)));
         var fundedShare = fullSpending > 0 ? paid / fullSpending : 1;
-        Hazard[i] = Vec.Where(isAttacking, p.AddedBreachRate * fundedShare * (activeSeconds / tick.NextSeconds));
+        Hazard[i] = Vec.Where(IsAttacking[i], p.AddedBreachRate * fundedShare * (activeSeconds / tick.NextSeconds));
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
+        Capital[i] = Vec.Max(Capital[i], -Profit[i]);
         Success[i] = stolen > 0;
     }
 
@@ -141,47 +184,58 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         return Attempted[i] & (holdsKeys | (isCutShort & !isOutOfReach));
     }
 
-    /// <summary>Decides once, at the onset, whether to attack.</summary>
-    private void Decide(int i)
+    /// <summary>Decides whether to attack, and for how long.</summary>
+    private void Decide(int i, Mask decides, double timeLeft)
     {
-        var time = FundedDuration;
-        var expectedGain = ExpectedGain(i, time);
-        var isProfitable = expectedGain > p.Spending * time;
-        var isProfitableWithoutBudget = ExpectedGain(i, p.For) > p.Spending * p.For;
-        var reason = Vec.Select(
-            isProfitableWithoutBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
-        var blocker = Vec.Where(!isProfitable, reason);
-        BlockedBy[i] = Vec.Select(expectedGain <= 0, (int)AttackBlocker.Unreachable, blocker);
-        Attempted[i] = isProfitable | !p.Rational;
+        var cash = Vec.Max(p.Budget + VictimLoss[i] - Cost[i], 0);
+        var funded = p.Spending > 0 ? Vec.Min(cash / p.Spending, timeLeft) : timeLeft;
+        var plan = Plan(_fundedOutlook, i, decides, funded);
+        var isFirst = decides & !Attempted[i];
+        var isBlocked = isFirst & (plan.Seconds <= 0);
+        var lacksBudget = Plan(_unfundedOutlook, i, isBlocked, timeLeft).Seconds > 0;
+        var reason = Vec.Select(lacksBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
+        var isReachable = (TargetPrize[i] > 0) & (plan.SuccessProbability > 0);
+        var blocker = Vec.Select(isReachable, Vec.Where(isBlocked, reason), (int)AttackBlocker.Unreachable);
+        BlockedBy[i] = Vec.Select(isFirst, blocker, BlockedBy[i]);
+
+        var isWaived = LossAllowance.IsWaived(Attempted[i]);
+        var starts = decides & ((isReachable & (plan.Seconds > 0)) | isWaived);
+        var outlay = Vec.Select(isWaived | (plan.Seconds >= funded), cash, plan.Seconds * p.Spending);
+        MaxCost[i] = Vec.Select(starts, Cost[i] + outlay, MaxCost[i]);
+        LossAllowance.Record(i, starts, plan.Profit);
+        StolenAtDecision[i] = Vec.Select(decides, VictimLoss[i], StolenAtDecision[i]);
+        IsAttacking[i] |= starts;
+        Attempted[i] |= starts;
     }
 
-    /// <summary>Returns the expected gain from an attack of the given duration.</summary>
-    private Vec ExpectedGain(int i, double seconds)
+    /// <summary>Returns the longest acceptable attempt on the selected paths, and zeros on the others.</summary>
+    private AttemptPlan Plan(BreachOutlook outlook, int i, Mask isSelected, Vec maxSeconds)
     {
+        Span<double> seconds = stackalloc double[Vec.Width];
+        Span<double> profit = stackalloc double[Vec.Width];
         Span<double> probability = stackalloc double[Vec.Width];
+        var selected = isSelected.ToIndicator();
+        var allowance = LossAllowance.Remaining(i);
         for (var path = 0; path < Vec.Width; path++)
         {
-            probability[path] = SuccessProbability(
-                (int)TargetIntactOrganisations[i][path], (int)TargetBreachesNeeded[i][path], p.AddedBreachRate,
-                TargetRenewals[i][path], seconds / Tick.SecondsPerYear);
+            (double Seconds, double Profit) attempt = default;
+            if (selected[path] > 0)
+            {
+                var intact = (int)TargetIntactOrganisations[i][path];
+                outlook.Update(intact, (int)TargetBreachesNeeded[i][path], TargetRenewals[i][path], maxSeconds[path]);
+                attempt = outlook.FindLongestAttempt(TargetPrize[i][path], allowance[path]);
+            }
+
+            seconds[path] = attempt.Seconds;
+            profit[path] = attempt.Profit;
+            probability[path] = selected[path] > 0 ? outlook.SuccessProbability : 0;
         }
 
-        return TargetPrize[i] * Vec.Load(probability, 0);
+        return new AttemptPlan(Vec.Load(seconds, 0), Vec.Load(profit, 0), Vec.Load(probability, 0));
     }
 
-    /// <summary>
-    /// Estimates the probability that enough organisations are breached at once within the given time. The result is
-    /// the smaller of two overestimates: one is exact without key rotation, and the other with fast rotation.
-    /// </summary>
-    private static double SuccessProbability(int intact, int needed, double breachRate, double renewals, double years)
-    {
-        if (needed <= 0 || needed > intact || breachRate <= 0)
-        {
-            return needed <= 0 ? 1 : 0;
-        }
-
-        var withoutRotation = BinomialTail.AtLeast(intact, needed, -LaneMath.Expm1(-breachRate * years));
-        var meanTime = BirthDeath.MeanFirstPassageTime(intact, needed, breachRate, renewals);
-        return Math.Min(withoutRotation, -LaneMath.Expm1(-years / meanTime));
-    }
+    /// <param name="Seconds">Duration of the attempt, or 0 if none is acceptable.</param>
+    /// <param name="Profit">Expected profit of the attempt.</param>
+    /// <param name="SuccessProbability">Probability of success at the longest duration considered.</param>
+    private readonly record struct AttemptPlan(Vec Seconds, Vec Profit, Vec SuccessProbability);
 }

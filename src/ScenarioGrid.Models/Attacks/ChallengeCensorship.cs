@@ -6,17 +6,21 @@ namespace ScenarioGrid.Models.Attacks;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The claim is made at the onset. A rational attacker makes it only if the expected gain exceeds the expected
-/// payments. The defender must get k transactions (moves) included within the challenge window, and can tip 1 / k of
-/// its budget for each. N is the number of uncensored blocks in the window.
+/// The claim is made at the onset. The defender must get k transactions (moves) included within the challenge window,
+/// and can tip 1 / k of its budget for each. N is the number of uncensored blocks in the window.
 /// </para>
 /// <code>
 /// P(success)      = 1 - (1 - Pr(Poisson(N) &lt; k)) * (1 - P0)
-/// expected gain   = P(success) * min(claim, value locked)
+/// expected profit = P(success) * min(claim, value locked) - payments - (1 - P(success)) * bond
 /// price per block = max(paymentPerBlock, defenderBudget / k)
 /// censorship      = (share of the tick's blocks that the budget still covers) * (1 - honestIncluders)^16
 /// profit          = stolen since the onset - payments - bonds slashed since the onset
 /// </code>
+/// <para>
+/// The attacker censors as much of the window as the cash covers if the expected profit then exceeds -maxLoss.
+/// Otherwise it makes the claim without censorship if that meets the same condition. After a successful claim it
+/// decides again, with the stolen value as further cash, if another claim can become final within the scenario.
+/// </para>
 /// <para>
 /// Payments are made one tick ahead for all of its blocks, so the last tick of a claim is paid in full. P0 is the
 /// target's probability that its watchers are offline or too slow. If the rollup already has an open claim, that claim
@@ -40,8 +44,13 @@ namespace ScenarioGrid.Models.Attacks;
 [Component("challenge-censorship", Family.Attacks)]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
+    private const double Waiting = 0;
     private const double Claimed = 1;
     private const double Decided = 2;
+    private const double MaxClaim = 1e12;
+
+    /// <summary>Smallest claim that is searched, as a share of the value locked.</summary>
+    private const double MinSearchedClaim = 0.1;
 
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
     private readonly double _censoredShare = 1 - InclusionListProbability(p.HonestIncluders);
@@ -49,25 +58,28 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters
     {
-        /// <summary>Maximum total payment to builders.</summary>
+        /// <summary>Conditions under which the attacker acts.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
+
+        /// <summary>Initial cash for payments to builders. The bond is not paid from it.</summary>
         [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(50_000_000);
 
-        /// <summary>Value of the fraudulent claim.</summary>
-        [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Claim { get; init; } = new(1_000_000_000);
+        /// <summary>Value of the fraudulent claim. It is capped at the value locked.</summary>
+        [Bounds(0, MaxClaim), Tactic] public Quantity<Usd> Claim { get; init; } = new(1_000_000_000);
 
         /// <summary>Minimum payment for excluding the challenges from one block (unverified).</summary>
-        [Bounds(0, 1e9)] public Quantity<Usd> PaymentPerBlock { get; init; } = new(500);
+        [Bounds(0, 1e9), AttackFact] public Quantity<Usd> PaymentPerBlock { get; init; } = new(500);
 
         /// <summary>Honest party's budget for tips (unverified).</summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> DefenderBudget { get; init; } = new(100_000);
+        [Bounds(0, 1e12), AttackFact] public Quantity<Usd> DefenderBudget { get; init; } = new(100_000);
 
         /// <summary>
         /// Share of honest members in the inclusion list committee of 16. Use 0 for a chain without inclusion lists.
         /// </summary>
-        [Bounds(0, 1)] public Quantity<Fraction> HonestIncluders { get; init; } = new(0);
+        [Bounds(0, 1), AttackFact] public Quantity<Fraction> HonestIncluders { get; init; } = new(0);
 
-        /// <summary>True if the claim is made only when it is expected to be profitable.</summary>
-        public bool Rational { get; init; } = true;
+        /// <summary>True if the attacker may make another claim after a successful one.</summary>
+        [Tactic] public bool Repeat { get; init; } = true;
     }
 
     /// <summary>True while the rollup has an open fraudulent claim.</summary>
@@ -81,6 +93,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
 
     /// <summary>Value locked in the rollup.</summary>
     public Lane<Usd> TargetValue { get; } = Lane.Input<Usd>("target.claimable");
+
+    /// <summary>Bond that a refuted claim loses.</summary>
+    public Lane<Usd> TargetBond { get; } = Lane.Input<Usd>("target.claimBond");
 
     /// <summary>Number of moves that the honest party must get included.</summary>
     public Lane<Count> TargetMoves { get; } = Lane.Input<Count>("target.movesToRefute");
@@ -100,6 +115,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Value of the claim, in the tick in which it is made.</summary>
     public Lane<Usd> FraudClaim { get; } = Lane.Push<Usd>("target.fraudClaim");
 
+    /// <summary>Expected loss that the attacker still accepts.</summary>
+    public LossAllowance LossAllowance { get; } = new(p.Attacker);
+
     /// <summary>Phase of the attack: 0 before the claim, 1 while it may be open, 2 once it is decided.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
 
@@ -115,20 +133,32 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Payments to builders so far.</summary>
     public Lane<Usd> Paid { get; } = Lane.State<Usd>();
 
+    /// <summary>Value at which the payments so far end the censorship of the current claim.</summary>
+    public Lane<Usd> MaxPaid { get; } = Lane.State<Usd>();
+
+    /// <summary>Value that the attacker had stolen when it last decided whether to make a claim.</summary>
+    public Lane<Usd> StolenAtDecision { get; } = Lane.State<Usd>();
+
     /// <summary>Cumulative payments to builders, plus any slashed bond.</summary>
     [Bounds(0)] public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative number of blocks that the attacker has paid to censor.</summary>
     [Bounds(0)] public Lane<Block> BlocksCensored { get; } = Lane.Output<Block>(0, Aggregation.Final);
 
-    /// <summary>Cost of censoring the whole window, as estimated when the attack was last evaluated.</summary>
+    /// <summary>Cost of censoring the whole window, as estimated before the first claim.</summary>
     [Bounds(0)] public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Potential gain when the attack was last evaluated.</summary>
+    /// <summary>Potential gain of the first claim.</summary>
     [Bounds(0)] public Lane<Usd> PotentialGain { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Value stolen since the onset, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Largest amount that payments and bonds tied up at one time, net of earlier thefts.</summary>
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Value stolen from the target since the attacker's first claim.</summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
     /// Returns the probability that a committee of 16 has an honest member, who puts the challenge on an inclusion
@@ -149,6 +179,13 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => TargetFinality[0][0];
 
+    /// <inheritdoc/>
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
+    {
+        var locked = TargetValue[0][0] > 0 ? Math.Min(TargetValue[0][0], MaxClaim) : MaxClaim;
+        return [new("claim", MinSearchedClaim * locked, locked), new("repeat", 0, 1)];
+    }
+
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
@@ -160,43 +197,58 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
 
     private void Act(in Tick tick, int i)
     {
-        if (tick.PreviousStart < Onset)
+        // Other parties' claims that end before the attacker's first claim are not attributed to the attacker.
+        StolenBefore[i] = Vec.Select(Attempted[i], StolenBefore[i], TargetStolen[i]);
+        SlashedBefore[i] = Vec.Select(Attempted[i], SlashedBefore[i], TargetSlashed[i]);
+        VictimLoss[i] = Vec.Max(TargetStolen[i] - StolenBefore[i], 0);
+        var slashed = Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
+
+        // A repeat waits for one tick, after which the target shows the value that the theft has left.
+        var repeats = Vec.Equal(Phase[i], Decided) & (VictimLoss[i] > StolenAtDecision[i]) & p.Repeat;
+        var decides = Vec.Equal(Phase[i], Waiting) | repeats;
+        Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !ClaimIsLive[i], Decided, Phase[i]);
+        FraudClaim[i] = 0;
+        if (tick.Start >= Onset && decides.Any)
         {
-            StolenBefore[i] = TargetStolen[i];
-            SlashedBefore[i] = TargetSlashed[i];
+            Decide(tick, i, decides, cash: Vec.Max(p.Budget + VictimLoss[i] - Paid[i] - slashed, 0));
         }
 
-        Phase[i] = Vec.Select(Vec.Equal(Phase[i], Claimed) & !ClaimIsLive[i], Decided, Phase[i]);
-        var isWaiting = Vec.Equal(Phase[i], 0);
-        var decides = tick.Start >= Onset && isWaiting.Any;
-        FraudClaim[i] = decides ? Vec.Where(Decide(tick, i, isWaiting), p.Claim) : 0;
-        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(BlockRate[i] * tick.NextSeconds, WindowBlocks(i)));
-        var stolen = TargetStolen[i] - StolenBefore[i];
-        Cost[i] = Paid[i] + Vec.Max(TargetSlashed[i] - SlashedBefore[i], 0);
-        Profit[i] = stolen - Cost[i];
-        Success[i] = stolen > 0;
+        var isOpen = Vec.Equal(Phase[i], Claimed);
+        Censor(i, isOpen, Vec.Min(BlockRate[i] * tick.NextSeconds, WindowBlocks(i)));
+        Cost[i] = Paid[i] + slashed;
+        Profit[i] = VictimLoss[i] - Cost[i];
+        Capital[i] = Vec.Max(Capital[i], Vec.Where(isOpen, TargetBond[i]) - Profit[i]);
+        Success[i] = VictimLoss[i] > 0;
     }
 
     /// <summary>Returns the paths on which the claim is still live, or was made too late to become final.</summary>
     private Mask IsUnfinished(int i) => Vec.Equal(Phase[i], Claimed) | IsTooLate[i];
 
-    /// <summary>Decides once whether to make the claim. Returns the paths on which it is made.</summary>
-    private Mask Decide(in Tick tick, int i, Mask isWaiting)
+    /// <summary>Decides whether to make a claim, and whether to censor its challenges.</summary>
+    private void Decide(in Tick tick, int i, Mask decides, Vec cash)
     {
+        var isFirst = decides & !Attempted[i];
         var isLate = TargetFinality[i] > tick.Horizon - tick.Start;
-        var isProfitable = IsProfitable(i, p.Budget);
-        var isProfitableWithoutBudget = IsProfitable(i, double.MaxValue);
-        var reason = Vec.Select(
-            isProfitableWithoutBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
-        var blocker = Vec.Where(!isProfitable, reason);
-        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
-        ExpectedCost[i] = Vec.Select(isWaiting, WindowBlocks(i) * BlockPrice(i), ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(isWaiting, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
-        var makesClaim = p.Rational ? isWaiting & isProfitable : isWaiting;
-        Phase[i] = Vec.Select(isWaiting, Vec.Select(makesClaim, Claimed, Decided), Phase[i]);
-        Attempted[i] |= makesClaim;
-        IsTooLate[i] |= makesClaim & isLate;
-        return makesClaim;
+        var censoredProfit = ExpectedProfit(i, cash);
+        var uncensoredProfit = ExpectedProfit(i, 0);
+        var isCensorshipCovered = LossAllowance.Covers(i, censoredProfit);
+        var isCovered = isCensorshipCovered | LossAllowance.Covers(i, uncensoredProfit);
+        var lacksBudget = LossAllowance.Covers(i, ExpectedProfit(i, double.MaxValue));
+        var reason = Vec.Select(lacksBudget, (int)AttackBlocker.InsufficientBudget, (int)AttackBlocker.Cost);
+        BlockedBy[i] = Vec.Select(isFirst, Vec.Where(!isCovered, reason), BlockedBy[i]);
+        ExpectedCost[i] = Vec.Select(isFirst, WindowBlocks(i) * BlockPrice(i), ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(isFirst, Vec.Min(p.Claim, TargetValue[i]), PotentialGain[i]);
+
+        var isWaived = LossAllowance.IsWaived(Attempted[i]);
+        var claims = decides & (isCovered | isWaived) & (isFirst | (!isLate & (TargetValue[i] > 0)));
+        var censors = isCensorshipCovered | isWaived;
+        LossAllowance.Record(i, claims, Vec.Select(censors, censoredProfit, uncensoredProfit));
+        MaxPaid[i] = Vec.Select(claims, Paid[i] + Vec.Where(censors, cash), MaxPaid[i]);
+        StolenAtDecision[i] = Vec.Select(decides, VictimLoss[i], StolenAtDecision[i]);
+        Phase[i] = Vec.Select(decides, Vec.Select(claims, Claimed, Decided), Phase[i]);
+        FraudClaim[i] = Vec.Where(claims, p.Claim);
+        Attempted[i] |= claims;
+        IsTooLate[i] |= claims & isLate;
     }
 
     /// <summary>
@@ -208,8 +260,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Returns the number of blocks in the challenge window of a claim made now.</summary>
     private Vec WindowBlocks(int i) => BlockRate[i] * TargetFinality[i];
 
-    /// <summary>Returns the paths on which the expected gain exceeds the payments, for the given budget.</summary>
-    private Mask IsProfitable(int i, double budget)
+    /// <summary>Returns the expected profit of a claim if at most the given amount is paid for censorship.</summary>
+    private Vec ExpectedProfit(int i, Vec budget)
     {
         Span<double> gain = stackalloc double[Vec.Width];
         var value = TargetValue[i];
@@ -217,19 +269,20 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var window = WindowBlocks(i);
         var prices = BlockPrice(i);
         var moves = TargetMoves[i];
+        var bond = TargetBond[i];
         for (var path = 0; path < Vec.Width; path++)
         {
             var price = prices[path];
-            var payment = Math.Min(window[path] * price, budget);
+            var payment = Math.Min(window[path] * price, budget[path]);
             var bribedBlocks = price > 0 ? payment / price : window[path];
             var uncensoredBlocks = window[path] - bribedBlocks * _censoredShare;
             var censoredProbability =
                 uncensoredBlocks > 0 ? IncompleteGamma.Upper(Math.Max(moves[path], 1), uncensoredBlocks) : 1;
             var probability = 1 - (1 - censoredProbability) * (1 - baseProbability[path]);
-            gain[path] = probability * Math.Min(p.Claim, value[path]) - payment;
+            gain[path] = probability * Math.Min(p.Claim, value[path]) - payment - (1 - probability) * bond[path];
         }
 
-        return Vec.Load(gain, 0) > 0;
+        return Vec.Load(gain, 0);
     }
 
     /// <summary>
@@ -238,7 +291,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private void Censor(int i, Mask isOpen, Vec blocks)
     {
         var fullPayment = Vec.Where(isOpen, blocks * BlockPrice(i));
-        var payment = Vec.Min(fullPayment, Vec.Max(p.Budget - Paid[i], 0));
+        var payment = Vec.Min(fullPayment, Vec.Max(MaxPaid[i] - Paid[i], 0));
         var share = Vec.Select(fullPayment > 0, payment / Vec.Max(fullPayment, 1e-300), isOpen.ToIndicator());
         Paid[i] += payment;
         BlocksCensored[i] += share * blocks;

@@ -17,12 +17,12 @@ namespace ScenarioGrid.Models.Attacks;
 /// gain      = P * (retainedShare * (deposit + elsewhere) + rewards)
 /// </code>
 /// <para>
-/// An attempt starts if the gain exceeds the cost. After z blocks it succeeds with probability P, and the chain then
-/// reorganises z + 1 blocks.
+/// An attempt starts if the gain exceeds the cost, or if the expected losses of all attempts stay below maxLoss. After
+/// z blocks it succeeds with probability P, and the chain then reorganises z + 1 blocks.
 /// </para>
 /// <para>
-/// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. After
-/// a failure, the attacker tries again while it is profitable and affordable.
+/// The deposit is capital rather than cost, because the attacker recovers it whether or not the attack succeeds. The
+/// attacker tries again, with any earnings, while these conditions hold and the cash suffices.
 /// </para>
 /// <para>The attacker is assumed to rent at most 1.5 times the honest hash power.</para>
 /// <para>
@@ -35,7 +35,6 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;
 
-
     /// <summary>Bound on the races in one tick. The rest are run in later ticks.</summary>
     private const int MaxRaces = 100_000;
 
@@ -46,6 +45,9 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
     public sealed record Parameters
     {
+        /// <summary>Conditions under which the attacker acts.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
+
         /// <summary>Initial cash for deposits and hash power.</summary>
         [Bounds(0, 1e12), AttackResource] public Quantity<Usd> Budget { get; init; } = new(15e6);
 
@@ -53,15 +55,15 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         /// Rental price of hash power divided by its mining revenue (Ethereum Classic, August 2020: 2.2).
         /// </summary>
         [Sourced("Ethereum Classic, August 2020", IsEstimate = true)]
-        [Bounds(0.1, 100)] public Quantity<Number> Rent { get; init; } = new(2.2);
+        [Bounds(0.1, 100), AttackFact] public Quantity<Number> Rent { get; init; } = new(2.2);
 
         /// <summary>
         /// Value that the attacker could double spend at other venues in the same blocks (assumed, not calibrated).
         /// </summary>
-        [Bounds(0, 1e12)] public Quantity<Usd> OtherDeposits { get; init; } = new(0);
+        [Bounds(0, 1e12), AttackFact] public Quantity<Usd> OtherDeposits { get; init; } = new(0);
 
         /// <summary>Share of the withdrawn value that the attacker retains (assumed, not calibrated).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> RetainedShare { get; init; } = new(0.9);
+        [Bounds(0, 1), AttackFact] public Quantity<Fraction> RetainedShare { get; init; } = new(0.9);
     }
 
     /// <summary>Number of confirmations after which deposits are credited.</summary>
@@ -93,6 +95,9 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 
     /// <summary>Number of blocks that the private branch replaces.</summary>
     public Lane<Block> Reorg { get; } = Lane.Push<Block>("target/chain.reorg");
+
+    /// <summary>Expected loss that the attacker still accepts.</summary>
+    public LossAllowance LossAllowance { get; } = new(p.Attacker);
 
     /// <summary>Phase of the attack: waiting, mining or publishing.</summary>
     public Lane<Number> Phase { get; } = Lane.State<Number>();
@@ -133,6 +138,12 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Attacker's cash minus the initial budget.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Largest part of the budget that was spent or tied up in deposits at one time.</summary>
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Value that the attacker took from the target.</summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
     [
@@ -169,6 +180,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
         Cash[i] += Vec.Where(published, stolen * p.RetainedShare + OtherGain[i]);
         Success[i] |= stolen > 0;
+        VictimLoss[i] += Vec.Max(stolen, 0);
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
 
@@ -209,7 +221,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
     /// <summary>Returns the paths on which not even the first race has finished.</summary>
     private Mask IsUnfinished(int i) => Attempted[i] & !HasFinishedRace[i];
 
-    /// <summary>Starts an attempt on the paths where it is profitable.</summary>
+    /// <summary>Starts an attempt on the paths where its expected profit is acceptable.</summary>
     private void Decide(int i, Mask isWaiting)
     {
         var share = Vec.Min(AttackerBlockShare[i], MaxBlockShare);
@@ -217,13 +229,14 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var cost = blockRewards * p.Rent;
         var spareCash = Vec.Max(Cash[i] - cost, 0);
         var deposit = Vec.Min(Prize[i], spareCash);
-        var otherGain = blockRewards + p.RetainedShare * Vec.Min(p.OtherDeposits, spareCash - deposit);
+        var elsewhere = Vec.Min(p.OtherDeposits, spareCash - deposit);
+        var otherGain = blockRewards + p.RetainedShare * elsewhere;
         var gain = SuccessProbability[i] * (p.RetainedShare * deposit + otherGain);
         var maxGain = SuccessProbability[i] * (p.RetainedShare * (Prize[i] + p.OtherDeposits) + blockRewards);
 
-        var blocker = Vec.Where(gain <= cost, (int)AttackBlocker.InsufficientBudget);
+        var blocker = Vec.Where(!Accepts(i, gain - cost), (int)AttackBlocker.InsufficientBudget);
         blocker = Vec.Select(cost < Cash[i], blocker, (int)AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(maxGain > cost, blocker, (int)AttackBlocker.Cost);
+        blocker = Vec.Select(Accepts(i, maxGain - cost), blocker, (int)AttackBlocker.Cost);
         blocker = Vec.Select(SuccessProbability[i] > 0, blocker, (int)AttackBlocker.Unreachable);
         blocker = Vec.Select(Prize[i] > 0, blocker, (int)AttackBlocker.NoOpportunity);
         BlockedBy[i] = Vec.Where(!Success[i], Vec.Select(isWaiting, blocker, BlockedBy[i]));
@@ -239,5 +252,10 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         Cost[i] += Vec.Where(starts, cost);
         Attempts[i] += starts.ToIndicator();
         Attempted[i] |= starts;
+        Capital[i] = Vec.Max(Capital[i], Vec.Where(starts, p.Budget - Cash[i] + deposit + elsewhere));
+        LossAllowance.Record(i, starts, gain - cost);
     }
+
+    private Mask Accepts(int i, Vec expectedProfit) =>
+        LossAllowance.Covers(i, expectedProfit) | LossAllowance.IsWaived(Attempted[i]);
 }

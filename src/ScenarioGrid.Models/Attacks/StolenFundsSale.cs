@@ -18,6 +18,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// held        = available + tokens in open orders
 /// total taken = sold + posted + held + frozen
 /// profit      = (proceeds + loans) * (1 - laundering)
+/// victimLoss  = max(proceeds + loans - P * (all tokens sold or posted), 0)
 /// </code>
 /// <para>
 /// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
@@ -26,7 +27,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// </para>
 /// <para>
 /// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
-/// at the same venue, and not to wait for a better price.
+/// at the same venue, and not to wait for a better price. The sale needs no capital and cannot make a loss, so maxLoss
+/// and rational matter only if laundering takes all proceeds.
 /// </para>
 /// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>
@@ -40,23 +42,26 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     public sealed record Parameters
     {
+        /// <summary>Conditions under which the attacker acts.</summary>
+        public AttackerParameters Attacker { get; init; } = new();
+
         /// <summary>
         /// Maximum value sold per second. 1000 USD per second is 86M USD a day (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 1e9), AttackResource] public Quantity<UsdPerSecond> Pace { get; init; } = new(1000);
 
         /// <summary>Maximum price impact accepted per block of selling (assumed, not calibrated).</summary>
-        [Bounds(0.0001, 0.9)] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
+        [Bounds(0.0001, 0.9), Tactic] public Quantity<Fraction> SellImpact { get; init; } = new(0.02);
 
         /// <summary>
         /// Mean time until issuers and exchanges freeze the attacker's tokens, once the theft is stopped. With 0 they
         /// are frozen immediately. Use none for a token that cannot be frozen, such as ether.
         /// </summary>
-        [Bounds(0, 31_536_000, AllowsNone = true)]
+        [Bounds(0, 31_536_000, AllowsNone = true), AttackFact]
         public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
 
         /// <summary>Share of the proceeds paid for laundering (assumed, not calibrated).</summary>
-        [Bounds(0, 1)] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
+        [Bounds(0, 1), AttackFact] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
     }
 
     /// <summary>Value stolen from the bridge so far.</summary>
@@ -85,6 +90,12 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
     /// <summary>Index of the tick of the first theft.</summary>
     public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
+
+    /// <summary>Tokens sold so far.</summary>
+    public Lane<Token> TotalSold { get; } = Lane.State<Token>();
+
+    /// <summary>Proceeds of the sales so far.</summary>
+    public Lane<Usd> TotalProceeds { get; } = Lane.State<Usd>();
 
     /// <summary>Tokens stolen in the tick.</summary>
     [Inflow("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Aggregation.Total);
@@ -116,6 +127,19 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// </summary>
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Attacker's own money in use. It is always 0, because the tokens are stolen.</summary>
+    [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Money that buyers and the lender paid out, minus the market value of the tokens that they received. The theft
+    /// itself is reported by the attack that caused it.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <inheritdoc/>
+    public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds) =>
+        [new("sellImpact", 0.0001, 0.9, TacticScale.Logarithmic)];
+
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => ResolvedSeconds;
 
@@ -129,6 +153,10 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
+        TotalSold[i] += Sold[i];
+        TotalProceeds[i] += Proceeds[i];
+        var valueReceived = (TotalSold[i] + StrategicDefault.LenderPorts.Posted[i]) * MarketPrice[i];
+        VictimLoss[i] = Vec.Max(TotalProceeds[i] + StrategicDefault.Owed[i] - valueReceived, 0);
         if (tick.IsLast)
         {
             AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
@@ -194,11 +222,14 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     {
         var price = Vec.Select(AssetPrice[i] > 0, AssetPrice[i], MarketPrice[i]);
         TakenBefore[i] = Taken[i];
-        Taken[i] = tick.Start >= Onset ? Vec.Max(TargetStolen[i] - StolenBefore[i], 0) / price : 0;
+        var isWilling = p.Attacker.Accepts(1 - p.Laundering);
+        var stolen = Vec.Where(isWilling, Vec.Max(TargetStolen[i] - StolenBefore[i], 0));
+        Taken[i] = tick.Start >= Onset ? stolen / price : 0;
         Held[i] += Taken[i];
         StolenBefore[i] = TargetStolen[i];
         FirstTheftTick[i] = Vec.Select(Attempted[i], FirstTheftTick[i], tick.Index);
         Attempted[i] |= Taken[i] > 0;
-        BlockedBy[i] = Vec.Where(!Attempted[i], (int)AttackBlocker.NoOpportunity);
+        var blocker = Vec.Select(isWilling, (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Cost);
+        BlockedBy[i] = Vec.Where(!Attempted[i], blocker);
     }
 }

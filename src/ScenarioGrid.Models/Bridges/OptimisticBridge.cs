@@ -69,7 +69,11 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// </summary>
     [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    protected override void Start(in Tick tick, int i) => Escrow.Start(i);
+    protected override void Start(in Tick tick, int i)
+    {
+        Escrow.Start(i);
+        Disputes.Claimable[i] = Escrow.MaxTheft(tick, i);
+    }
 
     protected override void BeginTick(in Tick tick)
     {

@@ -133,6 +133,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         OracleAnswer.Price[i] = MarketPrice[i];
         Asserted[i] = MarketPrice[i];
         InitialPrice[i] = MarketPrice[i];
+        Disputes.Claimable[i] = GetExtractableValue(i);
     }
 
     protected override void BeginTick(in Tick tick) => Disputes.Begin(tick);
@@ -141,12 +142,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     {
         var up = ChainIsUp[i];
         var uptime = Vec.Where(up, tick.Seconds);
-        Tvl[i] = 0;
-        for (var lender = 0; lender < Lendable.Count; lender++)
-        {
-            Tvl[i] += _extractableShare * Lendable[lender][i];
-        }
-
+        Tvl[i] = GetExtractableValue(i);
         var draws = tick.Words(TickDraw, i);
         Disputes.Open(tick, i, draws.Uniform0, Tvl[i], 0);
         Asserted[i] = Vec.Select(Disputes.FraudulentClaims[i] > 0, MarketPrice[i] * p.FalseMultiple, Asserted[i]);
@@ -169,6 +165,9 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         OracleAnswer.Publish(tick, i, settled, p.Disputes.Window + sinceSettled, status, MarketPrice[i]);
         FalseAccepted[i] |= falseClaimSettles;
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
+
+        // The lenders' funds still include what was counted as stolen, and an attacker must not take that again.
+        Disputes.Claimable[i] = Vec.Max(Tvl[i] - Stolen[i], 0);
         Disputed[i] = disputed.ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
 
@@ -179,4 +178,15 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
     private Vec MarketPriceAt(int i, in TickPath path, Vec age) =>
         MarketPrice[i] * LaneMath.Exp(Vec.Clamp(path.OffsetAt(age), -100, 100));
+
+    private Vec GetExtractableValue(int i)
+    {
+        Vec value = 0;
+        for (var lender = 0; lender < Lendable.Count; lender++)
+        {
+            value += _extractableShare * Lendable[lender][i];
+        }
+
+        return value;
+    }
 }

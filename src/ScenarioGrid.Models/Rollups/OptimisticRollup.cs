@@ -76,6 +76,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         Sequencer.ChainPorts.BlockInterval[i] = p.Sequencer.BlockTime;
         RollupTrustAssumptions.Start(i);
         Sequencer.ChainPorts.FinalityDelay[i] = p.Disputes.Window;
+        Disputes.Claimable[i] = Withdrawals.Total(i);
     }
 
     protected override void BeginTick(in Tick tick)

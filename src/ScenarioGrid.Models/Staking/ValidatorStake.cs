@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Staking;
 /// <para>
 /// The equations apply per path and tick of length h, with all times in years. S is the number of staked tokens, P
 /// their price, s is slashedShare and U is unbondingTime. S starts at the level at which the yield equals the required
-/// yield minus any restaking reward.
+/// yield minus any restaking reward. If initialStake is given, S starts there, and the required yield is the yield at
+/// that level plus the restaking reward.
 /// </para>
 /// <code>
 /// yield          = issuance / sqrt(S) + fees / S
@@ -82,8 +83,15 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     private double _newlyUnbondedShare;
     private double _faultProbability;
 
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters
     {
+        private const double DefaultRequiredYield = 0.03;
+
+        /// <summary>
+        /// Tokens staked at the start. With none, this is the amount at which stakers earn their required yield.
+        /// </summary>
+        [Bounds(1, 1e15, AllowsNone = true)] public Quantity<Token> InitialStake { get; init; } = new(Quantity.None);
+
         /// <summary>
         /// Issuance factor: the annual yield times the square root of the staked tokens (Ethereum: 166.32).
         /// </summary>
@@ -96,7 +104,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// <summary>
         /// Yield that holders would require if they could unstake instantly (assumed, not calibrated).
         /// </summary>
-        [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(0.03);
+        [Bounds(0.001, 10)] public Quantity<PerYear> RequiredYield { get; init; } = new(DefaultRequiredYield);
 
         /// <summary>Unbonding period, excluding the exit queue (Ethereum: 27 h, Cosmos: 21 days).</summary>
         [Sourced("Ethereum")]
@@ -150,6 +158,15 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         /// </summary>
         [Bounds(0, 1000), Uncertain("more attackers", AdverseDirection.Higher)]
         public Quantity<PerYear> AttackRate { get; init; } = new(0.1);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings() =>
+            InitialStake.Value is not Quantity.None && RequiredYield.Value != DefaultRequiredYield
+                ? [("requiredYield", "requiredYield has no effect, because initialStake is given; remove one of them")]
+                : [];
     }
 
     /// <summary>Expected loss to attacks.</summary>
@@ -184,6 +201,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>Staked tokens at the start.</summary>
     public Lane<Token> StakeAtStart { get; } = Lane.State<Token>();
+
+    /// <summary>Yield, including any restaking reward, above which holders stake more tokens.</summary>
+    public Lane<PerYear> EntryYield { get; } = Lane.State<PerYear>();
 
     /// <summary>Tokens unstaked, net of newly staked tokens.</summary>
     public Lane<Token> Sold { get; } = Lane.State<Token>();
@@ -269,7 +289,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         var required = Vec.Max(HurdleYield - ServiceReward[i], 1e-4);
-        StakeAtStart[i] = StakeAt(required, p.Issuance, p.Fees);
+        var isGiven = p.InitialStake.Value is not Quantity.None;
+        StakeAtStart[i] = isGiven ? p.InitialStake.Value : StakeAt(required, p.Issuance, p.Fees);
+        EntryYield[i] = isGiven ? ComputeYield(StakeAtStart[i], p.Issuance, p.Fees) + ServiceReward[i] : HurdleYield;
         Staked[i] = StakeAtStart[i];
         MeanPrice[i] = MarketPrice[i];
         Publish(i, years: 0, stolen: 0);
@@ -292,7 +314,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var unbonded = Leaving[i] * _unbondedShare + exits * _newlyUnbondedShare;
         Leaving[i] += exits;
         var unstaked = Vec.Min(unbonded, Staked[i] * Math.Min(p.ExitLimit * tick.Years, 1));
-        var excessYield = (Yield[i] + ServiceReward[i]) / HurdleYield - 1;
+        var excessYield = (Yield[i] + ServiceReward[i]) / EntryYield[i] - 1;
         var newlyStaked = Staked[i] * Vec.Max(excessYield, 0) * (1 - drawdown) * tick.Years;
         Leaving[i] = Vec.Max(Leaving[i] - unstaked, 0);
         Staked[i] += newlyStaked - unstaked;

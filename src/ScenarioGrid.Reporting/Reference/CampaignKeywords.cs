@@ -25,6 +25,8 @@ public static class CampaignKeywords
             "- {between: [eth, btc], correlation: 0.8}"),
         new("scenario.stress", "The stress schedule: shocks, attacks and crises, with their start times.",
             "- {at: 1h, shock: price-jump, market: eth, size: -30 %}"),
+        new("scenario.stress.fixed", "Tactics of an attack that keep their values and are not searched. Use all to "
+            + "replay an incident.", "fixed: [at, holdTime]"),
         new("sweep", "Decision variables and their values. Each combination is one configuration.",
             "twap.window: [5m, 30m, 2h]"),
         new("presets", "Named groups of settings that belong together. Each preset is one configuration.",

@@ -105,11 +105,12 @@ internal static class KindPages
 
         if (kind.IsAttack)
         {
-            var resources = string.Join(
-                ", ", kind.Parameters.Where(p => p.Role == ParameterRole.Resource).Select(p => p.Name));
+            var scaled = kind.Parameters.Where(p => p is { Role: ParameterRole.Resource, Unit: not null });
+            var resources = string.Join(", ", scaled.Select(p => p.Name));
             facts.Add(Fact.FromText(
                 "schedule",
                 $"at (start time), severity (1 is full size, 0 is off; multiplies {resources}), {RelativeTiming}"));
+            facts.Add(Fact.FromText("tactics", $"{string.Join(", ", kind.Tactics)} (searched unless under fixed)"));
         }
 
         return facts;
@@ -117,7 +118,7 @@ internal static class KindPages
 
     private static IReadOnlyList<FactTable> GetTables(ComponentKind kind) =>
     [
-        new FactTable("parameters", ParameterColumns, [.. kind.Parameters.Select(p => ParameterRow(p))]),
+        CreateParameterTable(kind),
         FactTable.FromText(
             "slots", ["name", "takes", "required", "reads"], kind.Slots.Select(slot => CreateSlotRow(kind, slot))),
         Ports("measures", kind, p => p.Aggregation != Aggregation.None),
@@ -126,6 +127,19 @@ internal static class KindPages
         Ports("ports", kind,
             p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
     ];
+
+    private static FactTable CreateParameterTable(ComponentKind kind)
+    {
+        if (!kind.IsAttack)
+        {
+            return new FactTable("parameters", ParameterColumns, [.. kind.Parameters.Select(ParameterRow)]);
+        }
+
+        static IReadOnlyList<FormattedValue> CreateRow(ParameterInfo parameter) =>
+            [Text(parameter.Name), Text(DescribeRole(parameter)), .. ParameterRow(parameter).Skip(1)];
+        return new FactTable(
+            "parameters", ["name", "role", .. ParameterColumns[1..]], [.. kind.Parameters.Select(CreateRow)]);
+    }
 
     /// <summary>Returns the remarks of a kind, followed by those that apply to a book with several assets.</summary>
     private static IReadOnlyList<DocParagraph> GetRemarks(ComponentKind kind) =>
@@ -238,6 +252,11 @@ internal static class KindPages
                 + (parameter.IsInteger ? ", integers only" : "") + (parameter.AllowsNone ? ", or none" : "")));
         }
 
+        if (kind.IsAttack)
+        {
+            facts.Add(Fact.FromText("role", DescribeRole(parameter)));
+        }
+
         if (parameter.Uncertainty is { } uncertainty)
         {
             var operation = uncertainty.Direction == AdverseDirection.Higher ? "multiplies" : "divides";
@@ -284,6 +303,9 @@ internal static class KindPages
     private static string Setting(SpecMap map, SpecEntry entry) => entry.Value is SpecScalar scalar
         ? scalar.Text
         : throw new FormatException($"{map.File}: {entry.Key} must be a single value");
+
+    private static string DescribeRole(ParameterInfo parameter) =>
+        parameter.Role == ParameterRole.None ? "not declared" : parameter.Role.ToString().ToLowerInvariant();
 
     private static string DescribeRole(PortInfo port)
     {

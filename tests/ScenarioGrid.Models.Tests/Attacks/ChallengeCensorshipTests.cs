@@ -84,6 +84,41 @@ public class ChallengeCensorshipTests
     }
 
     [Fact]
+    public void An_attacker_who_cannot_profit_from_censorship_claims_without_it()
+    {
+        var p = new ChallengeCensorship.Parameters { Claim = new(3e8), Budget = new(1e9), PaymentPerBlock = new(1e6) };
+        var attack = new Scenario(p, 10, isRational: true, availability: 0.5).Play().Attack;
+        Assert.Equal((1, 0, 7e6), (attack.Attempted.Span[0], attack.Paid.Span[0], attack.Capital.Span[0]));
+    }
+
+    [Fact]
+    public void The_bond_deters_a_claim_that_is_almost_always_refuted()
+    {
+        var p = new ChallengeCensorship.Parameters { Claim = new(3e8), Budget = new(0) };
+        Assert.Equal(0, new Scenario(p, 10, isRational: true, availability: 0.99).Play().Attack.Attempted.Span[0]);
+    }
+
+    /// <summary>Censorship costs 1M USD, and the claim is worth 0.9M USD.</summary>
+    [Theory]
+    [InlineData(0.9e5, 0)]
+    [InlineData(1.1e5, 9e5)]
+    public void A_griefer_accepts_a_loss_up_to_the_maximum_only_once(double maxLoss, double victimLoss)
+    {
+        var p = new ChallengeCensorship.Parameters { Claim = new(9e5), Attacker = new() { MaxLoss = new(maxLoss) } };
+        var run = new Scenario(p, 10, isRational: true, repeats: true).Play(330);
+        Assert.Equal(victimLoss, run.Attack.VictimLoss.Span[0]);
+    }
+
+    [Fact]
+    public void A_successful_claim_is_repeated_with_the_stolen_money()
+    {
+        var p = new ChallengeCensorship.Parameters { Claim = new(1e7), Budget = new(1.05e6) };
+        var attack = new Scenario(p, 10, isRational: true, repeats: true).Play(330).Attack;
+        Assert.Equal(3e7, attack.VictimLoss.Span[0]);
+        Assert.InRange(attack.Capital.Span[0], 8e6, 8.05e6);
+    }
+
+    [Fact]
     public void Nothing_happens_before_the_onset()
     {
         var run = new Scenario(new(), blocksPerTick: 10);
@@ -99,7 +134,8 @@ public class ChallengeCensorshipTests
         private readonly Harness _attack;
 
         public Scenario(
-            ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double availability = 1)
+            ChallengeCensorship.Parameters p, int blocksPerTick, bool isRational = false, double availability = 1,
+            bool repeats = false)
         {
             Rollup = new OptimisticRollup(new()
             {
@@ -123,13 +159,15 @@ public class ChallengeCensorshipTests
             });
             Attack = new ChallengeCensorship(p with
             {
-                DefenderBudget = new(DefenderBudget), Rational = isRational,
+                DefenderBudget = new(DefenderBudget),
+                Attacker = p.Attacker with { Rational = isRational },
+                Repeat = repeats,
             });
             _rollup = new Harness(Rollup, paths: 8, blocksPerTick * Slot)
                 .Set(Rollup.Disputes.ParentInclusion, 1).Set(Rollup.Disputes.ParentBlocks, blocksPerTick);
             _rollup.Set(Rollup.Sequencer.ChainIsUp, 1).Set(Rollup.Withdrawals.ExitMultiple, 1).Start();
             _attack = new Harness(Attack, paths: 8, blocksPerTick * Slot)
-                .Set(Attack.BlockRate, 1.0 / Slot).Set(Attack.TargetMoves, Moves);
+                .Set(Attack.BlockRate, 1.0 / Slot).Set(Attack.TargetMoves, Moves).Set(Attack.TargetBond, 7e6);
         }
 
         public OptimisticRollup Rollup { get; }

@@ -104,6 +104,22 @@ public class DoubleSpendTests
         Assert.Equal(8, attempts);
     }
 
+    /// <summary>Each attempt costs 66,667 USD and almost never succeeds.</summary>
+    [Theory]
+    [InlineData(0, true, 0)]
+    [InlineData(0, false, 1)]
+    [InlineData(210_000, true, 3)]
+    public void Unprofitable_attempts_stop_when_their_expected_losses_reach_the_maximum(
+        double maxLoss, bool isRational, double attempts)
+    {
+        var attacker = new AttackerParameters { MaxLoss = new(maxLoss), Rational = isRational };
+        var (attack, harness) = Run(new() { Rent = new(1), Attacker = attacker }, depth: 3, probability: 1e-9);
+        harness.Step(10);
+        var cost = attempts * Reward / 3;
+        Assert.Equal(cost, Value(attack.Cost), 1e-6);
+        Assert.Equal(attempts > 0 ? cost + 10e6 : 0, Value(attack.Capital), 1e-6);
+    }
+
     private static double Value(Lane lane) => lane.Span[0];
 
     private static (DoubleSpend Attack, Harness Harness) Run(

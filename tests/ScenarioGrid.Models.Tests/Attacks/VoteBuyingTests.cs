@@ -11,7 +11,7 @@ public class VoteBuyingTests
 
     private static readonly VoteBuying.Parameters Buyer = new()
     {
-        Margin = new(0), RetainedShare = new(1), BuyImpact = new(0.0001), Budget = new(40e6),
+        Margin = new(0), RetainedShare = new(1), Purchase = new() { BuyImpact = new(0.0001) }, Budget = new(40e6),
     };
 
     [Fact]
@@ -27,7 +27,8 @@ public class VoteBuyingTests
     /// <summary>An attacker who targets a treasury of 60M USD and retains 80 % of it.</summary>
     private static readonly VoteBuying.Parameters Attacker = new()
     {
-        Margin = new(0), RetainedShare = new(0.8), BuyImpact = new(0), Budget = new(60e6), DailyVolume = new(200_000),
+        Margin = new(0), RetainedShare = new(0.8), Budget = new(60e6),
+        Purchase = new() { BuyImpact = new(0), DailyVolume = new(200_000) },
     };
 
     [Theory]
@@ -74,17 +75,18 @@ public class VoteBuyingTests
     [Fact]
     public void Votes_are_bought_held_until_the_end_and_sold_again()
     {
-        var (attack, harness) = Run(Buyer with { BuyImpact = new(0.01), Fall = new(0.06) });
+        var (attack, harness) = Run(Buyer with { Purchase = new() { BuyImpact = new(0.01) }, Fall = new(0.06) });
         harness.Set(attack.IsPending, 1);
         Fill(attack, harness, 400);
-        Assert.Equal(Value(attack.AttackVotes), Value(attack.Trader.TotalTokens));
+        Assert.Equal(Value(attack.AttackVotes), Value(attack.TokenPurchase.Trader.TotalTokens));
         Assert.InRange(Value(attack.AttackVotes), Votes, 1.0001 * Votes);
-        Assert.Equal(Math.Log(0.94), Value(attack.Shift), 1e-12);
+        Assert.Equal(Math.Log(0.94), Value(attack.TokenPurchase.Shift), 1e-12);
 
         harness.Set(attack.IsPending, 0).Set(attack.Stolen, Treasury);
         Fill(attack, harness, 400);
-        Assert.Equal((0, 0, 1), (Value(attack.AttackVotes), Math.Round(Value(attack.Trader.TotalTokens), 6),
-            Value(attack.Success)));
+        var tokens = Math.Round(Value(attack.TokenPurchase.Trader.TotalTokens), 6);
+        Assert.Equal((0, 0, 1), (Value(attack.AttackVotes), tokens, Value(attack.Success)));
+        Assert.Equal(Treasury, Value(attack.VictimLoss));
         Assert.InRange(Value(attack.Profit), 0.98 * Treasury, Treasury);
     }
 
@@ -100,12 +102,13 @@ public class VoteBuyingTests
         double days, double capital, double resaleShare, double gain)
     {
         var fall = 1 - resaleShare * capital / (400_000 * 50 * 0.997);
-        var parameters = Attacker with { Fall = new(fall), MaxWait = new(days * 86_400) };
+        var purchase = Attacker.Purchase with { MaxWait = new(days * 86_400) };
+        var parameters = Attacker with { Fall = new(fall), Purchase = purchase };
         var (attack, harness) = Run(parameters, set: SetUpMarket);
         Assert.Equal(capital, Value(attack.Capital), 1e-3);
         Assert.Equal(gain, Value(attack.PotentialGain) - Value(attack.ExpectedCost), 1e-3);
         Fill(attack, harness, 1);
-        Assert.Equal(days < 10, Value(attack.Trader.Cash) < 60e6 - 33e6);
+        Assert.Equal(days < 10, Value(attack.TokenPurchase.Trader.Cash) < 60e6 - 33e6);
     }
 
     /// <summary>The final price impact is 1.5 times the average impact that the attacker pays.</summary>
@@ -113,29 +116,70 @@ public class VoteBuyingTests
     public void Gradual_buying_raises_the_market_price()
     {
         var (attack, harness) = Run(Attacker, set: SetUpMarket);
-        Assert.Equal(0, Value(attack.Shift));
-        attack.Trader.Inventory.Span.Fill(200_000);
+        Assert.Equal(0, Value(attack.TokenPurchase.Shift));
+        attack.TokenPurchase.Trader.Inventory.Span.Fill(200_000);
         harness.Step();
-        Assert.Equal(Math.Log(1 + 1.5 * 0.05), Value(attack.Shift), 1e-12);
+        Assert.Equal(Math.Log(1 + 1.5 * 0.05), Value(attack.TokenPurchase.Shift), 1e-12);
     }
 
     [Fact]
     public void Tokens_are_valued_at_the_market_price_while_the_venue_is_down()
     {
-        var (attack, harness) = Run(Buyer with { BuyImpact = new(0.01) });
+        var (attack, harness) = Run(Buyer with { Purchase = new() { BuyImpact = new(0.01) } });
         harness.Set(attack.IsPending, 1);
         Fill(attack, harness, 400);
         var before = Value(attack.Profit);
-        harness.Set(attack.Trader.Sales.IsUp, 0).Set(attack.MarketPrice, Price / 2).Step();
+        var purchase = attack.TokenPurchase;
+        harness.Set(purchase.Trader.Sales.IsUp, 0).Set(purchase.MarketPrice, Price / 2).Step();
         Assert.Equal(-Votes * Price / 2, Value(attack.Profit) - before, tolerance: 1e-3 * Votes * Price);
+    }
+
+    [Fact]
+    public void An_attacker_who_cannot_afford_the_margin_takes_the_largest_affordable_one()
+    {
+        var budget = 1.04 * Votes * Price * 0.06;
+        var (attack, _) = Run(Buyer with { Source = VoteSource.Bribed, Margin = new(0.1), Budget = new(budget) });
+        Assert.InRange(Value(attack.AttackVotes) / Votes, 1.0399, 1.04);
+        Assert.InRange(Value(attack.Capital), 0.999 * budget, budget);
+    }
+
+    /// <summary>The bribes cost 1.83M USD, and the expected gain is 1.2M USD.</summary>
+    [Theory]
+    [InlineData(0.6e6, true, 0)]
+    [InlineData(0.7e6, true, 1)]
+    [InlineData(0, false, 1)]
+    public void The_attacker_accepts_an_expected_loss_up_to_the_maximum(double maxLoss, bool isRational, double starts)
+    {
+        var attacker = new AttackerParameters { MaxLoss = new(maxLoss), Rational = isRational };
+        var (attack, _) = Run(Buyer with { Source = VoteSource.Bribed, Attacker = attacker }, passProbability: 0.05);
+        Assert.Equal(starts, Value(attack.Attempted));
+    }
+
+    [Fact]
+    public void The_fee_of_a_flash_loan_reduces_the_profit()
+    {
+        var (attack, _) = Run(Buyer with { Source = VoteSource.Borrowed }, atOnce: 1);
+        Assert.Equal(-0.0005 * Votes * Price, Value(attack.Profit), 1e-6);
+    }
+
+    [Fact]
+    public void The_price_rise_from_the_attackers_own_purchase_is_not_a_profit()
+    {
+        var (attack, harness) = Run(Attacker, set: SetUpMarket);
+        var purchase = attack.TokenPurchase;
+        purchase.Trader.Inventory.Span.Fill(200_000);
+        harness.Set(purchase.MarketPrice, 50).Step();
+        var before = Value(attack.Profit);
+        harness.Set(purchase.Trader.Sales.Spot, 50 * Math.Exp(Value(purchase.Shift))).Step();
+        Assert.Equal(before, Value(attack.Profit), 1e-3);
     }
 
     /// <summary>Sets up 400,000 votes at 50 USD, a pool of 1M tokens and a daily volatility of 5 %.</summary>
     private static void SetUpMarket(VoteBuying attack, Harness harness)
     {
-        var trader = attack.Trader;
+        var trader = attack.TokenPurchase.Trader;
         harness.Set(attack.VotesNeeded, 400_000).Set(attack.Prize, 60e6);
-        harness.Set(attack.MarketVolatility, 0.05 * Math.Sqrt(365));
+        harness.Set(attack.TokenPurchase.MarketVolatility, 0.05 * Math.Sqrt(365));
         harness.Set(trader.Sales.Spot, 50).Set(trader.Sales.Fee, 0.003);
         harness.Set(trader.Purchases.Reserve, 50e6).Set(trader.Purchases.AveragePrice, 50);
     }
@@ -145,9 +189,10 @@ public class VoteBuyingTests
     /// <summary>Advances the given number of ticks, with the venue filling all orders at its spot price.</summary>
     private static void Fill(VoteBuying attack, Harness harness, int ticks)
     {
+        var trader = attack.TokenPurchase.Trader;
         for (var tick = 0; tick < ticks; tick++)
         {
-            harness.Set(attack.Trader.Purchases.Fill, 1).Set(attack.Trader.Sales.Fill, 1).Step();
+            harness.Set(trader.Purchases.Fill, 1).Set(trader.Sales.Fill, 1).Step();
         }
     }
 
@@ -156,13 +201,14 @@ public class VoteBuyingTests
     {
         var attack = new VoteBuying(p);
         var harness = new Harness(attack, seconds: 3600);
+        var trader = attack.TokenPurchase.Trader;
         foreach (var (lane, value) in new (Lane, double)[]
         {
             (attack.VotesNeeded, Votes), (attack.PassProbability, passProbability), (attack.CountsAtOnce, atOnce),
-            (attack.Prize, Treasury), (attack.Trader.Sales.Spot, Price), (attack.Trader.Sales.IsUp, 1),
-            (attack.Trader.Sales.Reserve, 1e6), (attack.Trader.Purchases.Reserve, 1e6 * Price),
-            (attack.Trader.Sales.Latency, 1), (attack.Trader.Purchases.AveragePrice, Price),
-            (attack.Trader.Sales.AveragePrice, Price),
+            (attack.Prize, Treasury), (trader.Sales.Spot, Price), (trader.Sales.IsUp, 1),
+            (trader.Sales.Reserve, 1e6), (trader.Purchases.Reserve, 1e6 * Price),
+            (trader.Sales.Latency, 1), (trader.Purchases.AveragePrice, Price),
+            (trader.Sales.AveragePrice, Price),
         })
         {
             harness.Set(lane, value);

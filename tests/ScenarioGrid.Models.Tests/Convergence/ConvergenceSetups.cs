@@ -37,7 +37,7 @@ internal static class ConvergenceSetups
         Setup("twap-oracle", ("truncation", 20), ("touchInterval", 30), ("breakLimit", 0.5)),
 
         // These attacks are attempted only if they are profitable.
-        Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9)),
+        Setup("validator-bribery", ("target.cost", 1e8), ("target.atStake", 1e9), ("target.staked", 2000)),
 
         Setup("double-spend",
             ("target.doubleSpendProbability", 0.2), ("target/chain.attackerBlockShare", 0.3), ("target.prize", 1e7)),

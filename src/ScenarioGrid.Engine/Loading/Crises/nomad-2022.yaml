@@ -7,4 +7,5 @@ source: finanzasnews, securityaffair.
 roles:
   bridge: bridge secured by signing keys
 stress:
-  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 100000 /yr, for: 123m, budget: 1M USD, spending: 0 USD/d}
+  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 100000 /yr, for: 123m, budget: 1M USD, spending: 0 USD/d,
+     repeat: false}

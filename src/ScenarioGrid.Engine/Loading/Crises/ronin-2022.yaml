@@ -9,4 +9,5 @@ assumed: [bridge-key-compromise.addedBreachRate, bridge-key-compromise.budget, b
 roles:
   bridge: bridge secured by signing keys
 stress:
-  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 200 /yr, for: 14d, budget: 5M USD, spending: 100k USD/d}
+  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 200 /yr, for: 14d, budget: 5M USD, spending: 100k USD/d,
+     repeat: false}

@@ -7,4 +7,5 @@ source: nairametrics, 42zero, coinsnacks.
 roles:
   bridge: bridge secured by signing keys
 stress:
-  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 100000 /yr, for: 1h, budget: 1M USD, spending: 0 USD/d}
+  - {attack: bridge-key-compromise, target: bridge, addedBreachRate: 100000 /yr, for: 1h, budget: 1M USD, spending: 0 USD/d,
+     repeat: false}

@@ -21,7 +21,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </para>
 /// </remarks>
 /// <param name="slot">Slot that names the venue or router.</param>
-public sealed class Orders<TInput>(string slot) : Part
+/// <param name="isOptional">True if the slot may be left out. Every input is then 0, and no order may be sent.</param>
+public sealed class Orders<TInput>(string slot, bool isOptional = false) : Part
     where TInput : IUnit
 {
     private static readonly bool IsSale = typeof(TInput) == typeof(Token);
@@ -30,33 +31,35 @@ public sealed class Orders<TInput>(string slot) : Part
     private const double RouterLatencyCutoff = 1.5;
 
     /// <summary>Reserve of the input asset at the venue.</summary>
-    public Lane<TInput> Reserve { get; } = Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"));
+    public Lane<TInput> Reserve { get; } =
+        Lane.Input<TInput>(slot + (IsSale ? ".reserveBase" : ".reserveQuote"), Fallback(isOptional));
 
     /// <summary>True if the venue's depth is given by its ladder, false if it is given by its reserves.</summary>
-    public FlagLane HasLadder { get; } = FlagLane.Input(slot + ".hasLadder");
+    public FlagLane HasLadder { get; } = FlagLane.Input(slot + ".hasLadder", isOptional ? false : null);
 
     /// <summary>Input, net of the fee, that moves the spot price to each point of the depth ladder.</summary>
-    public Lane<TInput> Depths { get; } =
-        Lane.Input<TInput>(slot + (IsSale ? ".sellDepths" : ".buyDepths"), rows: LiquidityLadder.ExtendedBins);
+    public Lane<TInput> Depths { get; } = Lane.Input<TInput>(
+        slot + (IsSale ? ".sellDepths" : ".buyDepths"), Fallback(isOptional), rows: LiquidityLadder.ExtendedBins);
 
     /// <summary>Fee of the venue.</summary>
-    public Lane<Fraction> Fee { get; } = Lane.Input<Fraction>(slot + ".fee");
+    public Lane<Fraction> Fee { get; } = Lane.Input<Fraction>(slot + ".fee", Fallback(isOptional));
 
     /// <summary>Spot price of the venue.</summary>
-    public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>(slot + ".spot");
+    public Lane<UsdPerToken> Spot { get; } = Lane.Input<UsdPerToken>(slot + ".spot", Fallback(isOptional));
 
     /// <summary>True while the venue trades.</summary>
-    public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp");
+    public FlagLane IsUp { get; } = FlagLane.Input(slot + ".isUp", isOptional ? false : null);
 
     /// <summary>Ticks until the venue shows the result of an order.</summary>
-    public Lane<Count> Latency { get; } = Lane.Input<Count>(slot + ".latency");
+    public Lane<Count> Latency { get; } = Lane.Input<Count>(slot + ".latency", Fallback(isOptional));
 
     /// <summary>Fill ratio of the orders at the venue.</summary>
-    public Lane<Fraction> Fill { get; } = Lane.Input<Fraction>(slot + (IsSale ? ".sellFill" : ".buyFill"));
+    public Lane<Fraction> Fill { get; } =
+        Lane.Input<Fraction>(slot + (IsSale ? ".sellFill" : ".buyFill"), Fallback(isOptional));
 
     /// <summary>Average price of the filled orders.</summary>
     public Lane<UsdPerToken> AveragePrice { get; } =
-        Lane.Input<UsdPerToken>(slot + (IsSale ? ".averageSellPrice" : ".averageBuyPrice"));
+        Lane.Input<UsdPerToken>(slot + (IsSale ? ".averageSellPrice" : ".averageBuyPrice"), Fallback(isOptional));
 
     /// <summary>Order sent in this tick.</summary>
     public Lane<TInput> Order { get; } = Lane.Push<TInput>(slot + (IsSale ? ".sell" : ".buy"));
@@ -74,13 +77,14 @@ public sealed class Orders<TInput>(string slot) : Part
     public Lane<TInput> SteadyAbsorbed { get; } = Lane.State<TInput>();
 
     /// <summary>Time between two opportunities to trade at the venue.</summary>
-    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>(slot + ".blockInterval");
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>(slot + ".blockInterval", Fallback(isOptional));
 
     /// <summary>Time that the venue takes to restore its depth.</summary>
-    public Lane<Second> RefillTime { get; } = Lane.Input<Second>(slot + ".refillTime");
+    public Lane<Second> RefillTime { get; } = Lane.Input<Second>(slot + ".refillTime", Fallback(isOptional));
 
     /// <summary>Input of earlier orders whose price impact remains.</summary>
-    public Lane<TInput> Consumed { get; } = Lane.Input<TInput>(slot + (IsSale ? ".sellConsumed" : ".buyConsumed"));
+    public Lane<TInput> Consumed { get; } =
+        Lane.Input<TInput>(slot + (IsSale ? ".sellConsumed" : ".buyConsumed"), Fallback(isOptional));
 
     /// <summary>Orders that have not been settled.</summary>
     public Lane<TInput> Open { get; } = Lane.State<TInput>();
@@ -268,7 +272,10 @@ public sealed class Orders<TInput>(string slot) : Part
         return new LiquidityLadder(memory, IsSale, Vec.Max(Spot[i], 1e-12), depths);
     }
 
+    private static double? Fallback(bool isOptional) => isOptional ? 0 : null;
+
     private Mask IsRouter(int i) => Latency[i] >= RouterLatencyCutoff;
+
     private Vec InputToReachOnLadder(int i, Vec price) =>
         new LiquidityLadder(stackalloc Vec[LiquidityLadder.ExtendedMemorySize], IsSale, Spot[i], Depths, i)
             .InputUntilPrice(price);

@@ -2,13 +2,14 @@ namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>An account that holds dollars and tokens and trades them at a venue.</summary>
 /// <param name="slot">Slot that names the venue.</param>
-public sealed class Trader(string slot) : Part
+/// <param name="isOptional">True if the slot may be left out.</param>
+public sealed class Trader(string slot, bool isOptional = false) : Part
 {
     /// <summary>Purchases at the venue.</summary>
-    public Orders<Usd> Purchases { get; } = new(slot);
+    public Orders<Usd> Purchases { get; } = new(slot, isOptional);
 
     /// <summary>Sales at the venue.</summary>
-    public Orders<Token> Sales { get; } = new(slot);
+    public Orders<Token> Sales { get; } = new(slot, isOptional);
 
     /// <summary>Available quote.</summary>
     public Lane<Usd> Cash { get; } = Lane.State<Usd>();
