@@ -23,7 +23,7 @@ internal sealed class TacticRule : IFindingRule
             .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
                 .With("cells", searches.Count)),
             .. attacks.Where(attack => attack.PinnedTactics.Count > 0).Select(DescribePins),
-            .. attacks.Where(attack => LimitsOnlySuccess(campaign, attack)).Select(attack =>
+            .. attacks.Where(attack => AttackCoverage.IsCoveredOnlyBySuccess(campaign, attack)).Select(attack =>
                 new Finding(FindingCode.OnlySuccessLimited, FindingSeverity.Warning) { Subject = attack.Name }),
         ];
     }
@@ -85,13 +85,4 @@ internal sealed class TacticRule : IFindingRule
         new Finding(FindingCode.TacticsPinned, FindingSeverity.Info) { Subject = attack.Name }
             .With("pinned", attack.PinnedTactics.Count)
             .With("tactics", attack.Kind.Tactics.Count);
-
-    /// <summary>Returns true if the attack's success is limited, and every limit is on an attack's success.</summary>
-    private static bool LimitsOnlySuccess(Campaign campaign, InstanceSpec attack)
-    {
-        var measures = campaign.Limits.Select(limit => campaign.Measures[limit.Measure]).ToArray();
-        bool IsSuccess(MeasureSpec measure) => !measure.IsSum && campaign.Instances[measure.Instance].Kind.IsAttack
-            && measure.Name.EndsWith($".{WellKnownNames.Ports.Success}", StringComparison.Ordinal);
-        return measures.All(IsSuccess) && measures.Any(measure => campaign.Instances[measure.Instance] == attack);
-    }
 }

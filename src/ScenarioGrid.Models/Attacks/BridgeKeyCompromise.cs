@@ -109,7 +109,7 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
     /// <summary>Value stolen since the attack began, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Largest cumulative spending at one time, net of earlier thefts.</summary>
+    /// <summary>Largest planned spending of an attempt, net of earlier profit.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attack began.</summary>
@@ -167,7 +167,6 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         Hazard[i] = Vec.Where(IsAttacking[i], p.AddedBreachRate * fundedShare * (activeSeconds / tick.NextSeconds));
         Cost[i] += paid;
         Profit[i] = stolen - Cost[i];
-        Capital[i] = Vec.Max(Capital[i], -Profit[i]);
         Success[i] = stolen > 0;
     }
 
@@ -202,6 +201,8 @@ public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Atta
         var starts = decides & ((isReachable & (plan.Seconds > 0)) | isWaived);
         var outlay = Vec.Select(isWaived | (plan.Seconds >= funded), cash, plan.Seconds * p.Spending);
         MaxCost[i] = Vec.Select(starts, Cost[i] + outlay, MaxCost[i]);
+        var planned = Vec.Min(outlay, timeLeft * p.Spending) + Cost[i] - VictimLoss[i];
+        Capital[i] = Vec.Max(Capital[i], Vec.Where(starts, planned));
         LossAllowance.Record(i, starts, plan.Profit);
         StolenAtDecision[i] = Vec.Select(decides, VictimLoss[i], StolenAtDecision[i]);
         IsAttacking[i] |= starts;

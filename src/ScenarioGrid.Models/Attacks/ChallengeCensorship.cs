@@ -100,6 +100,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Number of moves that the honest party must get included.</summary>
     public Lane<Count> TargetMoves { get; } = Lane.Input<Count>("target.movesToRefute");
 
+    /// <summary>Time within which a claim must be refuted.</summary>
+    public Lane<Second> TargetWindow { get; } = Lane.Input<Second>("target.claimWindow");
+
     /// <summary>Time until a claim made now is final.</summary>
     public Lane<Second> TargetFinality { get; } = Lane.Input<Second>("target.finalityDelay");
 
@@ -154,7 +157,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     /// <summary>Value stolen since the onset, minus the cost.</summary>
     public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Largest amount that payments and bonds tied up at one time, net of earlier thefts.</summary>
+    /// <summary>Largest sum of the bond and the planned payments of a claim, net of earlier profit.</summary>
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value stolen from the target since the attacker's first claim.</summary>
@@ -213,11 +216,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
             Decide(tick, i, decides, cash: Vec.Max(p.Budget + VictimLoss[i] - Paid[i] - slashed, 0));
         }
 
-        var isOpen = Vec.Equal(Phase[i], Claimed);
-        Censor(i, isOpen, Vec.Min(BlockRate[i] * tick.NextSeconds, WindowBlocks(i)));
+        Censor(i, Vec.Equal(Phase[i], Claimed), Vec.Min(BlockRate[i] * tick.NextSeconds, WindowBlocks(i)));
         Cost[i] = Paid[i] + slashed;
         Profit[i] = VictimLoss[i] - Cost[i];
-        Capital[i] = Vec.Max(Capital[i], Vec.Where(isOpen, TargetBond[i]) - Profit[i]);
         Success[i] = VictimLoss[i] > 0;
     }
 
@@ -244,6 +245,8 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         var censors = isCensorshipCovered | isWaived;
         LossAllowance.Record(i, claims, Vec.Select(censors, censoredProfit, uncensoredProfit));
         MaxPaid[i] = Vec.Select(claims, Paid[i] + Vec.Where(censors, cash), MaxPaid[i]);
+        var outlay = TargetBond[i] + Vec.Where(censors, Vec.Min(WindowBlocks(i) * BlockPrice(i), cash));
+        Capital[i] = Vec.Max(Capital[i], Vec.Where(claims, outlay - Profit[i]));
         StolenAtDecision[i] = Vec.Select(decides, VictimLoss[i], StolenAtDecision[i]);
         Phase[i] = Vec.Select(decides, Vec.Select(claims, Claimed, Decided), Phase[i]);
         FraudClaim[i] = Vec.Where(claims, p.Claim);
@@ -258,7 +261,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
         Vec.Max(p.DefenderBudget * BribeRatio(1, Vec.Max(TargetMoves[i], 1)), p.PaymentPerBlock);
 
     /// <summary>Returns the number of blocks in the challenge window of a claim made now.</summary>
-    private Vec WindowBlocks(int i) => BlockRate[i] * TargetFinality[i];
+    private Vec WindowBlocks(int i) => BlockRate[i] * TargetWindow[i];
 
     /// <summary>Returns the expected profit of a claim if at most the given amount is paid for censorship.</summary>
     private Vec ExpectedProfit(int i, Vec budget)

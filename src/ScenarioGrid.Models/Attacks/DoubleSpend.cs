@@ -180,7 +180,7 @@ public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
         var stolen = Vec.Where(published, Stolen[i] - StolenBefore[i]);
         Cash[i] += Vec.Where(published, stolen * p.RetainedShare + OtherGain[i]);
         Success[i] |= stolen > 0;
-        VictimLoss[i] += Vec.Max(stolen, 0);
+        VictimLoss[i] = Vec.Where(Attempted[i], Vec.Max(Stolen[i], 0));
         Phase[i] = Vec.Where(!published, Phase[i]);
         StolenBefore[i] = Stolen[i];
 

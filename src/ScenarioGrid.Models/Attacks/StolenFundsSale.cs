@@ -18,7 +18,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// held        = available + tokens in open orders
 /// total taken = sold + posted + held + frozen
 /// profit      = (proceeds + loans) * (1 - laundering)
-/// victimLoss  = max(proceeds + loans - P * (all tokens sold or posted), 0)
+/// victimLoss  = proceeds + loans
 /// </code>
 /// <para>
 /// The choice of market determines which side of the bridge the stolen funds are on. The price of the locked asset is
@@ -91,9 +91,6 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Index of the tick of the first theft.</summary>
     public Lane<Count> FirstTheftTick { get; } = Lane.State<Count>();
 
-    /// <summary>Tokens sold so far.</summary>
-    public Lane<Token> TotalSold { get; } = Lane.State<Token>();
-
     /// <summary>Proceeds of the sales so far.</summary>
     public Lane<Usd> TotalProceeds { get; } = Lane.State<Usd>();
 
@@ -131,8 +128,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [Bounds(0)] public Lane<Usd> Capital { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
-    /// Money that buyers and the lender paid out, minus the market value of the tokens that they received. The theft
-    /// itself is reported by the attack that caused it.
+    /// Money that buyers and the lender paid for stolen tokens. It overlaps with the theft itself, which the attack
+    /// that caused it reports.
     /// </summary>
     [Bounds(0)] public Lane<Usd> VictimLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -153,10 +150,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     protected override void Step(in Tick tick, int i)
     {
         Act(tick, i);
-        TotalSold[i] += Sold[i];
         TotalProceeds[i] += Proceeds[i];
-        var valueReceived = (TotalSold[i] + StrategicDefault.LenderPorts.Posted[i]) * MarketPrice[i];
-        VictimLoss[i] = Vec.Max(TotalProceeds[i] + StrategicDefault.Owed[i] - valueReceived, 0);
+        VictimLoss[i] = Vec.Max(TotalProceeds[i] + StrategicDefault.Owed[i], 0);
         if (tick.IsLast)
         {
             AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));

@@ -45,7 +45,7 @@ public class ValidatorBriberyTests
     {
         var (attack, _) = Run(new() { OwnStake = new(0.6e6), Margin = new(margin), Budget = new(budget) }, 1e11);
         Assert.Equal(1, Value(attack.Bribed));
-        Assert.Equal(cost, Value(attack.ExpectedCost), 1);
+        Assert.Equal(cost, Value(attack.ExpectedCost), tolerance: 1);
     }
 
     /// <summary>

@@ -237,6 +237,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// <summary>Number of moves needed to refute a claim. A censorship attack reads this value.</summary>
     public Lane<Count> MovesToRefute { get; } = Lane.Output<Count>(p.Moves);
 
+    /// <summary>Time within which a claim must be refuted. A censorship attack reads this value.</summary>
+    [Bounds(0)] public Lane<Second> ClaimWindow { get; } = Lane.Output<Second>(p.Window);
+
     /// <summary>Bond that a refuted claim loses. A censorship attack reads this value.</summary>
     [Bounds(0)] public Lane<Usd> ClaimBond { get; } = Lane.Output<Usd>(p.Bond);
 

@@ -1,5 +1,7 @@
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
@@ -42,6 +44,8 @@ public class AttackHorizonScenarioTests
             + "desk: {kind: exchange-deposits, chain: mined, confirmations: 30 blocks}", "retainedShare: 0"),
         new("validator-bribery", "target: stake, budget: 1000B USD",
             "stake: {kind: validator-stake, market: token, securedValue: 200B USD}", "retainedShare: 0"),
+        new("validator-bribery", "target: stake, source: bought, venue: pool, dailyVolume: 20M token",
+            $"{Pool}, stake: {{kind: validator-stake, market: token, initialStake: 1M token}}", "retainedShare: 0"),
         new("stale-price-borrow", "lending: lender, venue: pool",
             $"{Pool}, {Host}, feed: {{kind: push-feed, market: token, host: host}}, "
             + "lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 1M USD, initialUtilisation: 5 %}",
@@ -96,6 +100,30 @@ public class AttackHorizonScenarioTests
 
             Assert.Equal((setup, 0), (setup, mean("it.attempted")));
             Assert.InRange(mean("it.blockedBy"), (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Unreachable);
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(AttackKinds))]
+    public void Every_tactic_has_a_range_within_its_bounds(string kind)
+    {
+        var ranges = new List<TacticRange>();
+        foreach (var setup in GetSetups(kind))
+        {
+            var plan = new ScenarioPlan(TestCampaigns.Parse(setup.ToCampaign(LongHorizonHours)), Vec.MaxWidth);
+            var instances = ScenarioFactory.CreateInstances(plan);
+            ScenarioFactory.StartBlock(plan, [], instances, 0, null);
+            var attack = instances.Select(instance => instance.Component).OfType<Attack>().Single();
+            ranges.AddRange(attack.GetTacticRanges(blockSeconds: 12));
+        }
+
+        var declared = BuiltInComponents.Catalog.Components[kind];
+        Assert.Equal(declared.Tactics.Skip(1).Order(), ranges.Select(range => range.Parameter).Distinct().Order());
+        foreach (var range in ranges)
+        {
+            var parameter = declared.Parameters[declared.IndexOf(range.Parameter)];
+            Assert.InRange(range.Low, parameter.Low, range.High);
+            Assert.InRange(range.High, range.Low, parameter.High);
         }
     }
 
