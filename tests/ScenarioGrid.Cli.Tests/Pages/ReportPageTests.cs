@@ -20,7 +20,8 @@ public sealed class ReportPageTests
           const frame = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
           const check = (figure, when) => {
             const svg = figure.querySelector('svg');
-            if (!svg || svg.querySelectorAll('path, rect').length < 3) { problems.push(`${when}: nothing is drawn`); return; }
+            const shapes = svg?.querySelectorAll('path, rect') ?? [];
+            if (shapes.length < 3) { problems.push(`${when}: nothing is drawn`); return; }
             const frameBox = svg.getBoundingClientRect();
             const boxes = [...svg.querySelectorAll('text')].filter(t => t.textContent.trim() !== '')
               .map(t => ({ text: t.textContent, box: t.getBoundingClientRect() })).filter(t => t.box.width > 0);
@@ -194,7 +195,8 @@ public sealed class ReportPageTests
     public async Task Links_and_printing_unfold_the_appendix()
     {
         await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(new Uri(WriteReport("links", SampleOutcome.TwoAxes()), "#frontier"));
+        var url = WriteReport("links", SampleOutcome.TwoAxes());
+        var page = await browser.OpenAsync(new Uri($"{url.AbsoluteUri}#frontier"));
         var unfolded = page.Locator(".fold[open]");
         await Expect(FindChart(page, "pareto").Locator(".plot svg")).ToBeVisibleAsync();
 

@@ -25,7 +25,8 @@ public sealed class StressCasesView(ReportData data)
         ? "configuration"
         : string.Join(", ", data.Axes.Select(axis => DisplayNames.FromIdentifier(axis.Field)));
 
-    public IEnumerable<string> CaseTitles => ShownCases.Select(name => ConfigurationText.DescribeStressCase(data, name));
+    public IEnumerable<string> CaseTitles =>
+        ShownCases.Select(name => ConfigurationText.DescribeStressCase(data, name));
 
     /// <summary>
     /// The recommendation, its runners-up, the current configuration and the presets, followed by the configurations
