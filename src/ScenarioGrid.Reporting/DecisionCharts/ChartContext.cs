@@ -8,11 +8,11 @@ namespace ScenarioGrid.Reporting.DecisionCharts;
 /// <summary>The figure and the configurations that a <see cref="DecisionChart"/> shows.</summary>
 internal sealed class ChartContext
 {
-    public ChartContext(ReportData data)
+    public ChartContext(ReportData data, bool prefersLimit = false)
     {
         Data = data;
         Marked = [.. ListMarked(new MemoContext(data, runFolder: null)).DistinctBy(marked => marked.Cell.Index)];
-        Figure = DecidingFigure.Choose(data);
+        Figure = DecidingFigure.Choose(data, prefersLimit);
     }
 
     public ReportData Data { get; }

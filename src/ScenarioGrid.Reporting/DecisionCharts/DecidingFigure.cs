@@ -40,8 +40,8 @@ internal sealed class DecidingFigure
 
     /// <summary>Chooses the figure that decides a run.</summary>
     /// <remarks>This is the limit that the current configuration misses, otherwise the limit that most configurations
-    /// miss, otherwise the first objective.</remarks>
-    public static DecidingFigure Choose(ReportData data)
+    /// miss. If none is missed, it is the first objective, or the tightest limit if a limit is preferred.</remarks>
+    public static DecidingFigure Choose(ReportData data, bool prefersLimit = false)
     {
         var campaign = data.Campaign;
         var subject = data.Recommendation?.Current ?? data.FindCell(campaign.Current ?? -1) ?? data.Reported!;
@@ -50,9 +50,10 @@ internal sealed class DecidingFigure
             .ThenByDescending(limit => subject.Limits[limit].Verdict == Verdict.Undecided)
             .ThenByDescending(limit => Misses(campaign, subject, limit))
             .ThenByDescending(limit => data.Cells.Count(cell => Misses(campaign, cell, limit)))
+            .ThenBy(limit => subject.Limits[limit].Margin)
             .ToList();
         var isMissed = ranked.Count > 0 && data.Cells.Any(cell => Misses(campaign, cell, ranked[0]));
-        if (isMissed || (ranked.Count > 0 && campaign.Objectives.Count == 0))
+        if (isMissed || (ranked.Count > 0 && (prefersLimit || campaign.Objectives.Count == 0)))
         {
             return FromLimit(data, ranked[0]);
         }

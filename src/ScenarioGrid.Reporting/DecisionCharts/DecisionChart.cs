@@ -27,7 +27,9 @@ internal static class DecisionChart
             return SettingChart.Create(context);
         }
 
-        return data.Campaign.Costs.Count > 0 ? CostChart.Create(context) : StressCaseChart.Create(context);
+        return data.Campaign.Costs.Count > 0
+            ? CostChart.Create(context)
+            : StressCaseChart.Create(new ChartContext(data, prefersLimit: true));
     }
 
     /// <summary>Returns the result of drawing, or the reason why it failed.</summary>

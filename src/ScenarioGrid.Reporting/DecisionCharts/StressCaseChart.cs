@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
 
@@ -15,7 +14,7 @@ internal static class StressCaseChart
     public static Picture Create(ChartContext context)
     {
         var names = RankCases(context);
-        var picture = new Picture(context.Figure.Label + (names.Count > 0 ? " by stress case" : ""));
+        var picture = new Picture(context.Figure.Label);
         picture.AddNote("With 95 % confidence intervals."
             + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits in its case." : ""));
         BarGroup CreateGroup(string label, Func<EvaluatedCell, Bar> createBar) => new(
@@ -29,8 +28,8 @@ internal static class StressCaseChart
         }
 
         var count = MaxBars / context.Compared.Count - groups.Count;
-        groups.AddRange(names.Take(count).Select(name => CreateGroup(
-            ConfigurationText.DescribeStressCase(context.Data, name), cell => CreateStressBar(context, cell, name))));
+        groups.AddRange(
+            names.Take(count).Select(name => CreateGroup(name, cell => CreateStressBar(context, cell, name))));
         BarChart.Add(picture, context.Figure, groups);
         if (names.Count > count)
         {
