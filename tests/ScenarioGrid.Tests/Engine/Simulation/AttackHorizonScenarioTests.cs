@@ -36,7 +36,7 @@ public class AttackHorizonScenarioTests
             + "rollup: {kind: optimistic-rollup, chain: chain, council: victim}", "budget: 0 USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
             $"{Chain}, victim: {{kind: optimistic-bridge, chain: chain, window: 5h, limit: none}}",
-            "paymentPerBlock: 1B USD"),
+            "paymentPerBlock: 1B USD, claim: 1k USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
             $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}", "paymentPerBlock: 1B USD"),
         new("double-spend", "target: desk, budget: 1B USD",
