@@ -57,8 +57,9 @@ internal static class MemoWarnings
     {
         if (context.RecommendsChange && context.Data.Recommendation is { IsProvisional: true } recommendation)
         {
-            var labels = MemoContext.Shorten(Prose.List(recommendation.ProvisionalAxes.Select(context.GetLabel)), 12);
-            yield return $"Provisional: the tested range of {labels} ends at the recommended value.";
+            var labels = Prose.List(recommendation.ProvisionalAxes.Select(context.GetLabel));
+            yield return "Provisional: a recommended value is at the end of the tested range "
+                + $"({MemoContext.Shorten(labels, maxWords: 12)}).";
         }
     }
 }

@@ -68,8 +68,8 @@ internal static class MethodBlock
         var stress = campaign.StressCases switch
         {
             { All.Count: 0 } => "There are no stress cases.",
-            { IsUserDefined: true } => $"The file sets {cases}, which count towards the status.",
-            _ => $"By default there are {cases}, which guide the choice but not the status.",
+            { IsUserDefined: true } => $"The file sets {cases}, on which the status also depends.",
+            _ => $"The choice, but not the status, also depends on {cases} by default.",
         };
         return campaign.Limits.Count == 0
             ? "No limits are set."

@@ -71,7 +71,7 @@ public static class TimeStepText
     /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
     internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings
         .Where(warning => warning.Code is "TICK" or "TICK_BUDGET" or "BREAKPOINTS")
-        .Select(warning => $"Warning: {warning.Message}.")
+        .Select(warning => $"Warning: {SplitIntoSentences(warning.Message)}.")
         .Prepend($"Each path has {campaign.Grid.Describe()}.");
 
     /// <summary>Returns a table of the means on both grids for every case that was compared.</summary>
@@ -136,6 +136,13 @@ public static class TimeStepText
             var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
             return $"Mean {mean.Measure} is {fine} instead of {coarse} in {DescribeCase(campaign, result)}.";
         });
+
+    /// <summary>Makes a sentence of each part of a diagnostic: the problem, its reason and the remedy.</summary>
+    private static string SplitIntoSentences(string message)
+    {
+        var parts = message.Split(["; ", ", because "], StringSplitOptions.None);
+        return string.Join(". ", parts.Skip(1).Select(Prose.Capitalise).Prepend(parts[0]));
+    }
 
     private static string DescribeCase(Campaign campaign, CheckedCase result) =>
         (result.Cell == campaign.Current ? "the current configuration" : "the selected configuration")
