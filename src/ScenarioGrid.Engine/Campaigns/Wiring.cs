@@ -272,8 +272,8 @@ public sealed class Wiring
         var reached = new List<int> { start };
         for (var step = followed; step < info.Route!.Slots.Count; step++)
         {
-            var slot = info.Route.Slots[step];
-            var next = reached.SelectMany(i => GetSlotTargets(_instances[i], slot))
+            var slots = info.Route.Slots[step].Split('|');
+            var next = reached.SelectMany(i => slots.SelectMany(slot => GetSlotTargets(_instances[i], slot)))
                 .Where(_index.ContainsKey).Select(n => _index[n]).ToList();
             if (next.Count == 0)
             {
@@ -283,9 +283,9 @@ public sealed class Wiring
                     var first = info.Route.Slots[0];
                     var targetName = followed == 0 ? GetSlotTargets(spec, first)[0] : _instances[start].Name;
                     var last = _instances[reached[0]];
-                    var (code, reason) = last.Kind.Slots.Any(s => s.Name == slot)
-                        ? ("UNKNOWN_REF", $"does not set its {slot}, which is needed here")
-                        : ("WRONG_KIND", $"is {last.Kind.NameWithArticle}, which has no {slot}");
+                    var (code, reason) = last.Kind.Slots.FirstOrDefault(s => slots.Contains(s.Name)) is { } unset
+                        ? ("UNKNOWN_REF", $"does not set its {unset.Name}, which is needed here")
+                        : ("WRONG_KIND", $"is {last.Kind.NameWithArticle}, which has no {slots[0]}");
                     _errors.Add(new WiringError(
                         spec.Name, first, targetName, code, $"{spec.Name}.{first}: '{last.Name}' {reason}"));
                 }

@@ -15,8 +15,10 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>
 /// The attacker holds the spot price at q times the fair price P for m blocks (the hold), which moves the oracle to T
 /// times the fair price. The value of q depends on the oracle's averaging method, window and truncation (see
-/// <see cref="ManipulationPlan"/>). T is targetMultiple, or with the sizing most-profitable the affordable multiple
-/// that maximises gain minus cost. C is the cost of holding the price for one block.
+/// <see cref="ManipulationPlan"/>). C is the cost of holding the price for one block. T is targetMultiple if that
+/// tactic is pinned. Otherwise it is the affordable multiple that maximises gain minus cost on each path or, if none is
+/// profitable, the largest that loses less than maxLoss. If there is none either, the measures describe the multiple
+/// with the lowest security margin.
 /// </para>
 /// <code>
 /// loan             = min(borrowLimit * collateral tokens * oracle price, lendable cash)
@@ -26,7 +28,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// minimumLiquidity = gain / (m * (sqrt(q) + 1 / sqrt(q) - 2))        break-even full-range reserve per side
 /// </code>
 /// <para>
-/// The attack starts if the gain at T exceeds the cost and the capital is within the budget. The attacker takes the
+/// The attack starts if cost minus gain is below maxLoss and the capital is within the budget. The attacker takes the
 /// loan and abandons the collateral if the loan exceeds the collateral's fair value. The request is sent with the last
 /// purchase (bundled) or in the tick after the hold, and the amount granted is known two ticks later. After the hold,
 /// the attacker collects the position gain and sells the tokens bought. If an exchange in the slot <c>perpetuals</c>
@@ -55,6 +57,17 @@ namespace ScenarioGrid.Models.Attacks;
 /// smaller move, so a long tick can overstate the profit.
 /// </para>
 /// <para>
+/// After a profitable round, the attacker looks for another while it unwinds, and for up to maxWait. Loans that it has
+/// received fund larger pushes and more collateral, which it buys at the fair price. The exposure settles only once.
+/// Against a perpetuals exchange, it first unwinds and lets the oracle return to the fair price. If ticks are longer
+/// than blocks, a round takes longer than it should. The rounds against an exchange that would have fitted into the
+/// extra time are added with the same gain and cost. Rounds against a lender are delayed by a few ticks each.
+/// </para>
+/// <para>
+/// The target may be a push feed that reads venues (<see cref="TargetFeed"/>). The attacker pushes the cheapest number
+/// of its thinnest venues. If the feed follows the share w of their move, q = 1 + (T - 1) / w.
+/// </para>
+/// <para>
 /// The venue must leave the price in place until the next tick (arbitrageTiming next-tick). If arbitrage acts within
 /// the tick, the oracle never sees the manipulated price and the attacker loses the cost of the attack.
 /// </para>
@@ -79,7 +92,23 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Blocks of the wait for an opportunity during which ticks stay short.</summary>
     private const double MaxResolvedWait = 600;
 
+    /// <summary>Rounds against a lender during which ticks stay short.</summary>
+    private const double ResolvedRounds = 8;
+
+    /// <summary>Ticks between two searches for the best multiple, unless the last one becomes worthwhile.</summary>
+    private const int SearchInterval = 16;
+
+    /// <summary>Time constants after which an exponential average counts as having forgotten a price.</summary>
+    private const double ExponentialMemory = 3;
+
+    /// <summary>Smallest multiple to which a feed's venue can be pushed, and smallest weight that counts.</summary>
+    private const double MinVenueMultiple = 1e-6;
+
+    /// <summary>The venue of a TWAP oracle, or the first venue of a feed.</summary>
+    private const string VenueRoute = "target/venue|venues";
+
     private double _horizon;
+    private bool? _isSizeFixed;
 
     public sealed record Parameters : IConstrainedParameters
     {
@@ -88,13 +117,14 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
         /// <summary>
         /// Target oracle price as a multiple of the fair price (Bentley: 1.35). Below 1, the price is pushed down.
+        /// Unless it is pinned or the sizing is fixed, it gives only the direction.
         /// </summary>
         [Sourced("Bentley")]
         [Bounds(0.001, 1000), Tactic] public Quantity<Number> TargetMultiple { get; init; } = new(1.35);
 
         /// <summary>
-        /// Whether the attacker uses the target multiple or chooses the most profitable one. Passing against a fixed
-        /// multiple does not imply passing against other multiples.
+        /// Whether the attacker uses the target multiple or chooses the most profitable one on each path. By default,
+        /// it uses the target multiple only if that is pinned.
         /// </summary>
         [Tactic] public PushSizing Sizing { get; init; } = PushSizing.Automatic;
 
@@ -126,6 +156,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         /// </summary>
         [Tactic] public bool Bundled { get; init; } = true;
 
+        /// <summary>True if the attacker starts another round after a profitable one.</summary>
+        [Tactic] public bool Repeat { get; init; } = true;
+
         /// <summary>Conditions under which the attacker acts. A rational attacker also needs enough capital.</summary>
         public AttackerParameters Attacker { get; init; } = new();
 
@@ -141,7 +174,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>The trades that manipulate the spot price.</summary>
-    public SpotManipulation SpotManipulation { get; } = new(p.Push, p.TargetMultiple > 1, "target/venue");
+    public SpotManipulation SpotManipulation { get; } = new(p.Push, p.TargetMultiple > 1, VenueRoute);
+
+    /// <summary>Progress of the attack.</summary>
+    public ManipulationRounds ManipulationRounds { get; } = new();
+
+    /// <summary>The target, if it is a push feed.</summary>
+    public TargetFeed TargetFeed { get; } = new();
 
     /// <summary>The lender from which the attacker borrows.</summary>
     public LenderPorts LenderPorts { get; } = new();
@@ -156,10 +195,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Second> OracleWindow { get; } = Lane.Input<Second>("target.window");
 
     /// <summary>Averaging method of the target oracle, as the numeric value of an <see cref="Averaging"/>.</summary>
-    public Lane<Count> OracleAveraging { get; } = Lane.Input<Count>("target.averaging");
+    public Lane<Count> OracleAveraging { get; } = Lane.Input<Count>("target.averaging?", fallback: 0);
 
     /// <summary>Maximum change per block in the log price that the oracle records. 0 means no limit.</summary>
-    public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit");
+    public Lane<Number> OracleMoveLimit { get; } = Lane.Input<Number>("target.moveLimit?", fallback: 0);
 
     /// <summary>Time between the blocks of the oracle's chain, or 12 s without a chain.</summary>
     public Lane<Second> OracleBlockInterval { get; } =
@@ -172,10 +211,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     public Lane<Number> LenderRateLimit { get; } = Lane.Input<Number>("lending/oracle.hourlyLogLimit?", fallback: 0);
 
     /// <summary>True if orders cannot move the venue's spot price beyond its table of depth.</summary>
-    public FlagLane IsSpotBounded { get; } = FlagLane.Input("target/venue.isSpotBounded?", fallback: false);
+    public FlagLane IsSpotBounded { get; } = FlagLane.Input(VenueRoute + ".isSpotBounded?", fallback: false);
 
     /// <summary>Fair price, or 0 if the venue has no market.</summary>
-    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("target/venue/market.price", fallback: 0);
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>(VenueRoute + "/market.price", fallback: 0);
 
     /// <summary>
     /// Value of the position that can be opened at the oracle price, or 0 without a perpetuals exchange.
@@ -184,6 +223,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     /// <summary>Fee for opening the perpetual position, and again for closing it.</summary>
     public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", fallback: 0);
+
+    /// <summary>Funds from which the perpetuals exchange pays profits.</summary>
+    public Lane<Usd> PositionPool { get; } = Lane.Input<Usd>("perpetuals.pool", fallback: 0);
 
     /// <summary>Profit that the perpetuals exchange pays on the position.</summary>
     public Lane<Usd> PositionGain { get; } = Lane.Push<Usd>("perpetuals.attackGain");
@@ -194,25 +236,25 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Tokens kept to be posted as collateral.</summary>
     [Balance("base")] public Lane<Token> Pledge { get; } = Lane.State<Token>();
 
-    /// <summary>Index of the tick in which the attack started, or -1 before it.</summary>
-    public Lane<Count> StartTick { get; } = Lane.State<Count>(-1);
-
-    /// <summary>Index of the last tick of the hold, or -1 until that tick.</summary>
-    public Lane<Count> LastHoldTick { get; } = Lane.State<Count>(-1);
-
-    /// <summary>Time at which the planned hold ends.</summary>
-    public Lane<Second> PlannedEnd { get; } = Lane.State<Second>();
-
-    /// <summary>Time at which the simulated hold ends, after it was rounded up to whole ticks.</summary>
-    public Lane<Second> SimulatedEnd { get; } = Lane.State<Second>();
-
     /// <summary>Blocks to skip because they belong to a sequence of proposals that is too short.</summary>
     public Lane<Count> SkippedSlots { get; } = Lane.State<Count>();
 
     /// <summary>Fair price. Without a market, it is the spot price before the attack.</summary>
     public Lane<UsdPerToken> Fair { get; } = Lane.State<UsdPerToken>(1);
 
-    /// <summary>Loan amount requested.</summary>
+    /// <summary>Profit on the perpetual position of the current round.</summary>
+    public Lane<Usd> RoundPositionGain { get; } = Lane.State<Usd>();
+
+    /// <summary>Tokens posted in the current round.</summary>
+    public Lane<Token> RoundCollateral { get; } = Lane.State<Token>();
+
+    /// <summary>Value of the initial collateral that has been posted, at the time of posting.</summary>
+    public Lane<Usd> OwnCollateral { get; } = Lane.State<Usd>();
+
+    /// <summary>Loans received and not yet spent on more collateral.</summary>
+    public Lane<Usd> LoanProceeds { get; } = Lane.State<Usd>();
+
+    /// <summary>Loan amount requested in the current round.</summary>
     public Lane<Usd> LoanRequested { get; } = Lane.State<Usd>();
 
     /// <summary>Gross gain before costs.</summary>
@@ -236,10 +278,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     public Lane<Number> OracleShift { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
-    /// <summary>Multiple of the fair price that the attacker aimed for when the attack was last considered.</summary>
+    /// <summary>Multiple of the fair price that the attacker chose when it last considered the first round.</summary>
     public Lane<Number> ChosenMultiple { get; } = Lane.Output<Number>(1, Aggregation.Final);
 
-    /// <summary>Expected cost when the attack was last evaluated, if the target multiple is reachable.</summary>
+    /// <summary>Expected cost when the first round was last evaluated, if the target multiple is reachable.</summary>
     public Lane<Usd> ExpectedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
@@ -270,8 +312,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <inheritdoc/>
-    public override double GetResponseTime(double blockSeconds) =>
-        Math.Min(p.MaxWait, MaxResolvedWait * blockSeconds) + HoldSeconds(0)[0] + 4 * blockSeconds;
+    public override double GetResponseTime(double blockSeconds)
+    {
+        var wait = Math.Min(p.MaxWait, MaxResolvedWait * blockSeconds) + TargetFeed.FeedModuleDelay[0][0];
+        var round = HoldSeconds(0)[0] + PublicationDelay(0)[0] + 4 * blockSeconds;
+
+        // With more collateral than the lender has cash, the first round takes all of it.
+        var repeatsLoan = p.Repeat && p.Collateral > 0 && p.Collateral < LenderPorts.Lendable[0][0];
+        return wait + round + (repeatsLoan ? Math.Min(ResolvedRounds * round, MaxResolvedWait * blockSeconds) : 0);
+    }
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
@@ -285,18 +334,37 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <inheritdoc/>
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
     {
-        var block = SpotManipulation.BlockSeconds(0)[0];
-        yield return new("targetMultiple", 1.002, 21, TacticScale.LogDistanceFromOne);
+        // Against a lender alone, a smaller push leaves the loan below the value of its collateral.
+        var hasPosition = p.Exposure > 0 || PositionRoom[0][0] > 0;
+        var borrowLimit = LenderPorts.BorrowLimit[0][0];
+        var breakEven = hasPosition || borrowLimit <= 0 ? 1 : 1 / borrowLimit;
+        var smallest = Math.Clamp(breakEven, 1.002, 10);
+        yield return new("targetMultiple", smallest, 21, TacticScale.LogDistanceFromOne);
         yield return new("targetMultiple", 0.05, 0.998, TacticScale.LogDistanceFromOne);
         if (!PinnedTactics.Contains("targetMultiple"))
         {
             yield return new("sizing", (int)PushSizing.Fixed, (int)PushSizing.MostProfitable);
         }
 
-        yield return new("holdTime", block, Math.Max(OracleWindow[0][0], block), TacticScale.Logarithmic);
+        var block = SpotManipulation.BlockSeconds(0)[0];
+        yield return new("holdTime", block, Math.Max(GetLongestUsefulHold(), block), TacticScale.Logarithmic);
         yield return new("maxWait", 0, Math.Min(_horizon, 31_536_000));
         yield return new("unwindImpact", 0.0001, 0.2, TacticScale.Logarithmic);
-        yield return new("bundled", 0, 1);
+        var hasLender = borrowLimit > 0 || LenderPrice[0][0] > 0;
+        if (hasLender)
+        {
+            yield return new("bundled", 0, 1);
+        }
+
+        if (hasLender || PositionRoom[0][0] > 0)
+        {
+            yield return new("repeat", 0, 1);
+        }
+
+        if (p.Push.Regime != ArbitrageRegime.OpenMarket)
+        {
+            yield return new("usesRegime", 0, 1);
+        }
     }
 
     protected override void Start(in Tick tick, int i)
@@ -344,33 +412,42 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         var price = FairPrice(i);
         var hasLadder = SpotManipulation.Trader.Sales.HasLadder[i].Any;
         var venue = SpotManipulation.GetVenueDepth(i, hasLadder ? stackalloc Vec[VenueDepth.MemorySize] : []);
-        if (tick.PreviousStart < Onset + p.MaxWait - TimeTolerance)
-        {
-            Decide(i, price, venue, tick);
-        }
-
-        var hasStarted = StartTick[i] >= 0;
-        if (hasStarted.None)
+        var waitEnd = WaitStart(i) + p.MaxWait + TargetFeed.FeedModuleDelay[i] - TimeTolerance;
+        var isUnwinding = Attempted[i] & !SpotManipulation.IsUnwound(i, price);
+        var isWaiting = !ManipulationRounds.IsActive(i) & ((tick.PreviousStart < waitEnd) | isUnwinding);
+        var starts = isWaiting.Any ? Decide(tick, i, price, venue, isWaiting) : default;
+        if (Attempted[i].None)
         {
             return;
         }
 
-        var holds = hasStarted & (LastHoldTick[i] < 0);
-        var isLastPush = holds & (SimulatedEnd[i] <= tick.End + tick.NextSeconds + TimeTolerance);
-        LastHoldTick[i] = Vec.Select(isLastPush, tick.Index, LastHoldTick[i]);
-        var ticksAfterHold = Vec.Select(LastHoldTick[i] >= 0, tick.Index - LastHoldTick[i], -1);
-        var isVisible = hasStarted & (ticksAfterHold <= 1);
-        SpotManipulation.Settle(tick, i, price, isVisible & (StartTick[i] < tick.Index), venue);
-        var hold = new PriceHold(holds, Vec.Min(PlannedEnd[i] - tick.End, tick.NextSeconds));
-        SpotManipulation.Trade(i, price, hasStarted, hold, venue, tick);
-        var requestsLoan = Vec.Equal(ticksAfterHold, RequestDelay);
-        var isGranted = Vec.Equal(ticksAfterHold, RequestDelay + StrategicDefault.DelayTicks);
-        Borrow(i, price, requestsLoan, isGranted);
-        SettleExternalPosition(i, price, Vec.Equal(ticksAfterHold, 1));
+        var hold = ManipulationRounds.Advance(tick, i);
+        SpotManipulation.Settle(tick, i, price, ManipulationRounds.FollowsPush(tick, i), venue);
+        var venues = ManipulationRounds.RoundVenues[i];
+        if (starts.Any)
+        {
+            SpotManipulation.Rescale(i, starts, TargetFeed.GetRelativeDepth(i, venues));
+        }
+
+        SpotManipulation.Trade(i, price, Attempted[i], hold, venue, tick);
+        Cost[i] += SpotManipulation.TradingLoss[i] * SpotManipulation.VenueScale[i];
+        var isUnwound = !hold.IsActive & SpotManipulation.IsUnwound(i, price);
+        TargetFeed.PushedVenues[i] = Vec.Where(!isUnwound, venues);
+
+        var ticksAfterPayoff = ManipulationRounds.TicksAfterPayoff(tick, i);
+        var isVisible = ManipulationRounds.IsActive(i) & (ticksAfterPayoff <= 1);
+        var isGranted = Vec.Equal(ticksAfterPayoff, RequestDelay + StrategicDefault.DelayTicks);
+        Borrow(i, price, Vec.Equal(ticksAfterPayoff, RequestDelay), isGranted);
+        SettleExternalPosition(i, price, Vec.Equal(ticksAfterPayoff, 1));
+        if (p.Repeat && ManipulationRounds.HasWaited(tick, i, 0).Any)
+        {
+            EndRound(tick, i, isUnwound);
+        }
+
         UpdateMeasures(i, price, isVisible, tick);
     }
 
-    private bool IsSizeFixed => p.Sizing == PushSizing.Fixed
+    private bool IsSizeFixed => _isSizeFixed ??= p.Sizing == PushSizing.Fixed
         || (p.Sizing == PushSizing.Automatic && PinnedTactics.Contains("targetMultiple"));
 
     /// <summary>Ticks from the last push to the request for the loan.</summary>
@@ -379,7 +456,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// <summary>Returns the planned length of the hold, before it is rounded to blocks.</summary>
     private Vec HoldSeconds(int i)
     {
-        if (p.Push.Regime == ArbitrageRegime.SingleBlock)
+        if (SpotManipulation.Regime == ArbitrageRegime.SingleBlock)
         {
             return 0;
         }
@@ -389,92 +466,159 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 
     private Vec HoldBlocks(int i) => CountSteps(HoldSeconds(i), SpotManipulation.BlockSeconds(i));
 
+    private Vec PlannedHold(int i) => HoldBlocks(i) * SpotManipulation.BlockSeconds(i);
+
     /// <summary>Returns the length of a hold that starts in this tick, rounded up to whole ticks.</summary>
     private Vec SimulatedHold(in Tick tick, int i) =>
-        CountSteps(HoldBlocks(i) * SpotManipulation.BlockSeconds(i), tick.NextSeconds) * tick.NextSeconds;
+        CountSteps(PlannedHold(i), tick.NextSeconds) * tick.NextSeconds + TargetFeed.GetHoldExtension(tick, i);
+
+    /// <summary>Returns the time that a feed takes to publish a price, or 0 for another oracle.</summary>
+    private Vec PublicationDelay(int i) => TargetFeed.FeedInclusionDelay[i] + TargetFeed.FeedModuleDelay[i];
+
+    /// <summary>Returns the time for which a price affects the oracle.</summary>
+    private Vec OracleMemory(int i)
+    {
+        var isExponential = OracleAveraging[i] >= (double)Averaging.ExponentialGeometric;
+        return OracleWindow[i] * Vec.Select(isExponential, ExponentialMemory, 1) + PublicationDelay(i);
+    }
+
+    /// <summary>Returns the longest hold that a search tries. A truncation or rate limit rewards long holds.</summary>
+    private double GetLongestUsefulHold()
+    {
+        var memory = OracleMemory(0)[0] * (OracleMoveLimit[0][0] > 0 ? 2 : 1);
+        var isRateLimited = OracleRateLimit[0][0] > 0 || LenderRateLimit[0][0] > 0;
+        return Math.Min(isRateLimited ? Math.Max(memory, 0.5 * _horizon) : memory, 604_800);
+    }
 
     /// <summary>Returns the number of steps that cover a time, at least 1.</summary>
     private static Vec CountSteps(Vec seconds, Vec step) => Vec.Max(-Vec.Floor((TimeTolerance - seconds) / step), 1);
 
-    /// <summary>Returns the paths on which the push began too late for the loan to arrive.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) => Attempted[i]
-        & ((LastHoldTick[i] < 0) | (LastHoldTick[i] + (RequestDelay + StrategicDefault.DelayTicks) >= tick.Count));
+    private Vec WaitStart(int i) => Onset + ManipulationRounds.WaitDelay[i];
+
+    private Mask BeginsToWait(in Tick tick, int i) => tick.PreviousStart < WaitStart(i) - TimeTolerance;
+
+    /// <summary>Returns the paths on which the first push began too late for the loan to arrive.</summary>
+    private Mask IsUnfinished(in Tick tick, int i) => ManipulationRounds.IsActive(i)
+        & (ManipulationRounds.Rounds[i] <= 1)
+        & (ManipulationRounds.TicksAfterPayoff(tick, i) < RequestDelay + StrategicDefault.DelayTicks);
 
     /// <summary>Returns the market price, or the spot price before the attack if there is no market.</summary>
     private Vec FairPrice(int i)
     {
         var market = MarketPrice[i];
-        var lastKnown = Vec.Select(StartTick[i] < 0, SpotManipulation.Trader.Sales.Spot[i], Fair[i]);
+        var lastKnown = Vec.Select(Attempted[i], Fair[i], SpotManipulation.Trader.Sales.Spot[i]);
         Fair[i] = Vec.Select(market > 0, market, lastKnown);
         return Fair[i];
     }
 
-    /// <summary>
-    /// Evaluates the attack on the paths that are still waiting, and starts it where it is worthwhile.
-    /// </summary>
-    private void Decide(int i, Vec price, in VenueDepth venue, in Tick tick)
+    /// <summary>Returns the loss that the attacker still accepts. One that has a profit does not give it up.</summary>
+    private Vec AcceptedLoss(int i)
     {
-        var isWaiting = StartTick[i] < 0;
-        if (isWaiting.None)
+        var profit = Gain[i] - Cost[i];
+        return Vec.Where(profit <= 0, Vec.Max(p.Attacker.MaxLoss + profit, 0));
+    }
+
+    /// <summary>Evaluates the attack on the waiting paths, and returns those on which a round starts.</summary>
+    private Mask Decide(in Tick tick, int i, Vec price, in VenueDepth venue, Mask isWaiting)
+    {
+        var simulatedHold = SimulatedHold(tick, i);
+        var hasChance = TargetFeed.IsReadInTime(tick, i, simulatedHold);
+        if (SpotManipulation.Regime == ArbitrageRegime.ProposerControl)
         {
-            return;
+            hasChance &= DrawProposals(tick, i, isWaiting);
         }
 
-        // If arbitrage acts within the tick, the oracle never sees the manipulated price.
-        var isArbitragedAtOnce = Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
-        var blocks = HoldBlocks(i);
-        var push = Estimate(i, price, p.TargetMultiple, venue);
-        foreach (var candidate in IsSizeFixed ? [] : PushSizes.Get(p.TargetMultiple > 1))
+        var isHeartbeatDue = TargetFeed.IsHeartbeatDue(tick, i, PlannedHold(i), OracleWindow[i]);
+        var estimator = new Estimator(this, i, price, venue, isHeartbeatDue);
+        var isForced = !Attempted[i] & !p.Attacker.Rational;
+        var evaluates = isWaiting;
+        if (!IsSizeFixed && tick.Index % SearchInterval != 0 && !tick.IsLast)
         {
-            push = push.OrMoreProfitable(Estimate(i, price, candidate, venue));
+            var isPromising = estimator.Estimate(ManipulationRounds.RoundMultiple[i]).IsWorthwhile(AcceptedLoss(i));
+            evaluates &= BeginsToWait(tick, i) | (hasChance & (isPromising | isForced | isHeartbeatDue));
         }
 
-        var (multiple, spotMultiple, cost, gain, reachable, isAffordable) = push;
-        var blocker = Vec.Where(!isAffordable, (int)AttackBlocker.InsufficientBudget);
-        blocker = Vec.Select(gain - cost > -p.Attacker.MaxLoss.Value, blocker, (int)AttackBlocker.Cost);
-        blocker = Vec.Select(reachable, blocker, (int)AttackBlocker.Unreachable);
-        blocker = Vec.Select(isArbitragedAtOnce, (int)AttackBlocker.Arbitrage, blocker);
-        reachable &= !isArbitragedAtOnce;
-        var starts = p.Attacker.Rational ? isWaiting & Vec.Equal(blocker, 0) : isWaiting;
-        if (p.Push.Regime == ArbitrageRegime.ProposerControl)
+        if (evaluates.None)
         {
-            var canPropose = DrawProposals(tick, i, isWaiting);
-            blocker = Vec.Select(canPropose, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
-            starts &= canPropose;
+            return evaluates;
         }
+
+        var push = IsSizeFixed ? estimator.Estimate(p.TargetMultiple.Value) : ChooseSize(i, estimator, evaluates);
+        var blocker = GetBlocker(i, push);
+        var starts = evaluates & hasChance & (isForced | Vec.Equal(blocker, 0));
+        blocker = Vec.Select(hasChance, blocker, Vec.Max(blocker, (int)AttackBlocker.NoOpportunity));
 
         // It is too late to start. The horizon is reported as the blocker, unless there was enough time at the onset
         // and something else still deters the attacker.
-        var lastStart = tick.Horizon + TimeTolerance - SimulatedHold(tick, i) - (RequestDelay + 1) * tick.NextSeconds;
+        var duration = simulatedHold + TargetFeed.GetPublicationDelay(tick, i) + (RequestDelay + 1) * tick.NextSeconds;
+        var lastStart = tick.Horizon + TimeTolerance - duration;
         var isDeterred = (blocker > (int)AttackBlocker.NoOpportunity) & (Onset + tick.Seconds <= lastStart);
         blocker = Vec.Select((tick.End > lastStart) & !isDeterred, (int)AttackBlocker.Horizon, blocker);
+        starts &= !Attempted[i] | (tick.End <= lastStart);
 
-        BlockedBy[i] = Vec.Select(isWaiting, blocker, BlockedBy[i]);
-        PublishEstimate(i, isWaiting, reachable, spotMultiple, blocks, cost, gain);
-        ChosenMultiple[i] = Vec.Select(isWaiting, multiple, ChosenMultiple[i]);
-        SpotManipulation.SpotMultiple[i] = Vec.Select(isWaiting, spotMultiple, SpotManipulation.SpotMultiple[i]);
+        PublishEstimate(i, evaluates & !Attempted[i], push, blocker);
         if (starts.Any)
         {
-            BeginHold(tick, i, price, starts);
+            BeginRound(tick, i, price, push, starts);
         }
+
+        return starts;
     }
 
-    /// <summary>Starts the attack. The oracle sees a push from the end of the tick in which it is sent.</summary>
-    private void BeginHold(in Tick tick, int i, Vec price, Mask starts)
+    /// <summary>Returns the best push, or the one to report if none is worthwhile.</summary>
+    private PushEstimate ChooseSize(int i, Estimator estimator, Mask evaluates)
     {
-        var block = SpotManipulation.BlockSeconds(i);
-        var planned = HoldBlocks(i) * block;
-        var simulated = SimulatedHold(tick, i);
-        var isStretched = starts & (simulated > planned + TimeTolerance);
-        if (isStretched.Any)
+        var isUpward = p.TargetMultiple > 1;
+        var acceptedLoss = AcceptedLoss(i);
+        var push = PushSizes.Find(estimator, isUpward, PushGoal.Profit, 0);
+        var acceptsLoss = !push.IsWorthwhile(0) & (acceptedLoss > 0);
+        if ((evaluates & acceptsLoss).Any)
         {
-            var smaller = RequiredSpotMultiple(i, ChosenMultiple[i], simulated / block, out _);
-            SpotManipulation.SpotMultiple[i] = Vec.Select(isStretched, smaller, SpotManipulation.SpotMultiple[i]);
+            var harmful = PushSizes.Find(estimator, isUpward, PushGoal.Harm, acceptedLoss);
+            push = PushEstimate.Select(acceptsLoss & harmful.IsWorthwhile(acceptedLoss), harmful, push);
         }
 
-        PlannedEnd[i] = Vec.Select(starts, tick.End + planned, PlannedEnd[i]);
-        SimulatedEnd[i] = Vec.Select(starts, tick.End + simulated, SimulatedEnd[i]);
-        StartTick[i] = Vec.Select(starts, tick.Index, StartTick[i]);
+        ManipulationRounds.RoundMultiple[i] = Vec.Select(evaluates, push.Multiple, ManipulationRounds.RoundMultiple[i]);
+        var isDeterred = evaluates & !Attempted[i] & !push.IsWorthwhile(acceptedLoss);
+        if (isDeterred.None)
+        {
+            return push;
+        }
+
+        var fallback = p.Attacker.Rational
+            ? PushSizes.Find(estimator, isUpward, PushGoal.Return, 0)
+            : estimator.Estimate(p.TargetMultiple.Value);
+        return PushEstimate.Select(isDeterred, fallback, push);
+    }
+
+    private Vec GetBlocker(int i, in PushEstimate push)
+    {
+        var blocker = Vec.Where(!push.IsAffordable, (int)AttackBlocker.InsufficientBudget);
+        blocker = Vec.Select(push.Gain - push.Cost > -AcceptedLoss(i), blocker, (int)AttackBlocker.Cost);
+        blocker = Vec.Select(push.IsReachable, blocker, (int)AttackBlocker.Unreachable);
+        return Vec.Select(IsArbitragedAtOnce(i), (int)AttackBlocker.Arbitrage, blocker);
+    }
+
+    /// <summary>Returns the paths on which arbitrage acts within the tick, so that the oracle sees no push.</summary>
+    private Mask IsArbitragedAtOnce(int i) => Vec.Equal(SpotManipulation.ArbitrageLag[i], 0);
+
+    private void BeginRound(in Tick tick, int i, Vec price, in PushEstimate push, Mask starts)
+    {
+        var planned = PlannedHold(i);
+        var simulated = SimulatedHold(tick, i);
+        var spotMultiple = push.SpotMultiple;
+        var isStretched = starts & (simulated > planned + TimeTolerance) & !TargetFeed.IsFeed(i);
+        if (isStretched.Any)
+        {
+            var smaller = RequiredSpotMultiple(i, push.Multiple, simulated / SpotManipulation.BlockSeconds(i), out _);
+            spotMultiple = Vec.Select(isStretched, smaller, spotMultiple);
+        }
+
+        var rounds = ManipulationRounds;
+        rounds.Begin(tick, i, starts, planned, simulated, TargetFeed.GetPublicationDelay(tick, i));
+        rounds.RoundMultiple[i] = Vec.Select(starts, push.Multiple, rounds.RoundMultiple[i]);
+        rounds.RoundVenues[i] = Vec.Select(starts, push.Venues, rounds.RoundVenues[i]);
+        SpotManipulation.SpotMultiple[i] = Vec.Select(starts, spotMultiple, SpotManipulation.SpotMultiple[i]);
         Position[i] = Vec.Select(starts, PositionRoom[i] / price, Position[i]);
         Attempted[i] |= starts;
     }
@@ -483,9 +627,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     private Mask DrawProposals(in Tick tick, int i, Mask isWaiting)
     {
         var block = SpotManipulation.BlockSeconds(i);
-        var slotsLeft = 1 + (Onset + p.MaxWait - tick.Start) / block;
+        var slotsLeft = 1 + (WaitStart(i) + p.MaxWait - tick.Start) / block;
         var slots = Vec.Max(Vec.Min(tick.Seconds / block, slotsLeft), 1);
-        var hasSlot = Recovery.EndsBlock(tick, block) | (tick.PreviousStart < Onset - TimeTolerance);
+        var hasSlot = Recovery.EndsBlock(tick, block) | BeginsToWait(tick, i);
         var skippedSlots = SkippedSlots[i];
         var startsRun = ConsecutiveProposals.DrawRunStart(
             p.Push.ProposerShare, HoldBlocks(i) + 1, slots, tick.Uniform(ProposalDraw, i), ref skippedSlots);
@@ -504,45 +648,73 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     }
 
     /// <summary>Estimates the cost and the gain of pushing the oracle to a multiple of the fair price.</summary>
-    private PushEstimate Estimate(int i, Vec price, double wantedMultiple, in VenueDepth venue)
+    private PushEstimate Estimate(int i, Vec price, Vec wantedMultiple, in VenueDepth venue, Mask isHeartbeatDue)
     {
         var multiple = ApplyRateLimit(wantedMultiple, OracleRateLimit[i], i);
-        var blocks = HoldBlocks(i);
-        var spotMultiple = RequiredSpotMultiple(i, multiple, blocks, out var isReachable);
-        var holdYears = blocks * SpotManipulation.BlockSeconds(i) / Tick.SecondsPerYear;
-        var (cost, capital) = SpotManipulation.EstimateCost(i, price, spotMultiple, blocks, venue, holdYears);
-        var (loan, posted) = LoanAt(i, price, multiple);
-        var move = Vec.Abs(multiple - 1);
-        var gain = Vec.Max(loan - posted * price, 0) + p.Exposure * price * move
-            + PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0);
-        return new PushEstimate(
-            multiple, spotMultiple, cost, gain, isReachable, capital <= SpotManipulation.AvailableFunds(i, price));
+        var spotMultiple = RequiredSpotMultiple(i, multiple, HoldBlocks(i), out var isReachable);
+        var best = EstimateTrades(i, price, new(multiple, spotMultiple, 0, 0, 0, isReachable, default), venue);
+        for (var row = 0; row < FeedVenues.MaxCount && (TargetFeed.FeedVenueCount[i] > row).Any; row++)
+        {
+            var weight = TargetFeed.FeedPushWeight[row, i];
+            var venueMultiple = 1 + (multiple - 1) / Vec.Max(weight, MinVenueMultiple);
+            var isReported = TargetFeed.Reports(i, multiple * price, PlannedHold(i), isHeartbeatDue)
+                & (weight > MinVenueMultiple) & (venueMultiple > MinVenueMultiple);
+            var plan = new PushEstimate(
+                multiple, Vec.Select(isReported, venueMultiple, multiple), row + 1, 0, 0, isReported, default);
+            var push = EstimateTrades(i, price, plan, venue);
+            var isCheaper = (push.Cost < best.Cost) & (push.IsAffordable | !best.IsAffordable);
+            var isBetter = isReported & (isCheaper | !best.IsReachable | (push.IsAffordable & !best.IsAffordable));
+            best = PushEstimate.Select((TargetFeed.FeedVenueCount[i] > row) & (isBetter | (row == 0)), push, best);
+        }
+
+        return best;
+    }
+
+    /// <summary>Completes a plan with its cost, its gain and whether it is affordable.</summary>
+    private PushEstimate EstimateTrades(int i, Vec price, in PushEstimate plan, in VenueDepth venue)
+    {
+        var holdYears = PlannedHold(i) / Tick.SecondsPerYear;
+        var (cost, capital) = SpotManipulation.EstimateCost(
+            i, price, plan.SpotMultiple, HoldBlocks(i), venue, holdYears);
+        var scale = TargetFeed.GetRelativeDepth(i, plan.Venues);
+        var spareFunds = SpotManipulation.AvailableFunds(i, price) - scale * capital;
+        var (loan, posted) = LoanAt(i, price, plan.Multiple, spareFunds);
+        var move = Vec.Abs(plan.Multiple - 1);
+        var gain = Vec.Max(loan - posted * price, 0) + Vec.Where(!Attempted[i], p.Exposure * price * move)
+            + Vec.Min(PositionRoom[i] * Vec.Max(move - 2 * PositionFee[i], 0), PositionPool[i]);
+        return plan with { Cost = scale * cost, Gain = gain, IsAffordable = spareFunds >= 0 };
     }
 
     /// <summary>Returns the loan available at the given multiple, and the tokens to post for it.</summary>
-    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple)
+    private (Vec Loan, Vec Posted) LoanAt(int i, Vec price, Vec multiple, Vec spareFunds)
     {
         var lenderMultiple = ApplyRateLimit(1 + p.PassThrough * (multiple - 1), LenderRateLimit[i], i);
-        var posted = PostableTokens(i, price * lenderMultiple);
+        var posted = PostableTokens(i, price, price * lenderMultiple, spareFunds);
         var loan = Vec.Min(LenderPorts.BorrowLimit[i] * (posted * price) * lenderMultiple, LenderPorts.Lendable[i]);
         return (loan, posted);
     }
 
-    private Vec PostableTokens(int i, Vec collateralPrice) =>
-        Vec.Min(Pledge[i], LenderPorts.MaxUsefulCollateral(i, collateralPrice));
-
-    private void PublishEstimate(
-        int i, Mask isWaiting, Mask reachable, Vec spotMultiple, Vec blocks, Vec cost, Vec gain)
+    /// <summary>Returns the useful collateral that the attacker holds or can buy with earlier loans.</summary>
+    private Vec PostableTokens(int i, Vec price, Vec collateralPrice, Vec spareFunds)
     {
-        var hasGain = gain > 0;
-        var ratio = Vec.Min(cost / Vec.Select(hasGain, gain, 1), MaxSecurityMargin);
-        var lossPerReserve = blocks * ManipulationLoss.PerBlock(1, spotMultiple);
-        ExpectedCost[i] = Vec.Select(isWaiting, cost, ExpectedCost[i]);
-        PotentialGain[i] = Vec.Select(isWaiting, gain, PotentialGain[i]);
-        var margin = Vec.Select(hasGain & reachable, ratio, MaxSecurityMargin);
-        SecurityMargin[i] = Vec.Select(isWaiting, margin, SecurityMargin[i]);
-        var breakEvenReserve = Vec.Where(reachable, gain / lossPerReserve);
-        MinimumLiquidity[i] = Vec.Select(isWaiting, breakEvenReserve, MinimumLiquidity[i]);
+        var purchasable = Vec.Max(Vec.Min(LoanProceeds[i], spareFunds), 0) / price;
+        return Vec.Min(Pledge[i] + purchasable, LenderPorts.MaxUsefulCollateral(i, collateralPrice));
+    }
+
+    private void PublishEstimate(int i, Mask publishes, in PushEstimate push, Vec blocker)
+    {
+        var isReachable = push.IsReachable & !IsArbitragedAtOnce(i);
+        var hasGain = push.Gain > 0;
+        var ratio = Vec.Min(push.Cost / Vec.Select(hasGain, push.Gain, 1), MaxSecurityMargin);
+        var lossPerReserve = HoldBlocks(i) * ManipulationLoss.PerBlock(1, push.SpotMultiple);
+        BlockedBy[i] = Vec.Select(publishes, blocker, BlockedBy[i]);
+        ChosenMultiple[i] = Vec.Select(publishes, push.Multiple, ChosenMultiple[i]);
+        ExpectedCost[i] = Vec.Select(publishes, push.Cost, ExpectedCost[i]);
+        PotentialGain[i] = Vec.Select(publishes, push.Gain, PotentialGain[i]);
+        var margin = Vec.Select(hasGain & isReachable, ratio, MaxSecurityMargin);
+        SecurityMargin[i] = Vec.Select(publishes, margin, SecurityMargin[i]);
+        var breakEvenReserve = Vec.Where(isReachable, push.Gain / lossPerReserve);
+        MinimumLiquidity[i] = Vec.Select(publishes, breakEvenReserve, MinimumLiquidity[i]);
     }
 
     /// <summary>
@@ -550,19 +722,26 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     private void Borrow(int i, Vec price, Mask requestsLoan, Mask isGranted)
     {
-        var (loan, posted) = LoanNow(i, price);
-        var abandons = requestsLoan & (loan > posted * price);
-        LenderPorts.AttackCollateral[i] = Vec.Where(abandons, posted);
+        var (loan, tokens) = requestsLoan.Any ? LoanNow(i, price) : default;
+        var abandons = requestsLoan & (loan > tokens * price);
+        var posted = Vec.Where(abandons, tokens);
+        var ownTokens = Vec.Min(posted, Pledge[i]);
+        var bought = posted - ownTokens;
+        SpotManipulation.Pay(i, bought * price);
+        SpotManipulation.Trader.Bought[i] += bought;
+        Pledge[i] -= ownTokens;
+        OwnCollateral[i] += ownTokens * price;
+        LenderPorts.AttackCollateral[i] = posted;
 
         // The oracle price for a bundled loan is only an estimate, so the request is for all lendable cash.
         LenderPorts.AttackDebt[i] = Vec.Where(abandons, p.Bundled ? LenderPorts.Lendable[i] : loan);
-        LoanRequested[i] += LenderPorts.AttackDebt[i];
-        LenderPorts.Posted[i] += LenderPorts.AttackCollateral[i];
-        Pledge[i] -= LenderPorts.AttackCollateral[i];
+        LoanRequested[i] = Vec.Select(requestsLoan, LenderPorts.AttackDebt[i], LoanRequested[i]);
+        RoundCollateral[i] = Vec.Select(requestsLoan, posted, RoundCollateral[i]);
         var granted = Vec.Where(
-            isGranted & (LenderPorts.Posted[i] > 0), LenderPorts.GetGrantedAmount(i, LoanRequested[i]));
-        SpotManipulation.Trader.Earn(i, granted);
-        Gain[i] += Vec.Where(isGranted, granted - LenderPorts.Posted[i] * price);
+            isGranted & (RoundCollateral[i] > 0), LenderPorts.GetGrantedAmount(i, LoanRequested[i]));
+        SpotManipulation.Earn(i, granted);
+        LoanProceeds[i] += granted - bought * price;
+        Gain[i] += Vec.Where(isGranted, granted - RoundCollateral[i] * price);
     }
 
     /// <summary>
@@ -571,18 +750,19 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
     /// </summary>
     private (Vec Loan, Vec Posted) LoanNow(int i, Vec price)
     {
+        var cash = SpotManipulation.AvailableCash(i);
         if (p.Bundled)
         {
-            return LoanAt(i, price, ChosenMultiple[i]);
+            return LoanAt(i, price, ManipulationRounds.RoundMultiple[i], cash);
         }
 
         var lenderPrice = LenderPrice[i];
         var collateralPrice = Vec.Select(lenderPrice > 0, lenderPrice, OraclePrice[i]);
-        var posted = PostableTokens(i, collateralPrice);
+        var posted = PostableTokens(i, price, collateralPrice, cash);
         return (Vec.Min(LenderPorts.BorrowLimit[i] * posted * collateralPrice, LenderPorts.Lendable[i]), posted);
     }
 
-    /// <summary>Settles the external position in the first tick after the hold.</summary>
+    /// <summary>Settles the external position in the first tick in which the oracle shows the target price.</summary>
     private void SettleExternalPosition(int i, Vec price, Mask isDue)
     {
         PositionGain[i] = 0;
@@ -592,22 +772,64 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
         }
 
         var shift = p.TargetMultiple > 1 ? OraclePrice[i] - price : price - OraclePrice[i];
-        PositionGain[i] = Vec.Where(isDue, Position[i] * Vec.Max(shift - 2 * PositionFee[i] * price, 0));
-        var settled = PositionGain[i] + Vec.Where(isDue, p.Exposure * Vec.Max(shift, 0));
-        SpotManipulation.Trader.Earn(i, settled);
+        var claim = Position[i] * Vec.Max(shift - 2 * PositionFee[i] * price, 0);
+        PositionGain[i] = Vec.Where(isDue, Vec.Min(claim, PositionPool[i]));
+        RoundPositionGain[i] = Vec.Select(isDue, PositionGain[i], RoundPositionGain[i]);
+        var settlesExposure = isDue & (ManipulationRounds.Rounds[i] <= 1);
+        var settled = PositionGain[i] + Vec.Where(settlesExposure, p.Exposure * Vec.Max(shift, 0));
+        SpotManipulation.Earn(i, settled);
         Gain[i] += settled;
+    }
+
+    /// <summary>Ends the rounds that have paid and are over, so that the attacker looks for another.</summary>
+    private void EndRound(in Tick tick, int i, Mask isUnwound)
+    {
+        var rounds = ManipulationRounds;
+        var hasPosition = Position[i] > 0;
+        var recovery = Vec.Where(hasPosition, OracleMemory(i));
+        var gain = Gain[i] - rounds.EarlierGain[i];
+        var cost = Cost[i] - rounds.EarlierCost[i];
+        var hasPaid = (gain > cost) | ((gain > 0) & (AcceptedLoss(i) > 0));
+
+        // Waiting to unwind a large push before the next loan would let a larger budget do less harm.
+        var isOver = (hasPosition & isUnwound) | (!hasPosition & (RoundCollateral[i] > 0));
+        var repeats = isOver & hasPaid & rounds.HasWaited(tick, i, recovery);
+        if (repeats.None)
+        {
+            return;
+        }
+
+        // Consecutive proposals are too rare for the length of a round to matter.
+        var skips = repeats & (RoundPositionGain[i] > Vec.Max(cost, 0))
+            & (SpotManipulation.Regime != ArbitrageRegime.ProposerControl);
+        var skipped = rounds.CountSkippedRounds(
+            tick, i, SpotManipulation.BlockSeconds(i), PublicationDelay(i), recovery);
+        skipped = Vec.Where(skips, Vec.Min(skipped, Vec.Max(PositionPool[i], 0) / RoundPositionGain[i]));
+        PositionGain[i] += skipped * RoundPositionGain[i];
+        SpotManipulation.Earn(i, skipped * (RoundPositionGain[i] - cost));
+        Gain[i] += skipped * RoundPositionGain[i];
+        Cost[i] += skipped * cost;
+        rounds.Rounds[i] += skipped;
+        rounds.Restart(i, repeats, tick.End - Onset, Gain[i], Cost[i]);
     }
 
     private void UpdateMeasures(int i, Vec price, Mask isHolding, in Tick tick)
     {
-        var attempted = Attempted[i];
-        var interest = SpotManipulation.Close(tick, i, price, attempted);
-        Cost[i] = Cost[i] + SpotManipulation.TradingLoss[i] + interest;
+        Cost[i] += SpotManipulation.Close(tick, i, price, Attempted[i]);
         Profit[i] = Gain[i] - Cost[i];
-        Capital[i] = SpotManipulation.TradingCapital[i] + LenderPorts.Posted[i] * price;
+        Capital[i] = SpotManipulation.TradingCapital[i] + OwnCollateral[i];
         VictimLoss[i] = Vec.Max(Gain[i], 0);
-        Success[i] = attempted & (Profit[i] > 0);
+        Success[i] = Attempted[i] & ((Profit[i] > 0) | ManipulationRounds.HasProfited[i]);
         var ratio = p.TargetMultiple > 1 ? OraclePrice[i] / price : price / OraclePrice[i];
         OracleShift[i] = isHolding.Any ? Vec.Where(isHolding, LaneMath.Log(ratio)) : 0;
+    }
+
+    /// <summary>The estimates of one vector of paths in one tick.</summary>
+    private readonly ref struct Estimator(
+        TwapManipulation attack, int i, Vec price, VenueDepth venue, Mask isHeartbeatDue) : IPushEstimator
+    {
+        private readonly VenueDepth _venue = venue;
+
+        public PushEstimate Estimate(Vec multiple) => attack.Estimate(i, price, multiple, _venue, isHeartbeatDue);
     }
 }

@@ -48,6 +48,11 @@ namespace ScenarioGrid.Models.Oracles;
 /// threshold by 0.5826 * volatility * (sqrt(d) - sqrt(b)), which corrects for the checks that it skips (Broadie,
 /// Glasserman and Kou, 1997). If several reports would fit into it, all of them are counted and paid for.
 /// </para>
+/// <para>
+/// With the slot <c>venues</c>, the nodes observe a mean or median of those venues (<see cref="FeedVenues"/>) in place
+/// of the market price, and <c>twap-manipulation</c> can attack the feed through them. If all venues are down and the
+/// market has no weight, there is no report. The feed's lag is always measured against the market.
+/// </para>
 /// <para>Without drift, the mean time between deviation-triggered pushes is (deviation/volatility)^2.</para>
 /// <para>
 /// Sources: Chainlink ETH/USD on mainnet (heartbeat 3600 s, 31 nodes; deviation unverified), offchain reporting
@@ -56,6 +61,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// </remarks>
 [Component("push-feed", Family.Oracles)]
+[MaxCount("venues", FeedVenues.MaxCount)]
+[SameInstance("market", "venues/market")]
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
     private const int MaxNodes = 63;
@@ -88,6 +95,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     {
         /// <summary>Distance from the market price above which the published price counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
+
+        /// <summary>Way in which the nodes combine the prices of venues.</summary>
+        public FeedVenueParameters Sources { get; init; } = new();
 
         /// <summary>Number of nodes. The default is 31, as for Chainlink ETH/USD.</summary>
         [Sourced("Chainlink")]
@@ -197,6 +207,9 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>Published price and its status.</summary>
     public OracleAnswer OracleAnswer { get; } = new(p.Answer);
 
+    /// <summary>Venues that the nodes observe.</summary>
+    public FeedVenues FeedVenues { get; } = new(p.Sources);
+
     /// <summary>Gas cost of a push.</summary>
     public GasCost GasCost { get; } = new();
 
@@ -234,7 +247,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>(1);
 
     /// <summary>Last report sent.</summary>
-    public Lane<UsdPerToken> Sent { get; } = Lane.State<UsdPerToken>(1);
+    public Lane<UsdPerToken> Sent { get; } = Lane.Output<UsdPerToken>(1);
 
     /// <summary>Time since the last report was sent.</summary>
     public Lane<Second> TimeSinceSent { get; } = Lane.State<Second>();
@@ -281,6 +294,27 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>True while too few nodes are up to produce a report. As a measure, the share of time.</summary>
     public FlagLane WithoutQuorum { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <summary>Time for which a price must last for most nodes to report it, published for attack models.</summary>
+    [Bounds(0)] public Lane<Second> Window { get; } = Lane.Output<Second>(2 * p.NodeDelay + Substeps.BaseSeconds);
+
+    /// <summary>Time until half of the nodes have seen a new price, published for attack models.</summary>
+    [Bounds(0)] public Lane<Second> DetectionTime { get; } = Lane.Output<Second>(Ln2 * p.NodeDelay);
+
+    /// <summary>Deviation threshold, published for attack models.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> ReportThreshold { get; } = Lane.Output<Fraction>(p.Deviation);
+
+    /// <summary>Delay of the security module, published for attack models.</summary>
+    [Bounds(0)] public Lane<Second> ModuleDelay { get; } = Lane.Output<Second>(p.OsmDelay);
+
+    /// <summary>Time from a report to its inclusion. It follows congestion only if the feed reads venues.</summary>
+    [Bounds(0)] public Lane<Second> InclusionDelay { get; } = Lane.Output<Second>(p.Latency);
+
+    /// <summary>Time at which the heartbeat is due. It is updated only if the feed reads venues.</summary>
+    [Bounds(0)] public Lane<Second> HeartbeatTime { get; } = Lane.Output<Second>(p.Heartbeat);
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart() => FeedVenues.CheckStart();
+
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) =>
         3 * p.NodeDelay + 2 * p.Latency + 2 * p.OsmDelay + p.GracePeriod;
@@ -296,6 +330,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         NextPrice[i] = price;
         OracleAnswer.Price[i] = price;
         TimeSinceOutage[i] = p.GracePeriod;
+        FeedVenues.Start(i, price);
         for (var j = 0; j < Bias.Rows; j++)
         {
             Bias[j, i] = p.NodeBias * Gaussian.Inverse(tick.PathUniform(BiasDraw + j, i));
@@ -316,7 +351,10 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        var logPrice = LaneMath.Log(MarketPrice[i] / InitialPrice[i]);
+        Mask hasSource = true;
+        var readsVenues = FeedVenues.Count > 0;
+        var observed = readsVenues ? FeedVenues.Observe(i, MarketPrice[i], out hasSource) : MarketPrice[i];
+        var logPrice = LaneMath.Log(observed / InitialPrice[i]);
         var market = IntratickPath.Advance(tick, i, logPrice);
         var report = Report(tick, i, logPrice, market, out var voters);
         Hosting.Pay(i);
@@ -325,11 +363,16 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         WithoutQuorum[i] = !hasQuorum;
         var isOpen = OracleAnswer.IsOpen(i);
         var isUp = isOpen & ChainIsUp[i];
-        var path = FindReportPath(tick, i, Vec.Select(hasQuorum, report, MarketPrice[i]), market);
-        var peakLag = Transmit(tick, i, report, path, hasQuorum & isOpen, isUp);
+        var path = FindReportPath(tick, i, Vec.Select(hasQuorum, report, observed), market);
+        var peakLag = Transmit(tick, i, report, path, hasQuorum & hasSource & isOpen, isUp);
         PushCost[i] = Pushes[i] * GasCost.Compute(i, p.PushGas);
         PublishAnswer(tick, i, isUp);
         OracleAnswer.LagMax[i] = Vec.Max(OracleAnswer.LagMax[i], peakLag);
+        if (readsVenues)
+        {
+            InclusionDelay[i] = p.Latency + p.CongestionShare * ChainDelay[i];
+            HeartbeatTime[i] = tick.End + Vec.Max(p.Heartbeat - TimeSinceSent[i], 0);
+        }
     }
 
     /// <summary>Returns the median vote of the nodes that are up, clamped to the minimum and maximum answers.</summary>

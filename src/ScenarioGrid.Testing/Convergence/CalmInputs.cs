@@ -48,7 +48,10 @@ internal sealed class CalmInputs(ComponentCatalog catalog)
         var ports = kind.Ports.Where(port => port.Route?.Slots.SequenceEqual(slots) == true).ToArray();
         var isOracle = slots[^1] is "oracle" or "feed" or "sources";
         var sources = catalog.Components.Values.Where(source => ports.Any(port => HasPort(source, port)));
+
+        // A feed can be attacked only through venues, and sources are given none.
         return sources
+            .Where(source => !(kind.IsAttack && slots is ["target"] && source.Name == "push-feed"))
             .OrderByDescending(source => ports.Count(port => HasPort(source, port)))
             .ThenByDescending(source => isOracle && source.Family == Family.Oracles)
             .ThenBy(source => (uint)Array.IndexOf(PreferredKinds, source.Name))

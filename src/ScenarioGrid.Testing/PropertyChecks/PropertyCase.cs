@@ -75,7 +75,8 @@ internal sealed record PropertyCase(
     /// <summary>Creates a new instance for a block of paths.</summary>
     public Instance Bind(int paths)
     {
-        var instance = new Instance(Kind.Name, Kind);
+        // An attack may choose unpinned tactics itself, so half of the scenarios pin them all.
+        var instance = new Instance(Kind.Name, Kind) { PinnedTactics = Seed % 2 == 0 ? Kind.Tactics : [] };
         instance.Bind(Values, Onset, null, ListCounts, paths);
         return instance;
     }

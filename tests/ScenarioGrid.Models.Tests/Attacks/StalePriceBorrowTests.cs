@@ -29,6 +29,19 @@ public class StalePriceBorrowTests
         Assert.Equal(attempted, Value(scene.Attack.Attempted));
     }
 
+    // The loan per token exceeds the market price by 0.1 %, which is less than the venue's fee.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1e4)]
+    public void A_griefer_borrows_without_an_edge_within_the_accepted_loss(double maxLoss)
+    {
+        var griefer = Fast with { Attacker = new() { MaxLoss = new(maxLoss) } };
+        var scene = new Scene(griefer, 1.001 * MarketPrice / LoanToValue, cash: 1e6);
+        scene.Step(400);
+        Assert.InRange(Value(scene.Attack.Profit), -maxLoss, 0);
+        Assert.Equal(maxLoss > 0, Value(scene.Attack.Borrowed) > 5e5);
+    }
+
     // LUNA at Venus: borrowing 11.2M USD at 0.107 USD and 55 % LTV needs 190M tokens, which cost 1.9M USD at 0.01 USD.
     [Fact]
     public void The_attacker_drains_the_lender_for_the_cost_of_the_collateral()
@@ -40,6 +53,7 @@ public class StalePriceBorrowTests
         Assert.Equal(11.2e6, Value(scene.Attack.Borrowed), 1e-6 * 11.2e6);
         Assert.InRange(Value(scene.Attack.StrategicDefault.LenderPorts.Posted), tokens, 1.03 * tokens);
         Assert.InRange(Value(scene.Attack.Cost), tokens * MarketPrice / (1 - Fee), 1.06 * tokens * MarketPrice);
+        Assert.InRange(Value(scene.Attack.VictimLoss), 11.2e6 - 1.03 * tokens * MarketPrice, 11.2e6 - 1.9e6);
         var profit = 11.2e6 - Value(scene.Attack.Cost);
         Assert.Equal(profit, Value(scene.Attack.Profit), 1.1 * Value(scene.Attack.Inventory) * MarketPrice);
         Assert.Equal(1, Value(scene.Attack.Success));

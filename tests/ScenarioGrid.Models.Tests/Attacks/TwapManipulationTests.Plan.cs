@@ -23,7 +23,7 @@ public partial class TwapManipulationTests
         var probability = SuccessRuns.Probability(share, runLength, Horizon);
         Assert.Equal(probability, startedShare, 4 * Math.Sqrt(probability * (1 - probability) / Paths));
         harness.Step(3000);
-        var startTicks = attack.StartTick.Span.ToArray();
+        var startTicks = attack.ManipulationRounds.StartTick.Span.ToArray();
         Assert.All(startTicks, b => Assert.True(b >= 0));
         var mean = SuccessRuns.MeanTrials(share, runLength);
         Assert.Equal(mean, startTicks.Average() + runLength, 4 * mean / Math.Sqrt(Paths));
@@ -90,7 +90,7 @@ public partial class TwapManipulationTests
         Assert.Equal(0, Value(scene.Attack.Attempted));
         scene.SetBudget(1e9);
         scene.Step(1);
-        Assert.Equal((1, 30), (Value(scene.Attack.Attempted), Value(scene.Attack.StartTick)));
+        Assert.Equal((1, 30), (Value(scene.Attack.Attempted), Value(scene.Attack.ManipulationRounds.StartTick)));
     }
 
     [Fact]

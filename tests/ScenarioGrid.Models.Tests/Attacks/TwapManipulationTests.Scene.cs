@@ -49,7 +49,7 @@ public partial class TwapManipulationTests
             Attack.OracleAveraging.Attach(record.Averaging);
             Attack.OracleMoveLimit.Attach(record.MoveLimit);
             Attack.MarketPrice.Attach(exchange.MarketPrice);
-            _attack.Connect("target/venue", Venue);
+            _attack.Connect("target/venue|venues", Venue);
             _venue.Start();
             _oracle.Start();
             _attack.Start();

@@ -25,7 +25,7 @@ public class PushSizingTests
     }
 
     private static Func<string, double> Simulate(params string[] overrides) => CampaignRuns.RunMeans(
-        CampaignRuns.Read("oracle-window", overrides) with { Paths = 8 },
+        CampaignRuns.Read("oracle-window", ["twap-manipulation.repeat=false", .. overrides]) with { Paths = 8 },
         ("twap.window", 300),
         ("vaults.liquidationThreshold", 0.7));
 }

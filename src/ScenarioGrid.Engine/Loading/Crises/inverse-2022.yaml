@@ -10,4 +10,4 @@ roles:
   chain: chain of the protocol
 stress:
   - {attack: twap-manipulation, target: oracle, lending: lending, chain: chain, budget: 1.1M USD, collateral: 644k USD,
-     targetMultiple: 50, holdTime: 12s}
+     targetMultiple: 50, holdTime: 12s, repeat: false}

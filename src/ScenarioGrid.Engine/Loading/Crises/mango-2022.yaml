@@ -13,4 +13,4 @@ roles:
   chain: chain of the protocol
 stress:
   - {attack: twap-manipulation, target: oracle, lending: lending, chain: chain, budget: 10M USD, collateral: 10M USD,
-     targetMultiple: 13, holdTime: 10m}
+     targetMultiple: 13, holdTime: 10m, repeat: false}

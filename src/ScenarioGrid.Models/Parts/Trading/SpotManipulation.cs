@@ -33,13 +33,16 @@ public sealed record SpotManipulationParameters : PartParameters
     [Bounds(0, 1e11), AttackResource] public Quantity<Usd> Budget { get; init; } = new(5e7);
 
     /// <summary>
-    /// Time for which the manipulated price is held, in whole blocks. Use 0 for the oracle's whole window. That is the
-    /// cheapest choice under open arbitrage, because halving the time requires more than twice the price move.
+    /// Time for which the manipulated price is held, in whole blocks. Use 0 for the oracle's whole window, or for the
+    /// time that the nodes of a feed need to report a price.
     /// </summary>
     [Bounds(0, 604_800), Tactic] public Quantity<Second> HoldTime { get; init; } = new(600);
 
     /// <summary>Way in which the manipulated price is arbitraged back to the fair price.</summary>
     [AttackResource] public ArbitrageRegime Regime { get; init; } = ArbitrageRegime.OpenMarket;
+
+    /// <summary>False if the attacker forgoes the regime and trades in the open market instead.</summary>
+    [Tactic] public bool UsesRegime { get; init; } = true;
 
     /// <summary>Share of the blocks that the attacker proposes.</summary>
     [Bounds(0, 1), AttackResource] public Quantity<Fraction> ProposerShare { get; init; } = new(0.1);
@@ -83,6 +86,10 @@ public sealed record SpotManipulationParameters : PartParameters
 /// Only one push per tick is sent to the venue. Each further push, together with the arbitrage that reverses it, leaves
 /// the venue unchanged and costs the attacker the cost of one block.
 /// </para>
+/// <para>
+/// The venue may stand for several venues with k times its depth (<see cref="Rescale"/>). The trader's balances are
+/// then 1/k of the attacker's.
+/// </para>
 /// <para>Sources: M. Bentley, "Manipulating Uniswap v3 TWAP oracles" (Euler, 2021); Mackinga, Nadahalli and
 /// Wattenhofer, "TWAP oracle attacks: easier done than said?" (2022).</para>
 /// </remarks>
@@ -95,6 +102,9 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
     /// <summary>Bound on the remaining impact as a multiple of a push, which keeps prices finite.</summary>
     private const double MaxDisplacement = 1e6;
+
+    /// <summary>Share of the budget below which a position counts as unwound.</summary>
+    private const double UnwindTolerance = 1e-6;
 
     /// <summary>
     /// The attacker's balances and orders at the venue. It sees the venue before arbitrageurs have reversed its push.
@@ -115,11 +125,17 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// <summary>Target ratio of the spot price to the fair price.</summary>
     public Lane<Number> SpotMultiple { get; } = Lane.State<Number>(1);
 
-    /// <summary>Cost of this tick's trades at the fair price: fees, gas, bribes and the loss to arbitrageurs.</summary>
+    /// <summary>Depth of all venues that are pushed, as a multiple of this venue's depth.</summary>
+    public Lane<Number> VenueScale { get; } = Lane.State<Number>(1);
+
+    /// <summary>Cost of this tick's trades at this venue: fees, gas, bribes and the loss to arbitrageurs.</summary>
     public Lane<Usd> TradingLoss { get; } = Lane.State<Usd>();
 
     /// <summary>Part of the budget that the trades tie up.</summary>
     public Lane<Usd> TradingCapital { get; } = Lane.State<Usd>();
+
+    /// <summary>The regime under which the attacker trades.</summary>
+    public ArbitrageRegime Regime => p.UsesRegime ? p.Regime : ArbitrageRegime.OpenMarket;
 
     /// <summary>
     /// Returns the paths without arbitrage. On these paths the spot price stays where the attacker moves it, and the
@@ -148,14 +164,47 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     {
         Trader.Settle(i);
         TradingLoss[i] = Trader.Paid[i] - Trader.Bought[i] * price + (Trader.Sold[i] * price - Trader.Received[i]);
-        if (p.Regime != ArbitrageRegime.OpenMarket && reverses.Any)
+        if (Regime != ArbitrageRegime.OpenMarket && reverses.Any)
         {
             Reverse(i, price, reverses, venue, tick);
         }
     }
 
     /// <summary>Returns the value of the funds available for the push.</summary>
-    public Vec AvailableFunds(int i, Vec price) => isUpward ? Trader.Cash[i] : Trader.Inventory[i] * price;
+    public Vec AvailableFunds(int i, Vec price) =>
+        VenueScale[i] * (isUpward ? Trader.Cash[i] : Trader.Inventory[i] * price);
+
+    /// <summary>Returns the attacker's available quote.</summary>
+    public Vec AvailableCash(int i) => VenueScale[i] * Trader.Cash[i];
+
+    /// <summary>Receives a payment from outside the venue.</summary>
+    public void Earn(int i, Vec amount) => Trader.Earn(i, amount / VenueScale[i]);
+
+    /// <summary>Makes a payment outside the venue, of at most the available quote.</summary>
+    public void Pay(int i, Vec amount) => Trader.Pay(i, Vec.Min(amount / VenueScale[i], Trader.Cash[i]));
+
+    /// <summary>
+    /// Lets the venue stand for venues with a multiple of its depth on the given paths, where no order may be open.
+    /// </summary>
+    public void Rescale(int i, Mask changes, Vec scale)
+    {
+        var factor = Vec.Select(changes, VenueScale[i] / scale, 1);
+        VenueScale[i] = Vec.Select(changes, scale, VenueScale[i]);
+        Trader.Received[i] += Trader.Cash[i] * Vec.Max(factor - 1, 0);
+        Trader.Paid[i] += Trader.Cash[i] * Vec.Max(1 - factor, 0);
+        Trader.Bought[i] += Trader.Inventory[i] * Vec.Max(factor - 1, 0);
+        Trader.Sold[i] += Trader.Inventory[i] * Vec.Max(1 - factor, 0);
+        Trader.Cash[i] *= factor;
+        Trader.Inventory[i] *= factor;
+        InitialInventory[i] *= factor;
+    }
+
+    /// <summary>Returns the paths on which no order is open and the tokens traded have been traded back.</summary>
+    public Mask IsUnwound(int i, Vec price)
+    {
+        var tokens = Trader.Sales.Open[i] + (isUpward ? Trader.Inventory[i] : TokenShortfall(i));
+        return VenueScale[i] * (tokens * price + Trader.Purchases.Open[i]) <= UnwindTolerance * p.Budget;
+    }
 
     /// <summary>
     /// Pays the financing cost of the capital in use and returns that cost for this tick. Capital counts as in use only
@@ -163,10 +212,12 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     /// </summary>
     public Vec Close(in Tick tick, int i, Vec price, Mask attempted)
     {
-        var capital = isUpward ? Vec.Max(p.Budget - Trader.Cash[i], 0) : TokenShortfall(i) * price;
+        var capital = isUpward
+            ? Vec.Max(p.Budget - AvailableCash(i), 0)
+            : VenueScale[i] * TokenShortfall(i) * price;
         TradingCapital[i] = Vec.Where(attempted, capital);
-        var interest = Vec.Min(TradingCapital[i] * (p.Financing * tick.Years), Trader.Cash[i]);
-        Trader.Pay(i, interest);
+        var interest = Vec.Min(TradingCapital[i] * (p.Financing * tick.Years), AvailableCash(i));
+        Pay(i, interest);
         Trader.Close(i);
         return interest;
     }
@@ -186,7 +237,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var fee = Trader.Sales.Fee[i];
         var hasNoArbitrage = HasNoArbitrage(i);
         var lostShare = Vec.Where(!hasNoArbitrage, ArbitragedShare);
-        var isOpenMarket = p.Regime == ArbitrageRegime.OpenMarket;
+        var isOpenMarket = Regime == ArbitrageRegime.OpenMarket;
         blocks = Vec.Select(hasNoArbitrage, 1, blocks);
         var push = ComputeRepeatedPush(i, price, spotMultiple, venue, out var standing);
         var capitalPerBlock = push.In / (1 - fee);
@@ -207,7 +258,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     private void Reverse(int i, Vec price, Mask reverses, in VenueDepth venue, in Tick tick)
     {
         var selfReverses = reverses & Trader.Sales.IsUp[i] & !HasNoArbitrage(i);
-        if (p.Regime == ArbitrageRegime.SingleBlock)
+        if (Regime == ArbitrageRegime.SingleBlock)
         {
             selfReverses &= tick.Uniform(ReverseDraw, i) < p.ProposerShare;
         }
@@ -229,7 +280,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Inventory[i] / baseIn, 1));
         Vec amountIn = Vec.Min(Vec.Where(selfReverses, share * baseIn), Trader.Inventory[i]);
         var amountOut = Vec.Where(selfReverses, share * quoteOut);
-        var bribe = p.Regime == ArbitrageRegime.Bribe ? Vec.Max(amountOut - amountIn * price, 0) : 0;
+        var bribe = Regime == ArbitrageRegime.Bribe ? Vec.Max(amountOut - amountIn * price, 0) : 0;
         Trader.Inventory[i] -= amountIn;
         Trader.Cash[i] += amountOut - bribe;
         Trader.Sold[i] += amountIn;
@@ -247,7 +298,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var amountOut = Vec.Where(selfReverses, share * baseOut);
         var cashLeft = Trader.Cash[i] - amountIn;
         var profit = Vec.Max(amountOut * price - amountIn, 0);
-        var bribe = p.Regime == ArbitrageRegime.Bribe ? Vec.Min(profit, cashLeft) : 0;
+        var bribe = Regime == ArbitrageRegime.Bribe ? Vec.Min(profit, cashLeft) : 0;
         Trader.Inventory[i] += amountOut;
         Trader.Cash[i] = cashLeft - bribe;
         Trader.Bought[i] += amountOut;
@@ -369,7 +420,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var paid = GasCost.Compute(i, p.TradeGas);
         Vec amountOut = 0;
         Vec tokens = 0;
-        if (p.Regime != ArbitrageRegime.OpenMarket)
+        if (Regime != ArbitrageRegime.OpenMarket)
         {
             paid += ArbitragedShare * push.Loss + 2 * Trader.Sales.Fee[i] * amountIn;
         }
@@ -467,7 +518,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
     private Vec TokenShortfall(int i) => Vec.Max(InitialInventory[i] - Trader.Inventory[i], 0);
 
     /// <summary>Share of the blocks in which the attacker pays the arbitrage profit to others.</summary>
-    private double ArbitragedShare => p.Regime switch
+    private double ArbitragedShare => Regime switch
     {
         ArbitrageRegime.SingleBlock => 1 - p.ProposerShare,
         ArbitrageRegime.ProposerControl => 0,

@@ -115,7 +115,7 @@ public class VenueDepthTests
         var (venue, pool) = VenueParts.Open(new ConcentratedLiquidityVenue(parameters));
         var ports = venue.VenuePorts;
         var (attack, harness) = Open(multiple, unwindImpact: 1e-4);
-        harness.Connect("target/venue", venue).Start().Step();
+        harness.Connect("target/venue|venues", venue).Start().Step();
         pool.Step();
         Assert.Equal(multiple * Price, Value(ports.Spot), 0.01 * multiple * Price);
         var spent = Value(ports.SpentQuote) - Value(ports.Proceeds);

@@ -26,6 +26,7 @@ public class OracleChoiceScenarioTests
                 vaults: {kind: cdp-lending, chain: l1, oracle: twap, router: deep, debt: 50M USD}
               stress:
                 - {at: 1h, attack: twap-manipulation, target: twap, lending: vaults, chain: l1, budget: 120M USD,
+                   fixed: all,
                    collateral: {{collateral}}, targetMultiple: 2, holdTime: 0s}
             objectives: {safety: minimise vaults.badDebt.mean}
             """)("vaults.attackBadDebt");
