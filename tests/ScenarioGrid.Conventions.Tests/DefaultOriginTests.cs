@@ -33,7 +33,7 @@ public partial class DefaultOriginTests
     [Fact]
     public void Every_marked_source_is_named_in_a_comment_of_its_file()
     {
-        var folder = Repository.Path("src", "ScenarioGrid.Models");
+        var folder = Path.Combine(Repository.Root, "src", "ScenarioGrid.Models");
         Violations.AssertNone(
             from file in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
             let lines = File.ReadAllLines(file).ToLookup(line => line.TrimStart().StartsWith('/'))
