@@ -44,6 +44,11 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
         ? Paths
         : Math.Max(PathGrowth * Paths, IsRequired ? Campaign.Paths : 0);
 
+    /// <summary>The indices of the uncertainties that differ from the base case.</summary>
+    public IEnumerable<int> ChangedUncertainties => Settings.Skip(Campaign.Sweep.Axes.Count).Index()
+        .Where(setting => setting.Item != Campaign.StressCases.BaseValues[setting.Index])
+        .Select(setting => setting.Index);
+
     /// <summary>False if the attack has a severity of 0 in this case, so that it never begins.</summary>
     public bool IsActive => new ScenarioPlan(Campaign).GetSchedule(Settings).Of(Attack.Name).Severity > 0;
 
@@ -77,10 +82,8 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
             });
         }
 
-        int CountChanges(AttackTarget target) =>
-            target.Settings.Skip(cell.Length).Zip(campaign.StressCases.BaseValues).Count(p => p.First != p.Second);
         return targets.Where(target => target.Paths > 0 && target.SweptLimits.All(l => l.Verdict != Verdict.Fail))
-            .OrderByDescending(CountChanges)
+            .OrderByDescending(target => target.ChangedUncertainties.Count())
             .ThenBy(target => target.SweptLimits.Min(limit => limit.Margin))
             .Where(target => target.IsActive);
     }

@@ -79,18 +79,35 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
                 continue;
             }
 
-            // A tactic that breaks one default case may break milder ones too. Every user-defined case must pass.
             var evidence = AddSearch(_evidence, mostSevere);
-            var best = evidence.TacticSearches[^1].Best;
-            var isRelevant = best is { Error: null } && (mostSevere.IsRequired || best.Verdict != Verdict.Pass);
-            TacticTransfer[] others = isRelevant
-                ? [.. targets.Skip(1).Select(target => new TacticTransfer(target, best!.Positions))]
-                : [];
+            var deciding = evidence.AttackCases.Skip(_evidence.AttackCases.Count).Where(result => result.Error is null);
+            TacticTransfer[] others =
+                [.. deciding.SelectMany(tactic => targets.Skip(1).SelectMany(t => CarryOver(tactic, mostSevere, t)))];
             var found = TacticTransfer.Run(others, runner).Select(r => r with { Origin = AttackCaseOrigin.Search });
             return evidence with { AttackCases = [.. evidence.AttackCases, .. found] };
         }
 
         return null;
+    }
+
+    /// <summary>Returns the tactics to try in another stress case after a search in the most severe one.</summary>
+    /// <remarks>
+    /// A default case needs none if the cell survived a case that worsens all the same uncertainties. Otherwise the
+    /// search may have had nothing to aim for, so the most persistent tactic is tried as well.
+    /// </remarks>
+    private static IEnumerable<TacticTransfer> CarryOver(AttackCaseResult tactic, AttackTarget from, AttackTarget to)
+    {
+        if (tactic.Verdict != Verdict.Pass)
+        {
+            return [new(to, tactic.Positions)];
+        }
+
+        if (!to.IsRequired && !to.ChangedUncertainties.Except(from.ChangedUncertainties).Any())
+        {
+            return [];
+        }
+
+        return [new(to, tactic.Positions), new(to, to.Space.Export(TacticDesign.GetLongest(to.Space)))];
     }
 
     private IEnumerable<AttackTarget> GetStressTargets(EvaluatedCell cell, int attack) =>

@@ -27,9 +27,17 @@ internal static class TacticDesign
             ? point % 2
             : Math.Clamp((GetCoordinate(point, dimension) - ShareAtEachEnd) / (1 - 2 * ShareAtEachEnd), 0, 1);
 
-        yield return GetLongest(space);
+        // Harm often needs several tactics at their largest values at once, which Sobol points rarely combine.
+        var longest = GetLongest(space);
+        yield return longest;
+        foreach (var onset in (double[])[0, 1.0 / 3, 2.0 / 3, 1])
+        {
+            var ungated = longest with { IsGated = false };
+            yield return space.OnsetDimension is { } onsetDimension ? ungated.With(onsetDimension, onset) : ungated;
+        }
+
         var stressOnsets = new Queue<double>(space.StressOnsets);
-        for (var point = 0; point < Math.Max(count - 1, 2 * dimensions); point++)
+        for (var point = 0; point < Math.Max(count, 2 * dimensions); point++)
         {
             var tactic = new Tactic(
                 [.. Enumerable.Range(0, dimensions).Select(dimension => GetPosition(point, dimension))],
