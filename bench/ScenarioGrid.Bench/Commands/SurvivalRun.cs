@@ -33,7 +33,7 @@ internal sealed class SurvivalRun(int paths, int caseCount, int tactics, int see
             && int.TryParse(text, null, out var value) && value >= (name is "--paths" or "--cases" ? 1 : 0);
         if (folders.Length == 0 || !options.Chunk(2).All(IsValid))
         {
-            Console.Error.WriteLine($"survival takes run folders, then any of {string.Join(", ", names)} with a number");
+            Console.Error.WriteLine($"give run folders, then any of {string.Join(", ", names)} with a number");
             return 2;
         }
 

@@ -12,8 +12,10 @@ internal static class DecidingCases
     /// <param name="campaign">The campaign.</param>
     /// <param name="frontier">The evaluated cells and the present recommendation.</param>
     /// <param name="retested">The cases that have already received more paths.</param>
-    /// <returns>The cases of the current and the recommended configuration, and those of the others.</returns>
-    public static (CaseAddress[] Reported, CaseAddress[] Others) Find(
+    /// <returns>
+    /// First the cases of the current configuration and those that the recommended one must pass, and then the others.
+    /// </returns>
+    public static (CaseAddress[] First, CaseAddress[] Second) Find(
         Campaign campaign, Frontier frontier, IEnumerable<CaseAddress> retested)
     {
         if (frontier.Recommendation is not { } recommendation)
@@ -31,9 +33,9 @@ internal static class DecidingCases
 
         // A default stress case that received more paths because its estimate breached a limit keeps receiving them.
         // Stopping as soon as the estimate is within the limit would favour a pass.
-        var continued = retested.Where(address => address.StressCase is not null && !campaign.StressCases.IsUserDefined)
-            .Where(address => reported.Contains(address.Cell));
-        var byPriority = cases.Union(continued).ToLookup(address => reported.Contains(address.Cell));
+        var continued = retested.Where(address => address.IsDefaultCase(campaign) && reported.Contains(address.Cell));
+        var byPriority = cases.Union(continued).ToLookup(address => address.Cell == recommendation.Current?.Index
+            || (address.Cell == recommendation.Cell.Index && !address.IsDefaultCase(campaign)));
         return ([.. byPriority[true]], [.. byPriority[false]]);
     }
 

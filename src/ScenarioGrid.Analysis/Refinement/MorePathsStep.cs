@@ -33,10 +33,10 @@ internal sealed class MorePathsStep : IDecisionStep
 
         _budget ??= PathBudget.Create(state.Campaign, state.Results);
         var results = state.Results.ToDictionary(result => result.Cell);
-        var (reported, others) = DecidingCases.Find(state.Campaign, state.Frontier, _retests.Keys);
+        var (first, second) = DecidingCases.Find(state.Campaign, state.Frontier, _retests.Keys);
         var used = state.Evidence.ExtraPaths?.Used ?? 0;
         var undecided = 0;
-        foreach (var cases in new[] { reported, others })
+        foreach (var cases in new[] { first, second })
         {
             var open = cases.Select(address => Plan(state.Campaign, address, results[address.Cell]))
                 .OfType<Retest>().ToList();
@@ -60,7 +60,7 @@ internal sealed class MorePathsStep : IDecisionStep
         var criteria = result.Error is null ? address.GetCriteria(campaign, result) : [];
         var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
         var earlier = _retests.GetValueOrDefault(address);
-        var isDefaultCase = address.StressCase is not null && !campaign.StressCases.IsUserDefined;
+        var isDefaultCase = address.IsDefaultCase(campaign);
 
         // A default stress case is accepted with an undecided limit, unless the estimate has breached that limit.
         bool IsOpen(int limit) => limits[limit].Verdict == Verdict.Undecided
@@ -85,7 +85,10 @@ internal sealed class MorePathsStep : IDecisionStep
         }
 
         var count = earlier is { HasFault: true } ? int.MaxValue : (int)Math.Min(paths, int.MaxValue);
-        return new Retest(address, count, [.. open.Union(earlier?.Limits ?? [])]);
+        return new Retest(address, count, [.. open.Union(earlier?.Limits ?? [])])
+        {
+            OnlyServesPass = !canFail && !isDefaultCase && campaign.StressCases.MaxFailures == 0,
+        };
     }
 
     /// <summary>Returns the smallest number of paths with which a limit can pass a repeated test.</summary>
@@ -113,15 +116,18 @@ internal sealed class MorePathsStep : IDecisionStep
         return paths ?? int.MaxValue;
     }
 
+    /// <summary>Returns the tests, in order of priority, that fit into the remaining budget.</summary>
     private List<Retest> TakeAffordable(List<Retest> tests, long remaining)
     {
         var batch = new List<Retest>();
-        foreach (var test in tests)
+        foreach (var group in tests.GroupBy(test => test.OnlyServesPass ? test.Address.Cell : (object)test.Address))
         {
-            if (test.Paths <= Math.Min(remaining, _budget!.MaxPathsPerCase))
+            // A cell passes only if all of its required cases do, so it is useless to decide only some of them.
+            var paths = group.Sum(test => (long)test.Paths);
+            if (paths <= remaining && group.All(test => test.Paths <= _budget!.MaxPathsPerCase))
             {
-                batch.Add(test);
-                remaining -= test.Paths;
+                batch.AddRange(group);
+                remaining -= paths;
             }
         }
 
@@ -161,7 +167,7 @@ internal sealed class MorePathsStep : IDecisionStep
         var index = test.Address.StressCase;
         if (outcome.Error is not null)
         {
-            return index is null || campaign.StressCases.IsUserDefined ? outcome with { Cell = result.Cell } : result;
+            return test.Address.IsDefaultCase(campaign) ? result : outcome with { Cell = result.Cell };
         }
 
         var widened = Widen(campaign, outcome, test.Limits);
@@ -217,6 +223,9 @@ internal sealed class MorePathsStep : IDecisionStep
     /// <param name="Limits">The indices of the limits that are tested repeatedly.</param>
     private sealed record Retest(CaseAddress Address, int Paths, int[] Limits)
     {
+        /// <summary>True if the cell must pass this case, and no estimate suggests that it fails.</summary>
+        public bool OnlyServesPass { get; init; }
+
         /// <summary>True if the simulation ended with an error, which more paths would repeat.</summary>
         public bool HasFault { get; init; }
     }

@@ -29,7 +29,7 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
             return new PathBudget(total, fitsInMemory);
         }
 
-        var swept = results.Sum(result => result.Paths + result.StressCases.Sum(criteria => (long)CountPaths(criteria)));
+        var swept = results.Sum(result => result.Paths + result.StressCases.Sum(c => (long)CountPaths(c)));
         var perCase = campaign.InitialPaths < campaign.Paths ? campaign.Paths : MaxMultiplePerCase * campaign.Paths;
         return new PathBudget(
             Math.Max(swept / SweepDivisor, (long)MinMultiple * campaign.InitialPaths), Math.Min(perCase, fitsInMemory));

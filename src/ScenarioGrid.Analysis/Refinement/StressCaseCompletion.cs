@@ -56,7 +56,7 @@ internal static class StressCaseCompletion
         }
     }
 
-    /// <summary>Appends a stress case. An error skips a default case, and otherwise becomes the cell's result.</summary>
+    /// <summary>Appends a stress case. An error skips a default case, and otherwise becomes the result.</summary>
     private static CellResult Append(Campaign campaign, CellResult result, CellResult simulated)
     {
         if (result.Error is not null)

@@ -276,7 +276,7 @@ public static class CampaignFile
             if (needed > paths)
             {
                 problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
-                    $"{limit.Text} cannot be confirmed with only {paths} paths; set paths to {needed} or more"));
+                    $"{limit.Text} cannot pass in a sweep with only {paths} paths; set paths to {needed} or more"));
             }
         }
     }

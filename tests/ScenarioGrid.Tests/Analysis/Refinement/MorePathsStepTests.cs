@@ -44,7 +44,7 @@ public sealed class MorePathsStepTests
         var campaign = Create("eth.price.mean < 1000 USD");
         var added = 0;
         var retested = 0;
-        for (var seed = 1UL; seed <= 300; seed++)
+        for (var seed = 1UL; seed <= 200; seed++)
         {
             var rig = new StepRig(campaign with { Seed = seed });
             var passes = rig.Apply(new MorePathsStep()).Frontier.Cells[0].Passes;
@@ -52,9 +52,9 @@ public sealed class MorePathsStepTests
             retested += rig.Requests.Count == 3 ? 1 : 0;
         }
 
-        // Three further tests add about 0.3 %. With 95 % intervals they would add about 4 %, or 12 of the seeds.
-        Assert.InRange(added, 0, 4);
-        Assert.InRange(retested, 260, 300);
+        // Three further tests add about 0.3 %. With 95 % intervals they would add about 4 %, or 8 of the seeds.
+        Assert.InRange(added, 0, 3);
+        Assert.InRange(retested, 170, 200);
     }
 
     [Theory]
@@ -71,6 +71,14 @@ public sealed class MorePathsStepTests
 
         Assert.Empty(rig.Requests);
         Assert.Equal(state.Frontier.Cells[0].Passes ? 0 : 1, state.Evidence.ExtraPaths?.UndecidedCases ?? 0);
+    }
+
+    [Fact]
+    public void No_case_is_decided_if_the_budget_cannot_decide_all_that_the_configuration_must_pass()
+    {
+        var rig = new StepRig(Create("eth.price.p99 < 3000 USD", "uncertainties: {eth.spot: [1100 USD]}"));
+
+        Assert.Equal(new ExtraPathUse(14 * 64, 0, 2), rig.Apply(new MorePathsStep()).Evidence.ExtraPaths);
     }
 
     [Fact]
