@@ -39,6 +39,7 @@ public sealed class MorePathsStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Repeated_tests_add_few_false_passes_at_the_limit()
     {
         var campaign = Create("eth.price.mean < 1000 USD");
