@@ -42,7 +42,8 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
             var first = 0;
             foreach (var ((goal, centre), moves) in centres.Zip(polls))
             {
-                combined.Add(Combine(goal, centre!, moves.Zip(neighbours.Skip(first))));
+                var improved = Combine(goal, centre!, moves.Zip(neighbours.Skip(first)));
+                combined.AddRange([improved, .. ContinueToEnds(centre!.Tactic, improved)]);
                 first += moves.Count;
             }
 
@@ -94,6 +95,19 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
         }
 
         return combined;
+    }
+
+    /// <summary>Continues each move to the end of its range, which the shrinking steps might never reach.</summary>
+    private IEnumerable<Tactic> ContinueToEnds(Tactic centre, Tactic improved)
+    {
+        foreach (var (index, dimension) in target.Space.Dimensions.Index().Where(entry => !entry.Item.IsDiscrete))
+        {
+            if (improved.Positions[index] is { } position && position != centre.Positions[index])
+            {
+                var before = centre.Positions[index] ?? dimension.GetPosition(dimension.Written);
+                yield return improved.With(index, position > before ? 1 : 0);
+            }
+        }
     }
 
     private string GetChoices(Tactic tactic)
