@@ -5,7 +5,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// <summary>Tests how a price manipulation sizes itself, repeats, and reaches a feed through its venues.</summary>
 public class PriceAttackScenarioTests
 {
-    private const string Twap = "kind: twap-oracle, venue: thin, window: 1m";
+    private const string Twap = "kind: twap-oracle, venue: thin, window: 1m, cadence: 12s";
     private const string Loan = "lending: lender, budget: 10M USD, collateral: 5M USD, repeat: false";
     private const string Position = "perpetuals: perpetuals, collateral: 0 USD, budget: 10M USD, unwindImpact: 5 %";
 
