@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 

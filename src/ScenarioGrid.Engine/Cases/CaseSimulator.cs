@@ -1,8 +1,9 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
 
-namespace ScenarioGrid.Engine.Simulation;
+namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>The simulation of a single case, as a campaign with one cell and no stress cases.</summary>
 public static class CaseSimulator

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Engine.Simulation;
+namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>Simulates cases on the thread pool of this process.</summary>
 /// <param name="campaign">The campaign.</param>

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Engine.Simulation;
+namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>A replacement for one input of a campaign.</summary>
 /// <param name="Owner">The name of the instance, attack or shock.</param>

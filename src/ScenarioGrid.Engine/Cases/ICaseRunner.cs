@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Engine.Simulation;
+namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>An executor of batches of cases of one campaign, either in this process or on a cluster.</summary>
 public interface ICaseRunner
