@@ -50,7 +50,8 @@ public class ComponentStructureTests
         Violations.AssertNone(kinds.Select(kind => $"{kind.Type.Name}Tests.cs").Except(testFiles));
     }
 
-    private static bool IsKernelBase(Type type) => type == typeof(Component) || type == typeof(QuotingComponent);
+    private static bool IsKernelBase(Type type) =>
+        type == typeof(Component) || type == typeof(QuotingComponent) || type == typeof(Attack);
 
     private static IEnumerable<Type> GetParts(Type owner) => owner.GetProperties(DeclaredMembers)
         .Select(property => property.PropertyType).Where(type => type.IsSubclassOf(typeof(Part)));
