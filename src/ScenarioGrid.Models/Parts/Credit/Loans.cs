@@ -249,7 +249,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         BaseIn[i] = Vec.Max(AttackCollateral[i], 0);
         AttackerCollateral[i] += BaseIn[i];
         var debtPerUnitLent = 1 + LoanFee[i];
-        var maxLoan = (AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i]) / debtPerUnitLent;
+
+        // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
+        var headroom = AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i];
+        var maxLoan = Vec.Max(headroom, BaseIn[i] * price * _rules.LoanToValue) / debtPerUnitLent;
         var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, Lendable(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;

@@ -353,7 +353,10 @@ internal sealed class MultiAssetLoans : LoanMarket
         var pledged = Vec.Max(AttackCollateral[i], 0) / PriceFactors.Markets[factor].TokensPerUnit[i];
         var limit = (position.CollateralShare + pledged) * position.UnitValue * row.Total.BorrowLimit;
         var debtPrice = PriceFactors.MarketRatio[Book.MainDebtFactor, i];
-        var maxLoan = Vec.Min((limit - position.Debt) / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
+
+        // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
+        var headroom = Vec.Max(limit - position.Debt, pledged * position.UnitValue * row.Total.BorrowLimit);
+        var maxLoan = Vec.Min(headroom / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
         var isOpen = IsUp(i) & PriceFactors.AreAccepted(row.Legs, i);
         var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
         BookRows.Change(ref position, pledged, lent, i);
