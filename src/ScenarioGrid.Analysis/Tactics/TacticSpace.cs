@@ -17,6 +17,8 @@ internal sealed class TacticSpace
     /// <summary>The number of short ticks between the end of an attack and the horizon, for its settlement.</summary>
     private const int SettlementTicks = 8;
 
+    private const string RepeatParameter = "repeat";
+
     private readonly Campaign _campaign;
     private readonly double[] _settings;
     private readonly int _attack;
@@ -179,9 +181,11 @@ internal sealed class TacticSpace
         StressOnsets = [.. entries[false].Select(time => dimension.GetPosition((time - earliest) / scale)).Distinct()];
     }
 
-    /// <summary>Returns the time in seconds that the attack needs with the given parameter values.</summary>
-    private double GetDuration(double[] values)
+    /// <summary>Returns the seconds that the first attempt needs. Later ones need not fit the horizon.</summary>
+    private double GetDuration(double[] tactic)
     {
+        var repeat = Attack.Kind.IndexOf(RepeatParameter);
+        double[] values = [.. tactic.Select((value, index) => index == repeat ? 0 : value)];
         var key = string.Join(' ', values.Select(BitConverter.DoubleToInt64Bits));
         if (!_durations.TryGetValue(key, out var duration))
         {

@@ -57,7 +57,7 @@ public sealed class TacticSpaceTests
     [InlineData("pump", "at", 300, "pump.at=5m")]
     [InlineData("pump", "holdTime", 900, "pump.holdTime=15m")]
     [InlineData("twap", "window", 600, "twap.window=10m")]
-    [InlineData("lender", "debt", 1e6, "lender.debt=1M USD")]
+    [InlineData("token", "volatility", 0.3, "token.volatility=30 %/yr")]
     public void A_case_has_the_time_grid_that_the_changed_file_would_have(
         string owner, string name, double value, string text)
     {
@@ -69,7 +69,7 @@ public sealed class TacticSpaceTests
 
         Assert.Same(campaign.Grid, CaseSimulator.CreateCampaign(campaign, request).Grid);
         Assert.Equal(GetTickStarts(Read([.. longHorizon, text])), GetTickStarts(changed));
-        Assert.Equal(name == "debt", GetTickStarts(campaign).SequenceEqual(GetTickStarts(changed)));
+        Assert.Equal(name == "volatility", GetTickStarts(campaign).SequenceEqual(GetTickStarts(changed)));
     }
 
     private static double[] GetTickStarts(Campaign campaign) =>
