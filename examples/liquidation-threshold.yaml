@@ -2,8 +2,8 @@
 version: 1
 campaign: liquidation-threshold
 description: >-
-  Which liquidation threshold and bonus keep the bad debt of a lending market below 2 % of its debt on a day like Black
-  Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
+  Must a lending market change its liquidation threshold or bonus to keep bad debt below 2 % of its debt on a day like
+  Black Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
   Their sales lower the pool's price, which makes the next liquidations less profitable. The borrowers are
   synthetic. The losses rest on the assumption that the pool takes a minute to refill: they almost vanish if it
   refills in every block.
@@ -27,13 +27,14 @@ scenario:
     - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}
     - {at: 3h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 6h}
 sweep:
-  lending.liquidationThreshold: [70 %, 75 %, 80 %, 85 %]
-  lending.liquidationBonus: [5 %, 10 %, 15 %]
+  lending.liquidationThreshold: [75 %, 80 %, 85 %, 90 %]
+  lending.liquidationBonus: [5 %, 7.5 %, 10 %]
+current: {lending.liquidationThreshold: 80 %, lending.liquidationBonus: 5 %}
 uncertainties:
   pool.liquidity: [40M USD]
   price-path.severity: [1.2]
-objectives:
-  robustness: minimise lending.badDebt.es99
-  efficiency: maximise lending.capitalEfficiency.mean
+objectives:  # the first one decides, and others count through their price
+  loss: minimise lending.badDebt.es99
+  ltv: {maximise: lending.capitalEfficiency.mean, worth: 40k USD per point}  # an assumed price
 limits:
   - lending.badDebt.p99 < 1.2M USD
