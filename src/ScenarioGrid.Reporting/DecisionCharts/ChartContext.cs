@@ -8,10 +8,13 @@ namespace ScenarioGrid.Reporting.DecisionCharts;
 /// <summary>The figure and the configurations that a <see cref="DecisionChart"/> shows.</summary>
 internal sealed class ChartContext
 {
+    private readonly MemoContext _memo;
+
     public ChartContext(ReportData data, bool prefersLimit = false)
     {
         Data = data;
-        Marked = [.. ListMarked(new MemoContext(data, runFolder: null)).DistinctBy(marked => marked.Cell.Index)];
+        _memo = new MemoContext(data, runFolder: null);
+        Marked = [.. ListMarked(_memo).DistinctBy(marked => marked.Cell.Index)];
         Figure = DecidingFigure.Choose(data, prefersLimit);
     }
 
@@ -76,7 +79,7 @@ internal sealed class ChartContext
         return AddFootnote(cell, cell.Limits[limit].Verdict);
     }
 
-    private static VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
+    private VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
     {
         var label = new VerdictLabel(cell.Verdict);
         if (cell is { Passes: true, IsTested: false })
@@ -87,9 +90,10 @@ internal sealed class ChartContext
         if (cell.Passes)
         {
             const string Note = "* Passes the base case, but breaches a limit in a stress case.";
+            const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
             return cell.StressCases.Any(result => result.Fails)
                 ? new VerdictLabel(Verdict.Undecided) { Word = "fails stress", Footnote = Note }
-                : label;
+                : label with { Footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : null };
         }
 
         if (cell.Verdict == ofFigure)

@@ -12,6 +12,9 @@ internal static class Figures
     private const int MaxDigits = 17;
     private const double Cent = 0.01;
 
+    /// <summary>The probability below which a value is written as "1 in N" if its limit is.</summary>
+    private const double RareShare = 0.01;
+
     /// <summary>Formats a value so that it is never rounded across or onto one of the limits.</summary>
     /// <remarks>A share is also never rounded onto 100 %.</remarks>
     public static string Format(double value, UnitInfo unit, params double[] limits)
@@ -27,13 +30,14 @@ internal static class Figures
         }
 
         double[] bounds = IsShare(unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
-        return FormatUntil(value, unit, shown => bounds.All(
+        var isRare = value < RareShare && limits.Any(limit => DisplayUnit.IsTinyShare(limit, unit));
+        return FormatUntil(value, unit, isRare, shown => bounds.All(
             limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
     }
 
     /// <summary>Formats a limit with as many digits as it has.</summary>
     public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
-        ? FormatUntil(value, unit, shown => Axis.IsSame(shown, value))
+        ? FormatUntil(value, unit, isRare: false, shown => Axis.IsSame(shown, value))
         : DisplayUnit.Format(value, unit);
 
     /// <summary>Formats an amount of money.</summary>
@@ -51,6 +55,11 @@ internal static class Figures
         if (size == 0 || (unit == Usd.Info && size < Cent))
         {
             return "0";
+        }
+
+        if (DisplayUnit.IsTinyShare(size, unit))
+        {
+            return "under 0.001 points";
         }
 
         var points = FormatNumber(QuantityFormat.Rounded(100 * size, Digits));
@@ -85,11 +94,11 @@ internal static class Figures
 
     private static bool IsShare(UnitInfo unit) => unit.IsCompatibleWith(Fraction.Info);
 
-    private static string FormatUntil(double value, UnitInfo unit, Func<double, bool> isAccurate)
+    private static string FormatUntil(double value, UnitInfo unit, bool isRare, Func<double, bool> isAccurate)
     {
         for (var digits = Digits; ; digits++)
         {
-            var (text, shown) = Round(value, unit, digits);
+            var (text, shown) = Round(value, unit, digits, isRare);
             if (digits == MaxDigits || isAccurate(shown))
             {
                 return text;
@@ -98,9 +107,9 @@ internal static class Figures
     }
 
     /// <summary>Returns the text of a rounded value and the value in base units that the text denotes.</summary>
-    private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits)
+    private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits, bool isRare = false)
     {
-        if (DisplayUnit.IsTinyShare(value, unit) && value >= 1e-11)
+        if ((isRare || DisplayUnit.IsTinyShare(value, unit)) && value >= 1e-11)
         {
             var (text, shown) = Round(1 / value, Count.Info, digits);
             return ($"1 in {text}", 1 / shown);

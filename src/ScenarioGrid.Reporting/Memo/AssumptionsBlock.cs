@@ -10,6 +10,8 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The origins of a campaign's inputs, and the defaults that move its results most.</summary>
 internal static class AssumptionsBlock
 {
+    private const double SecondsPerDay = 86_400;
+
     public static MemoBlock Create(MemoContext context)
     {
         var inputs = new CampaignInputs(context.Campaign);
@@ -19,12 +21,13 @@ internal static class AssumptionsBlock
         table.AddText("Origin", effect => DescribeOrigin(inputs, effect), isOptional: true);
         table.AddFigures("Value", effect => FormatInput(inputs, effect, effect.Value));
         table.AddFigures("Tried", effect => FormatInput(inputs, effect, effect.TriedValue));
-        table.AddText("Measured in", effect => DescribePlace(context, effect), isOptional: true);
+        table.AddText("Case", effect => DescribePlace(context, effect));
         table.AddText("Measure", effect => GetCriterion(context, effect).Label);
         table.AddFigures("Effect", effect => FormatEffect(context, effect));
-        table.Add(new MemoColumn("Verdict"), FormatVerdict);
+        table.Add(new MemoColumn("Verdict"), effect => FormatVerdict(context, effect));
 
         List<MemoNote> notes = [new("Inputs", $"{DescribeOrigins(inputs)} {DescribeScreening(screening)}")];
+        notes.AddRange(DescribeEffects(context, screening?.Effects ?? []));
         var behaviour = FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.UncalibratedBehaviour));
         notes.AddRange(behaviour.Select(sentence => new MemoNote("Behaviour", sentence)));
         return new MemoBlock("assumptions", "Assumptions", table.Build(), notes);
@@ -42,17 +45,39 @@ internal static class AssumptionsBlock
             yield break;
         }
 
-        var value = FormatInput(new CampaignInputs(context.Campaign), first, first.TriedValue);
+        var inputs = new CampaignInputs(context.Campaign);
+        var change = $"{Name(first)} at {FormatInput(inputs, first, first.TriedValue)} "
+            + $"instead of {FormatInput(inputs, first, first.Value)}";
         var subject = context.Data.FindCell(first.Cell) is { } cell ? context.Name(cell) : "the configuration";
         var place = first.StressCase is null ? "" : $" in {MemoContext.NameCase(first.StressCase)}";
-        var others = effects.Count > 1 ? $" {effects.Count} assumptions put a pass in doubt." : "";
+        var claim = context.RecommendsChange && first.Cell == context.Proposed!.Index ? "recommendation" : "pass";
+        var others = effects.Count switch
+        {
+            1 => "",
+            2 => " One more assumption puts a pass in doubt.",
+            _ => $" {effects.Count - 1} more assumptions put a pass in doubt.",
+        };
         yield return first.OverturnsVerdict
-            ? $"One plausible value overturns the pass. With {Name(first)} at {value}, {subject} fails{place}.{others}"
-            : $"With {Name(first)} at a plausible {value}, {subject} is undecided{place}.{others}";
+            ? $"One plausible value overturns the {claim}: {change}. Then {subject} fails{place}.{others}"
+            : $"One plausible value weakens the {claim}: {change}. Then {subject} is undecided{place}.{others}";
     }
 
-    private static string Name(AssumptionEffect effect) => $"{effect.Owner}.{effect.Parameter}"
-        + (effect.OtherOwners.Count > 0 ? $" (+{effect.OtherOwners.Count})" : "");
+    /// <summary>Names an input. One that several instances share is not attributed to the first of them.</summary>
+    private static string Name(AssumptionEffect effect) => effect.OtherOwners switch
+    {
+        [] => $"{effect.Owner}.{effect.Parameter}",
+        [var other] => $"{effect.Parameter} of {effect.Owner} and {other}",
+        var others => $"{effect.Parameter} of {others.Count + 1} instances",
+    };
+
+    /// <summary>States where the effects were measured, because their figures differ from the other tables.</summary>
+    private static IEnumerable<MemoNote> DescribeEffects(MemoContext context, IReadOnlyList<AssumptionEffect> effects)
+    {
+        var places = effects.Where(effect => effect.StressCase is not null).DistinctBy(effect => effect.Cell)
+            .Select(effect => $" \"{DescribePlace(context, effect)}\" is {MemoContext.NameCase(effect.StressCase)}.");
+        const string Basis = "Each row has a sample of its own, so its first figure can differ from those above.";
+        return effects.Count == 0 ? [] : [new MemoNote("Effects", Basis + string.Concat(places))];
+    }
 
     private static Criterion GetCriterion(MemoContext context, AssumptionEffect effect) =>
         context.Objectives.Concat(context.Limits).ElementAt(effect.Criterion);
@@ -60,17 +85,20 @@ internal static class AssumptionsBlock
     private static string DescribePlace(MemoContext context, AssumptionEffect effect)
     {
         var cell = context.Cells.Count > 1 ? context.Data.FindCell(effect.Cell) : null;
-        string?[] parts = [cell is null ? null : context.GetRole(cell).ToLowerInvariant(), effect.StressCase];
-        return string.Join(", ", parts.OfType<string>());
+        var role = cell is null ? "" : $"{context.GetRole(cell).ToLowerInvariant()}, ";
+        return role + (effect.StressCase is null ? "base" : "stress");
     }
 
     private static string DescribeOrigin(CampaignInputs inputs, AssumptionEffect effect) =>
         inputs.Find(effect.Owner, effect.Parameter)?.Origin == InputOrigin.SourcedDefault ? "sourced" : "assumed";
 
     private static string FormatInput(CampaignInputs inputs, AssumptionEffect effect, double value) =>
-        inputs.Find(effect.Owner, effect.Parameter) is { } input
-            ? ReportData.ParameterText(input.Parameter, value)
-            : QuantityFormat.Number(value);
+        inputs.Find(effect.Owner, effect.Parameter)?.Parameter switch
+        {
+            null => QuantityFormat.Number(value),
+            { Unit.Symbol: "USD/s" } when double.IsFinite(value) => $"{Figures.FormatDollars(value * SecondsPerDay)}/d",
+            var parameter => ReportData.ParameterText(parameter, value),
+        };
 
     private static string FormatEffect(MemoContext context, AssumptionEffect effect)
     {
@@ -78,8 +106,12 @@ internal static class AssumptionsBlock
         return Figures.Join(criterion.Format(effect.Before.Value), "\u2192", criterion.Format(effect.After.Value));
     }
 
-    private static MemoValue FormatVerdict(AssumptionEffect effect) =>
-        effect.VerdictAfter is { } verdict ? MemoContext.FormatVerdict(verdict) : new MemoValue("");
+    private static MemoValue FormatVerdict(MemoContext context, AssumptionEffect effect) => effect.VerdictAfter switch
+    {
+        null => new MemoValue(context.Limits.Count == 0 ? "" : "unknown"),
+        Verdict.Fail when effect.VerdictBefore == Verdict.Fail => new MemoValue("still fails"),
+        { } verdict => MemoContext.FormatVerdict(verdict),
+    };
 
     private static string DescribeOrigins(CampaignInputs inputs)
     {
@@ -93,11 +125,15 @@ internal static class AssumptionsBlock
         return inputs.All.Count == 0 ? "None." : $"{Prose.Capitalise(Prose.List(counts))}.";
     }
 
-    private static string DescribeScreening(AssumptionScreening? screening) => screening switch
+    private static string DescribeScreening(AssumptionScreening? screening)
     {
-        null or { InputsScreened: 0 } => "Defaults were not screened.",
-        { Effects.Count: 0 } =>
-            $"Screened: {screening.InputsScreened} of {screening.InputsEligible}, with no clear effect.",
-        _ => $"Screened: {screening.InputsScreened} of {screening.InputsEligible}.",
-    };
+        if (screening is not { InputsScreened: > 0 and var screened })
+        {
+            return "The effect of the defaults was not tested.";
+        }
+
+        var result = screening.Effects.Count == 0 ? ", with no clear effect" : "";
+        var rest = screening.InputsEligible - screened;
+        return $"Uncertain defaults: {screened} varied{result}{(rest > 0 ? $"; {rest} not tested" : "")}.";
+    }
 }

@@ -30,6 +30,8 @@ internal sealed class AttackSummary
     private IEnumerable<Response> Successful => _responses.Where(response => response.Best is not null)
         .OrderBy(response => MemoContext.Rank(response.Best!.Verdict));
 
+    private IEnumerable<Response> Reported => _responses.Where(response => response.Cell == _context.Cells[^1]);
+
     /// <summary>Returns the table of the tactics that are profitable or breach a limit.</summary>
     public IReadOnlyList<MemoTable> CreateTable()
     {
@@ -40,7 +42,7 @@ internal sealed class AttackSummary
         table.AddFigures("Capital", response => Figures.FormatDollars(response.Best!.Capital));
         table.AddFigures("Profit", response => Figures.FormatDollars(response.Best!.Profit.Value));
         table.AddFigures("Victim's loss", response => Figures.FormatDollars(response.Best!.VictimLoss));
-        table.Add(new MemoColumn("Limits"), response => MemoContext.FormatVerdict(response.Best!.Verdict));
+        table.Add(new MemoColumn("Verdict"), response => MemoContext.FormatVerdict(response.Best!.Verdict));
         return table.Build();
     }
 
@@ -53,8 +55,8 @@ internal sealed class AttackSummary
         {
             var tactics = Prose.Count(response.TacticsTried, "tactic");
             var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
-            var text = $"{response.Attack.Name}: no profitable attack among {tactics}{against}.";
-            yield return new MemoNote("Attack", text);
+            var text = $"{response.Attack.Name} has no profitable attack among {tactics}{against}.";
+            yield return new MemoNote("Attack", text + DescribeBudget(response.Attack));
         }
 
         foreach (var response in _responses)
@@ -70,25 +72,42 @@ internal sealed class AttackSummary
     /// <summary>Describes the tactic of each row of the table, with the command that replays it.</summary>
     public IEnumerable<MemoNote> GetTactics() => Successful.Select(response =>
     {
-        var settings = response.Best!.Tactic.Select(input => Format(response.Attack, input)).Chunk(MaxListedInputs)
-            .Select(chunk => $" {string.Join(", ", chunk)}.");
-        var text = $"{response.Attack.Name} against {_context.Name(response.Cell)}:{string.Concat(settings)}";
+        var chunks = response.Best!.Tactic.Select(input => Format(response.Attack, input)).Chunk(MaxListedInputs);
+        var settings = string.Join(". Also: ", chunks.Select(chunk => string.Join(", ", chunk)));
+        var text = $"{response.Attack.Name} against {_context.Name(response.Cell)}: "
+            + $"{(settings.Length > 0 ? settings : "as in the file")}.{DescribeBudget(response.Attack)} "
+            + "Its figures are means over separate paths.";
         return new MemoNote("Tactic", text)
         {
             Command = GetReplayCommand(response.Best),
         };
     });
 
+    /// <summary>Returns a warning if the reported configuration passes without a search of an attack.</summary>
+    public IEnumerable<string> GetWarnings()
+    {
+        var scripted = Reported.Where(response => response is { Cell.Passes: true, TacticsTried: 0 }).ToList();
+        if (scripted.Count > 0 && _context.Limits.Count > 0)
+        {
+            var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Attack.Name)));
+            yield return $"The pass does not rest on a search of the tactics of {names}. "
+                + $"Another tactic may break {_context.Name(scripted[0].Cell)}.";
+        }
+    }
+
     /// <summary>Returns a sentence for each attack whose tactics were pinned or not fully searched.</summary>
     public IEnumerable<string> GetUntested()
     {
-        foreach (var response in _responses.Where(response => response.Cell == _context.Cells[^1]))
+        foreach (var response in Reported)
         {
             var attack = response.Attack;
-            var isPinned = attack.Kind.Tactics.All(attack.PinnedTactics.Contains);
-            if (isPinned || response.TacticsTried == 0)
+            if (attack.Kind.Tactics.All(attack.PinnedTactics.Contains))
             {
-                yield return $"Other tactics of {attack.Name} ({(isPinned ? "pinned" : "not searched")}).";
+                yield return $"Other tactics of {attack.Name} (pinned).";
+            }
+            else if (response.TacticsTried == 0)
+            {
+                yield return $"Other tactics of {attack.Name} against {_context.Name(response.Cell)}.";
             }
             else if (attack.PinnedTactics.Count > 0)
             {
@@ -111,6 +130,20 @@ internal sealed class AttackSummary
             .Where(tactic => tactic.Criteria.Length > 0 && (tactic.Verdict != Verdict.Pass || tactic.Profit.Value > 0))
             .MinBy(tactic => (MemoContext.Rank(tactic.Verdict), tactic.StressCase is not null, -tactic.Profit.Value));
         return new Response(attack, cell, searches, best);
+    }
+
+    /// <summary>States the budget in the file, which bounds every search, unless the sweep varies it.</summary>
+    private string DescribeBudget(InstanceSpec attack)
+    {
+        const string Budget = WellKnownNames.Parameters.Budget;
+        var index = attack.Kind.IndexOf(Budget);
+        if (index < 0 || _context.Data.Axes.Any(axis => axis.Name == $"{attack.Name}.{Budget}"))
+        {
+            return "";
+        }
+
+        var amount = ReportData.ParameterText(attack.Kind.Parameters[index], attack.Values[index]);
+        return $" Base case budget: {amount}{(attack.HasDefaultBudget ? " (default)" : "")}.";
     }
 
     private MemoNote DescribeGriefing(Response response, AttackCaseResult tactic)

@@ -9,6 +9,9 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>An objective or a limit of a campaign, with its label and the formatting of its values.</summary>
 internal sealed class Criterion
 {
+    /// <summary>The digits of an estimate that are free of the rounding errors of recovering it.</summary>
+    private const int RecoveredDigits = 13;
+
     private readonly double[] _limitValues;
 
     private Criterion(Campaign campaign, int measure, string statistic, int position)
@@ -19,7 +22,8 @@ internal sealed class Criterion
         Unit = campaign.GetUnit(measure, statistic);
         var name = MeasureLabels.Get(campaign, measure);
         var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
-        Label = $"{Prose.Capitalise(noun)}, {GetStatisticLabel(campaign)}";
+        StatisticLabel = GetStatisticLabel(campaign);
+        Label = $"{Prose.Capitalise(noun)}, {StatisticLabel}";
         _limitValues =
             [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
     }
@@ -29,6 +33,9 @@ internal sealed class Criterion
 
     /// <summary>The name of the statistic, such as "p99".</summary>
     public string Statistic { get; }
+
+    /// <summary>The statistic as the memo writes it, such as "VaR 99".</summary>
+    public string StatisticLabel { get; }
 
     /// <summary>The index among the objectives or among the limits.</summary>
     public int Position { get; }
@@ -88,7 +95,8 @@ internal sealed class Criterion
     {
         var limit = Limit!.Limit;
         var headroom = verdict.Margin * (limit == 0 ? 1 : Math.Abs(limit));
-        return verdict.HasData ? limit + (IsHigherBetter ? headroom : -headroom) : double.NaN;
+        var value = limit + (IsHigherBetter ? headroom : -headroom);
+        return verdict.HasData ? QuantityFormat.Rounded(value, RecoveredDigits) : double.NaN;
     }
 
     /// <summary>Returns the stress case with the worst estimate, or null if none has data.</summary>

@@ -14,10 +14,10 @@ internal sealed class FailuresBlock(MemoContext context)
     public MemoBlock Create()
     {
         var attacks = new AttackSummary(context);
-        var cases = FindFailedCases();
+        var cases = SortCases();
         MemoNote?[] notes =
         [
-            DescribeError(), .. attacks.GetNotes(), DescribeNearestFailure(), DescribeUntested(attacks),
+            DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(), DescribeNearestFailure(),
             .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
             DescribeStressCases(cases.Count), .. attacks.GetTactics(),
         ];
@@ -26,13 +26,13 @@ internal sealed class FailuresBlock(MemoContext context)
             [.. notes.OfType<MemoNote>()]);
     }
 
-    /// <summary>Returns the worst result of each stress case that a configuration does not pass, worst first.</summary>
-    private List<StressCaseResult> FindFailedCases() =>
+    /// <summary>Returns the worst result of each stress case, with those of the reported configuration first.</summary>
+    private List<StressCaseResult> SortCases() =>
     [
         .. context.Cells.Reverse()
-            .SelectMany(cell => cell.StressCases.Where(result => result.Fails || result.IsInconclusive)
+            .SelectMany(cell => cell.StressCases.Where(result => result.Limits.Length > 0)
                 .OrderBy(result => result.Limits.Min(limit => limit.Margin)))
-            .OrderByDescending(result => result.Fails)
+            .OrderByDescending(result => (result.Fails, result.IsInconclusive))
             .DistinctBy(result => result.Name),
     ];
 
@@ -40,7 +40,7 @@ internal sealed class FailuresBlock(MemoContext context)
     {
         Criterion GetLimit(StressCaseResult result) => context.FindTightestLimit(result.Limits);
         var table = new TableBuilder<StressCaseResult>(cases.Take(MaxStressCases));
-        table.AddText("Stress case", result => Prose.Capitalise(result.Name));
+        table.AddText("Stress case", result => result.Name);
         table.AddText("Measure", result => GetLimit(result).Label);
         foreach (var cell in context.Cells)
         {
@@ -59,14 +59,17 @@ internal sealed class FailuresBlock(MemoContext context)
             return new MemoValue("");
         }
 
+        var ofLimit = result.Limits[limit.Position];
         var verdict = result switch
         {
-            { Fails: true } => Verdict.Fail,
-            { IsInconclusive: true } => Verdict.Undecided,
-            _ => Verdict.Pass,
+            { Fails: true } when ofLimit.Verdict != Verdict.Fail => new MemoValue("fails another limit", Verdict.Fail),
+            { Fails: true } => MemoContext.FormatVerdict(Verdict.Fail),
+            { IsInconclusive: true } => MemoContext.FormatVerdict(Verdict.Undecided),
+            _ when ConfigurationText.IsUnconfirmed(result) => new MemoValue("unconfirmed", Verdict.Undecided),
+            _ => MemoContext.FormatVerdict(Verdict.Pass),
         };
-        var text = $"{limit.Format(limit.GetValue(result))}, {MemoContext.FormatVerdict(verdict).Text}";
-        return new MemoValue(text, verdict);
+        var cause = result.Attack is null ? "" : " (attack)";
+        return verdict with { Text = $"{limit.Format(limit.GetValue(result))}, {verdict.Text}{cause}" };
     }
 
     private MemoNote? DescribeError()
@@ -104,26 +107,30 @@ internal sealed class FailuresBlock(MemoContext context)
         if (unstressed.Count > 0)
         {
             var hasOthers = unstressed.Count < context.Cells.Count;
-            items.Add(hasOthers ? $"Stress cases in {context.Name(unstressed[0])}." : "Stress cases.");
+            items.Add(hasOthers ? $"Stress cases for {context.Name(unstressed[0])}." : "Stress cases.");
         }
 
         items.AddRange(attacks.GetUntested());
         return items.Count == 0 ? null : new MemoNote("Not tested", string.Join(' ', items));
     }
 
-    private MemoNote? DescribeStressCases(int failedCount)
+    private MemoNote? DescribeStressCases(int count)
     {
         List<string> sentences = [];
-        if (failedCount > MaxStressCases)
+        if (count > MaxStressCases)
         {
-            sentences.Add($"Only the worst {MaxStressCases} of {failedCount} cases that do not pass are shown.");
+            sentences.Add($"Only the worst {MaxStressCases} of {count} stress cases are shown.");
         }
 
-        var unconfirmed = context.Cells.TakeLast(1).SelectMany(cell => cell.StressCases).Count(result =>
-            result is { IsAccepted: true, IsInconclusive: false } && result.Limits.Any(l => l.Verdict != Verdict.Pass));
-        if (unconfirmed > 0)
+        var ineffective = context.Campaign.StressCases.All.Count - count;
+        if (count > 0 && ineffective > 0)
         {
-            sentences.Add($"Too few paths to confirm the limits: {Prose.Count(unconfirmed, "stress case")}.");
+            sentences.Add($"Not counted for lack of any effect: {Prose.Count(ineffective, "stress case")}.");
+        }
+
+        if (context.Cells.Any(cell => cell.StressCases.Any(ConfigurationText.IsUnconfirmed)))
+        {
+            sentences.Add("Unconfirmed: the estimates meet the limits, but not at 95 % confidence.");
         }
 
         return sentences.Count == 0 ? null : new MemoNote("Stress", string.Join(' ', sentences));

@@ -19,7 +19,8 @@ internal sealed class ImpactBlock(MemoContext context)
         }
 
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
-        return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), [.. GetNotes()]);
+        MemoNote[] notes = [.. GetIntervals(), .. GetNotes()];
+        return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);
     }
 
     private IReadOnlyList<MemoTable> CreateTable()
@@ -27,7 +28,7 @@ internal sealed class ImpactBlock(MemoContext context)
         var limits = context.Limits.Select(GetRows).OrderBy(rows => rows.Min(Rank)).SelectMany(rows => rows);
         var objectives = context.Objectives.Where(objective => !objective.IsLimited);
         var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
-        table.AddText("Measure", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
+        table.AddText("Measure (base case)", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
         foreach (var cell in context.Cells)
         {
             table.AddFigures(context.GetRole(cell), row => FormatValue(cell, row));
@@ -58,6 +59,19 @@ internal sealed class ImpactBlock(MemoContext context)
         }
 
         return table.Build();
+    }
+
+    /// <summary>Notes the intervals for which a comparison has no column, those of undecided limits first.</summary>
+    private IEnumerable<MemoNote> GetIntervals()
+    {
+        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(_ => context.Cells.Count > 1)
+            .OrderByDescending(limit => context.Cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided);
+        foreach (var limit in limits)
+        {
+            var intervals = context.Cells.Select(cell =>
+                $"{context.GetRole(cell)}: {limit.FormatInterval(context.GetEstimate(cell, limit))}.");
+            yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}");
+        }
     }
 
     /// <summary>Notes the estimates that rest on only some of the paths, or on importance splitting.</summary>
@@ -158,13 +172,16 @@ internal sealed class ImpactBlock(MemoContext context)
         var verdict = cell.Limits[limit.Position].Verdict;
         var stressVerdicts = cell.StressCases.Select(result => result.Limits[limit.Position].Verdict).ToList();
         var failsUnderStress = stressVerdicts.Contains(Verdict.Fail);
+        var isExceeded = cell.StressCases.Any(result => result.Limits[limit.Position].Margin < 0);
         return verdict switch
         {
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
             _ when failsUnderStress && cell.FailsRequiredCases => new MemoValue("fail (stress)", Verdict.Fail),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
-                MemoContext.FormatVerdict(Verdict.Undecided),
-            Verdict.Pass when failsUnderStress => new MemoValue("pass (base)", Verdict.Undecided),
+                new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),
+            Verdict.Pass when failsUnderStress || isExceeded => new MemoValue("pass (base)", Verdict.Undecided),
+            Verdict.Pass when stressVerdicts.Count == 0 && context.Campaign.StressCases.All.Count > 0 && !cell.Passes =>
+                new MemoValue("pass (base)", Verdict.Undecided),
             _ => MemoContext.FormatVerdict(verdict),
         };
     }

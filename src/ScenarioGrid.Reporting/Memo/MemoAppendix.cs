@@ -9,6 +9,9 @@ public static class MemoAppendix
 {
     private const int MaxFrontierRows = 15;
 
+    private const string Dominance = "The frontier ignores limits, stress cases, reported results and differences "
+        + "within sampling error. A dominated configuration can therefore be the right choice.";
+
     /// <summary>Returns the remaining findings and the notes on feedback loops, service and the time step.</summary>
     public static IEnumerable<string> GetSentences(ReportData data, DecisionMemo memo) =>
     [
@@ -18,6 +21,7 @@ public static class MemoAppendix
         .. TimeStepText.DescribeGrid(data.Campaign),
         .. TimeStepText.GetNotes(data.Campaign, data.Assessment)
             .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment)),
+        .. data.Reported is { } cell && !data.IsOnFrontier(cell.Index) ? [Dominance] : Array.Empty<string>(),
     ];
 
     /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>

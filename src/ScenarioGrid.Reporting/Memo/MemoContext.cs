@@ -87,6 +87,14 @@ internal sealed class MemoContext
     /// <summary>Returns the label of a parameter, such as "TWAP window".</summary>
     public string GetLabel(int axis) => Data.Axes[axis].Label;
 
+    /// <summary>Returns the label of a parameter for use within a sentence. Acronyms keep their capitals.</summary>
+    public string NameParameter(int axis)
+    {
+        var label = GetLabel(axis);
+        var isOrdinaryWord = label.Split(' ')[0] is [_, .. var rest] && !rest.Any(char.IsUpper);
+        return isOrdinaryWord ? char.ToLowerInvariant(label[0]) + label[1..] : label;
+    }
+
     /// <summary>Formats the value of a parameter.</summary>
     public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
 
@@ -95,8 +103,12 @@ internal sealed class MemoContext
         Enumerable.Range(0, cell.Settings.Length).Where(axis => cell.Settings[axis] != other.Settings[axis]);
 
     /// <summary>Lists the settings in which a configuration differs from another.</summary>
-    public string DescribeDifferences(EvaluatedCell cell, EvaluatedCell from) => string.Join(
-        ", ", GetDifferences(cell, from).Select(i => $"{GetLabel(i)} {FormatSetting(i, cell.Settings[i])}"));
+    public string DescribeDifferences(EvaluatedCell cell, EvaluatedCell from)
+    {
+        var settings = GetDifferences(cell, from).Select((axis, position) =>
+            $"{(position == 0 ? GetLabel(axis) : NameParameter(axis))} {FormatSetting(axis, cell.Settings[axis])}");
+        return string.Join(", ", settings);
+    }
 
     /// <summary>Returns the base case estimate of an objective or limit.</summary>
     public Estimate GetEstimate(EvaluatedCell cell, Criterion criterion) =>
@@ -113,9 +125,16 @@ internal sealed class MemoContext
         return $"{limit.Label}: {limit.Format(limit.GetValue(verdicts[limit.Position]))} (limit {limit.LimitText})";
     }
 
+    /// <summary>Returns a sentence for the price of each objective that has one, each after a space.</summary>
+    public string DescribePrices() => string.Concat(Campaign.Objectives.Zip(Objectives, (spec, objective) =>
+        spec.WorthText is null ? "" : $" Price of \"{objective.Label}\": {spec.WorthText}."));
+
     /// <summary>Returns true if attackers' tactics were searched against a configuration.</summary>
     public bool HasTacticSearch(EvaluatedCell cell) =>
         Data.Outcome.Evidence.TacticSearches.Any(search => search.Cell == cell.Index && search.TacticsTried > 0);
+
+    /// <summary>Returns true if tactics were searched against a configuration of the memo, but not this one.</summary>
+    public bool IsLeftOutOfSearch(EvaluatedCell cell) => !HasTacticSearch(cell) && Cells.Any(HasTacticSearch);
 
     /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
     public string? FormatChangeCost(EvaluatedCell cell)
@@ -139,7 +158,7 @@ internal sealed class MemoContext
     public MemoValue FormatQualifiedVerdict(EvaluatedCell cell)
     {
         var verdict = FormatVerdict(cell);
-        return verdict.Verdict == Verdict.Pass && !HasTacticSearch(cell) && Cells.Any(HasTacticSearch)
+        return verdict.Verdict == Verdict.Pass && IsLeftOutOfSearch(cell)
             ? new MemoValue("pass, no tactic search", Verdict.Undecided)
             : verdict;
     }
@@ -148,12 +167,14 @@ internal sealed class MemoContext
     public static MemoValue FormatVerdict(EvaluatedCell cell) => cell switch
     {
         { Limits.Length: 0 } => new MemoValue(""),
+        _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => FormatVerdict(Verdict.Fail),
         { AttackVerdict: Verdict.Fail } => new MemoValue("fail (attack)", Verdict.Fail),
         { FailsRequiredCases: true } => new MemoValue("fail (stress)", Verdict.Fail),
         { Passes: false } => FormatVerdict(cell.Verdict),
         { IsTested: false } => new MemoValue("not tested", Verdict.Undecided),
         _ when cell.StressCases.Count(result => result.Fails) is > 0 and var failed =>
             new MemoValue($"fails {Prose.Count(failed, "stress case")}", Verdict.Undecided),
+        _ when cell.StressCases.Any(result => result.IsInconclusive) => new MemoValue("pass (base)", Verdict.Undecided),
         _ => FormatVerdict(Verdict.Pass),
     };
 

@@ -13,6 +13,9 @@ internal sealed class MemoVerdict(MemoContext context)
 {
     private const int MaxErrorWords = 20;
 
+    /// <summary>The length up to which the title names the new values of several parameters.</summary>
+    private const int MaxTitleLength = 80;
+
     private CellCounts Counts => context.Data.Assessment.Counts;
 
     private string AllLimits => VerdictText.DescribeAllLimits(context.Limits.Count);
@@ -28,6 +31,7 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.Undecided => "More evidence is needed",
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
+        RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
         RunStatus.Fail => "No tested configuration can be recommended",
         RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
             "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
@@ -79,8 +83,10 @@ internal sealed class MemoVerdict(MemoContext context)
 
         if (context.Current is not { } current)
         {
-            return context.Data.Axes.Count == 1
-                ? $"Set {NameParameter(0)} to {context.FormatSetting(0, proposed.Settings[0])}"
+            var swept = Enumerable.Range(0, context.Data.Axes.Count).ToList();
+            var adoption = $"Set {ListValues(proposed, swept)}";
+            return swept.Count == 1 || adoption.Length <= MaxTitleLength
+                ? adoption
                 : "Adopt the recommended configuration";
         }
 
@@ -88,7 +94,8 @@ internal sealed class MemoVerdict(MemoContext context)
         var changed = MemoContext.GetDifferences(proposed, current).ToList();
         if (changed is not [var axis])
         {
-            return $"Change {changed.Count} parameters{steps}";
+            var title = $"Change {ListValues(proposed, changed)}{steps}";
+            return title.Length <= MaxTitleLength ? title : $"Change {changed.Count} parameters{steps}";
         }
 
         var from = context.FormatSetting(axis, current.Settings[axis]);
@@ -96,13 +103,10 @@ internal sealed class MemoVerdict(MemoContext context)
         return $"Change {NameParameter(axis)} from {from} to {to}{steps}";
     }
 
-    /// <summary>Returns the label of a parameter for use within a sentence. Acronyms keep their capitals.</summary>
-    private string NameParameter(int axis)
-    {
-        var label = MemoContext.Shorten(context.GetLabel(axis));
-        var isOrdinaryWord = label.Split(' ')[0] is [_, .. var rest] && !rest.Any(char.IsUpper);
-        return isOrdinaryWord ? char.ToLowerInvariant(label[0]) + label[1..] : label;
-    }
+    private string ListValues(EvaluatedCell cell, List<int> axes) =>
+        Prose.List(axes.Select(axis => $"{NameParameter(axis)} to {context.FormatSetting(axis, cell.Settings[axis])}"));
+
+    private string NameParameter(int axis) => MemoContext.Shorten(context.NameParameter(axis));
 
     private string DescribeStatus(EvaluatedCell cell)
     {
@@ -120,21 +124,43 @@ internal sealed class MemoVerdict(MemoContext context)
         var subject = Prose.Capitalise(context.Name(cell));
         var breached = cell.Limits.Count(limit => limit.Verdict == Verdict.Fail);
         var failedCases = cell.StressCases.Count(result => result.Fails);
-        var cases = Prose.Count(cell.StressCases.Count, "stress case");
+        var failures = CountCases(failedCases, cell);
         return cell switch
         {
             _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} in the base case.",
             _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
             { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",
-            { FailsRequiredCases: true } => $"{subject} fails {failedCases} of {cases}.",
+            { FailsRequiredCases: true } => $"{subject} fails {failures}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
-            _ when failedCases > 0 =>
-                $"{subject} meets {AllLimits} in the base case, but fails {failedCases} of {cases}.",
+            _ when failedCases > 0 => $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
             { StressCases.Count: 0 } => $"{subject} meets {AllLimits} in the base case.",
-            _ => $"{subject} meets {AllLimits} and passes {ConfigurationText.DescribePassedCases(cell)}.",
+            _ => $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
         };
     }
+
+    /// <summary>Describes stress cases of which none fails. Only a confirmed result is called a pass.</summary>
+    private static string DescribeSurvival(EvaluatedCell cell)
+    {
+        var undecided = cell.StressCases.Count(result => result.IsInconclusive);
+        var unconfirmed = cell.StressCases.Count(ConfigurationText.IsUnconfirmed);
+        var all = CountCases(cell.StressCases.Count, cell);
+        return (undecided, unconfirmed) switch
+        {
+            (> 0, _) => $", but is undecided in {CountCases(undecided, cell)}",
+            (_, > 0) => $" and, by estimate, in {all} ({unconfirmed} with too few paths to confirm)",
+            _ => $" and in {all}",
+        };
+    }
+
+    /// <summary>Returns, for example, "2 of 6 stress cases" or "all 6 stress cases".</summary>
+    private static string CountCases(int count, EvaluatedCell cell) => cell.StressCases.Count switch
+    {
+        1 => "the only stress case",
+        2 when count == 2 => "both stress cases",
+        var total when count == total => $"all {total} stress cases",
+        var total => $"{count} of {total} stress cases",
+    };
 
     private static string ListAttacks(EvaluatedCell cell) => MemoContext.Shorten(Prose.List(cell.InfeasibleAttacks));
 
@@ -162,25 +188,30 @@ internal sealed class MemoVerdict(MemoContext context)
     {
         if (context.Cells is [_, var proposed])
         {
-            return Describe(proposed);
+            return proposed.Verdict == Verdict.Undecided && FindObstacle(proposed) is null
+                ? $"{Prose.Capitalise(context.Name(proposed))} is undecided at 95 % confidence and needs more paths."
+                : Describe(proposed);
         }
 
         if (context.Cells[0].Verdict == Verdict.Undecided)
         {
-            return DescribeRemedy(context.Cells[0]);
+            return FindObstacle(context.Cells[0]) ?? "Run the campaign with more paths.";
         }
 
         var verb = Counts.Passing == 1 ? "passes" : "pass";
         var scope = context.Campaign.StressCases is { IsUserDefined: false, All.Count: > 0 } ? " the base case" : "";
-        return Counts.Total == 1 ? null : $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}.";
+        var unsearched = context.Data.Cells.Count(cell => cell.Passes && context.IsLeftOutOfSearch(cell));
+        var caveat = unsearched > 0 ? $", {unsearched} of them without a search of attackers' tactics" : "";
+        return Counts.Total == 1 ? null : $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}{caveat}.";
     }
 
-    private static string DescribeRemedy(EvaluatedCell cell) => cell switch
+    /// <summary>Returns the reason why more paths cannot decide a configuration, or null if they can.</summary>
+    private static string? FindObstacle(EvaluatedCell cell) => cell switch
     {
         _ when cell.Limits.Any(limit => !limit.HasData) => "The measured event did not occur on any path.",
         { LacksTacticSearch: true } => "The search of attackers' tactics reached its limit of rounds.",
         _ when cell.AttackCases.Any(attack => attack.Error is not null) => "An attack could not be simulated.",
-        _ => "Run the campaign with more paths.",
+        _ => null,
     };
 
     private string? DescribePrimaryObjective()

@@ -20,6 +20,7 @@ internal static class MemoWarnings
         .. TimeStepText.GetWarnings(context.Campaign, context.Data.Assessment),
         .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
+        .. new AttackSummary(context).GetWarnings(),
         .. GetSentences(context, finding => finding.Severity != FindingSeverity.Info),
         .. TimeStepText.GetUnresolved(context.Campaign, context.Data.Assessment),
         .. DescribeRangeEnds(context),
@@ -57,9 +58,9 @@ internal static class MemoWarnings
     {
         if (context.RecommendsChange && context.Data.Recommendation is { IsProvisional: true } recommendation)
         {
-            var labels = Prose.List(recommendation.ProvisionalAxes.Select(context.GetLabel));
-            yield return "Provisional: a recommended value is at the end of the tested range "
-                + $"({MemoContext.Shorten(labels, maxWords: 12)}).";
+            var labels = Prose.List(recommendation.ProvisionalAxes.Select(context.NameParameter));
+            yield return "Provisional: a better value may lie beyond the tested range "
+                + $"of {MemoContext.Shorten(labels, maxWords: 12)}.";
         }
     }
 }

@@ -16,12 +16,11 @@ internal static class MethodBlock
     public static MemoBlock Create(MemoContext context) => new("method", "Method", [],
     [
         new MemoNote("Simulation", DescribeSimulation(context)),
-        new MemoNote("Measures", $"VaR 99 is the loss over {FormatHorizon(context.Campaign)} that 1 % of the paths "
-            + "exceed. ES 99 is the mean of the highest 1 %. Other levels are analogous."),
+        new MemoNote("Measures", DescribeMeasures(context)),
         new MemoNote("Limits", DescribeLimits(context.Campaign)),
         new MemoNote("Rule", DescribeRule(context)),
-        new MemoNote("Validation", "Only Maker ETH-B liquidations in 2021 and the price models were compared with "
-            + "history, with mixed results. Bad debt, attacks and all other models were not (docs/validation.md)."),
+        new MemoNote("Validation", "Losses and attacks are model results that have not been validated against history. "
+            + "Only price models and Maker's ETH-B liquidations in 2021 were backtested, with mixed results."),
     ]);
 
     public static MemoBlock CreateReproduction(MemoContext context)
@@ -53,23 +52,43 @@ internal static class MethodBlock
             return "The campaign compares results and does not ask for a decision.";
         }
 
-        var limits = context.Limits.Count == 0
-            ? ""
-            : "Limits come first. A passing current configuration is kept unless a single stress case breaks it. ";
-        var goal = context.Primary is { } primary ? $"Primary objective: {primary.Label}." : "Only limits decide.";
-        var prices = context.Campaign.Objectives.Zip(context.Objectives, (spec, objective) =>
-            spec.WorthText is null ? "" : $" {objective.Label} is worth {spec.WorthText}.");
-        return limits + goal + string.Concat(prices);
+        var limits = context.Limits.Count == 0 ? "" : "Limits come first. ";
+        var current = context is { Limits.Count: > 0, Current: not null }
+            ? "A passing current configuration is kept unless a single stress case breaks it. "
+            : "";
+        var goal = context.Primary is { } primary
+            ? $"Primary objective: {primary.Label} ({(primary.IsHigherBetter ? "higher" : "lower")} is better)."
+            : "Only limits decide.";
+        return limits + current + goal + context.DescribePrices();
     }
+
+    /// <summary>States what the figures refer to, and defines the tail statistics that the memo uses.</summary>
+    private static string DescribeMeasures(MemoContext context)
+    {
+        var condition = context.Campaign.Shocks.Count > 0 ? " and assume that the scenario's shocks occur" : "";
+        var definitions = context.Limits.Concat(context.Objectives).Select(Define).Distinct();
+        return $"Figures cover {FormatHorizon(context.Campaign)}{condition}.{string.Concat(definitions)}";
+    }
+
+    private static string Define(Criterion criterion) => criterion.StatisticLabel switch
+    {
+        ['V', 'a', 'R', ' ', .. var level] => $" VaR {level} is the loss that {level} % of the paths do not exceed.",
+        ['E', 'S', ' ', .. var level] => $" ES {level} is the mean of the values above percentile {level}.",
+        ['p', >= '0' and <= '9', ..] and var name => $" {name} is the value that {name[1..]} % of paths do not exceed.",
+        _ => "",
+    };
 
     private static string DescribeLimits(Campaign campaign)
     {
-        var cases = Prose.Count(campaign.StressCases.All.Count, "stress case");
-        var stress = campaign.StressCases switch
+        var set = campaign.StressCases;
+        var cases = Prose.Count(set.All.Count, "stress case");
+        var stress = set switch
         {
             { All.Count: 0 } => "There are no stress cases.",
-            { IsUserDefined: true } => $"The file sets {cases}, on which the status also depends.",
-            _ => $"The choice, but not the status, also depends on {cases} by default.",
+            { IsUserDefined: true, MaxFailures: 0 } => $"It must also pass in the file's {cases}.",
+            { IsUserDefined: true } => $"Of the file's {cases}, {set.MaxFailures} may fail.",
+            _ => $"The file sets no stress cases, so the defaults apply, on {set.GetPathCount(campaign.Paths)} paths "
+                + "each at first. They affect the recommendation, but not the status.",
         };
         return campaign.Limits.Count == 0
             ? "No limits are set."

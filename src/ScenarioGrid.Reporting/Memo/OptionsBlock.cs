@@ -18,7 +18,7 @@ internal static class OptionsBlock
 
         var table = new TableBuilder<ConfigurationOption>(
             recommendation.Options.Where(option => option.Cell.Index != context.Current?.Index));
-        var heading = $"Option, against {context.GetRole(baseline).ToLowerInvariant()}";
+        var heading = $"Alternative to {context.GetRole(baseline).ToLowerInvariant()}";
         table.AddText(heading, option => Describe(context, option.Cell, baseline));
         foreach (var objective in context.Objectives.Take(MaxObjectives))
         {
@@ -28,11 +28,25 @@ internal static class OptionsBlock
         }
 
         var hasPrices = context.Campaign.Objectives.Any(objective => objective.Worth is not null);
-        table.AddFigures(hasPrices ? "Net gain" : "Gain", option =>
-            option.Gain is { } gain ? Figures.FormatChange(gain.Value, context.Primary!.Unit) : "");
-        table.AddFigures("Liquidatable", option => context.FormatChangeCost(option.Cell) ?? "");
+        table.AddFigures(hasPrices ? "Net gain" : "Gain", option => FormatGain(context, option));
+        table.AddFigures("Liquidatable at once", option => context.FormatChangeCost(option.Cell) ?? "");
         table.Add(new MemoColumn("Verdict"), option => context.FormatQualifiedVerdict(option.Cell));
-        return new MemoBlock("options", "Options", table.Build(option => option.Cell.Index), []);
+        var tables = table.Build(option => option.Cell.Index);
+        return new MemoBlock("options", "Options", tables, tables.Count > 0 && hasPrices ? [DefineGain(context)] : []);
+    }
+
+    private static MemoNote DefineGain(MemoContext context) =>
+        new("Net gain", $"The improvement in the primary objective plus priced changes.{context.DescribePrices()}");
+
+    private static string FormatGain(MemoContext context, ConfigurationOption option)
+    {
+        if (option.Gain is not { } gain)
+        {
+            return "";
+        }
+
+        var text = Figures.FormatChange(gain.Value, context.Primary!.Unit);
+        return gain is { Low: < 0, High: > 0 } && text.Length > 0 ? $"{text} (unclear)" : text;
     }
 
     private static string Describe(MemoContext context, EvaluatedCell cell, EvaluatedCell baseline) =>

@@ -83,7 +83,8 @@ internal static class ParametersBlock
 
         if (context.FormatChangeCost(recommendation.Cell) is { } cost)
         {
-            yield return new MemoNote("Cost of change", $"Positions that become liquidatable at once: {cost}.");
+            var change = recommendation.NextStepSettings is null ? "The change" : "In one step, the change";
+            yield return new MemoNote("Cost of change", $"{change} makes {cost} of positions liquidatable at once.");
         }
 
         if (recommendation.NextStepSettings is not null)
@@ -100,8 +101,13 @@ internal static class ParametersBlock
             return "The first was not simulated.";
         }
 
-        var verdict = step.Limits.Length == 0 ? "" : $"First step: {context.FormatQualifiedVerdict(step).Text}.";
-        var cost = context.FormatChangeCost(step) is { } amount ? $" It makes {amount} liquidatable." : "";
+        var verdict = context.FormatQualifiedVerdict(step) switch
+        {
+            { Text: "" } => "",
+            { Verdict: Verdict.Fail } => "A limit is still breached after the first.",
+            var value => $"Verdict after the first: {value.Text}.",
+        };
+        var cost = context.FormatChangeCost(step) is { } amount ? $" That step makes {amount} liquidatable." : "";
         return (verdict + cost).Trim();
     }
 }

@@ -55,7 +55,7 @@ public static class TimeStepText
         var result = GetWarnings(campaign, assessment).Any() ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
             + $"{DescribeStep(campaign, check)}.{result}"
-            + (campaign.RareEvent is null ? "" : " These paths are too few to contain the rare event.");
+            + (campaign.RareEvent is null ? "" : " The rare event is not checked: these paths are too few.");
         foreach (var sentence in GetUnresolved(campaign, assessment))
         {
             yield return sentence;

@@ -41,6 +41,7 @@ public class FiguresTests
         Assert.Equal("2.4 seconds", QuantityFormatter.FormatDuration(2.4));
         Assert.Equal("99.97 %", Figures.Format(0.9997, Fraction.Info));
         Assert.Equal("1 in 2.5M", Figures.Format(4e-7, Fraction.Info));
+        Assert.Equal("1 in 25k", Figures.Format(4e-5, Fraction.Info, 1e-6));
         Assert.Equal("-2.5 points", Figures.FormatChange(-0.025, Fraction.Info));
     }
 }

@@ -110,6 +110,7 @@ public class DecisionMemoTests
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
         Assert.Equal(RunStatus.Fail, memo.Status);
+        Assert.DoesNotContain(memo.Warnings, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
@@ -117,6 +118,34 @@ public class DecisionMemoTests
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
         Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_pass_names_its_stress_cases_and_warns_if_no_tactic_was_searched()
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, 3e6], stressFactor: 2));
+
+        Assert.Equal("vaults.debt 200M USD|Bad debt, mean|6M USD, pass|< 8M USD", GetRow(memo.Failures));
+        Assert.Contains(memo.Warnings, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_default_stress_case_that_sampling_error_leaves_open_is_not_called_a_pass()
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, 4e6], stressFactor: 1.999, uncertainties: ""));
+
+        Assert.Equal(RunStatus.Pass, memo.Status);
+        Assert.Contains("too few paths to confirm", memo.Verdict[0], StringComparison.Ordinal);
+        Assert.Contains(", unconfirmed|", GetRow(memo.Failures), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_undecided_alternative_to_a_failing_configuration_is_shown_with_its_interval()
+    {
+        var memo = CreateMemo(Create([7.99e6, 9e6, 10e6]));
+
+        Assert.Equal((RunStatus.Fail, "No configuration is shown to pass yet"), (memo.Status, memo.Title));
+        Assert.EndsWith("Closest: 7.91M to 8.07M USD.", memo.Impact.Notes[0].Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -160,9 +189,11 @@ public class DecisionMemoTests
         };
 
     /// <summary>Creates a run in which each cell has a given bad debt. Cell 2 is the current one.</summary>
-    private static RunOutcome Create(double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null)
+    private static RunOutcome Create(
+        double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null,
+        string uncertainties = "uncertainties: {vaults.debt: [200M USD]}")
     {
-        var campaign = TestCampaigns.Parse("""
+        var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: memo
             paths: 64
@@ -178,7 +209,7 @@ public class DecisionMemoTests
                 - {attack: twap-manipulation, at: 10m, target: twap, lending: vaults}
             sweep: {vaults.liquidationThreshold: [75 %, 80 %, 85 %]}
             current: {vaults.liquidationThreshold: 85 %}
-            uncertainties: {vaults.debt: [200M USD]}
+            {{uncertainties}}
             objectives: {loss: minimise vaults.badDebt.mean}
             limits: [vaults.badDebt.mean < 8M USD]
             """);
@@ -187,9 +218,10 @@ public class DecisionMemoTests
         var badDebt = campaign.IndexOfMeasure("vaults.badDebt");
         Estimate[] Fill(double loss) =>
             [.. Enumerable.Range(0, count).Select(i => Known(i / campaign.Statistics.Count == badDebt ? loss : 0))];
+        Estimate[] Stress(double loss, int index) => [Known(stressFactor * loss + index), Known(stressFactor * loss)];
         var results = losses.Select((loss, cell) => new CellResult(cell, Fill(loss), null)
         {
-            StressCases = [[Known(stressFactor * loss), Known(stressFactor * loss)]],
+            StressCases = [.. campaign.StressCases.All.Select((_, index) => Stress(loss, index))],
         }).ToList();
         var frontier = Frontier.Compute(campaign, grid, results, evidence?.AttackCases);
         return new RunOutcome(campaign, grid, results, frontier, [], new Provenance("memo-01", "", "", "", ""))
