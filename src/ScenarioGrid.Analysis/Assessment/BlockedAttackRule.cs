@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -21,26 +22,36 @@ internal sealed class BlockedAttackRule : IFindingRule
         {
             var isInfeasibleOnlyInCurrent = context.Current?.InfeasibleAttacks.Contains(attack.Name) == true
                 && !reported.InfeasibleAttacks.Contains(attack.Name);
-            if (isInfeasibleOnlyInCurrent && Examine(context, attack, context.Current!.Index) is { } inCurrent)
+            if (isInfeasibleOnlyInCurrent && Examine(context, attack, context.Current!) is { } inCurrent)
             {
                 yield return inCurrent;
             }
 
-            if (Examine(context, attack, reported.Index) is { } inReported)
+            if (Examine(context, attack, reported) is { } inReported)
             {
                 yield return inReported;
             }
         }
     }
 
-    private static Finding? Examine(AssessmentContext context, InstanceSpec attack, long cell)
+    /// <summary>Returns true if another tactic overcomes whatever stops the one in the file.</summary>
+    private static bool HasWorkingTactic(EvaluatedCell cell, InstanceSpec attack)
     {
+        var results = cell.AttackCases.Where(result => result.Attack == attack.Name && result.StressCase is null);
+        var isTested = !cell.InfeasibleAttacks.Contains(attack.Name);
+        return results.Any(result =>
+            result.Verdict == Verdict.Fail || (isTested && (result.ReplacesLateTactic || result.Profit.Value > 0)));
+    }
+
+    private static Finding? Examine(AssessmentContext context, InstanceSpec attack, EvaluatedCell evaluated)
+    {
+        var cell = evaluated.Index;
         double? GetValue(long? inCell, string port, string statistic) =>
             context.GetValue(inCell, $"{attack.Name}.{port}", statistic);
 
         var blocker = (AttackBlocker)(int)(GetValue(cell, WellKnownNames.Ports.BlockedBy, "p50") ?? 0);
         var attemptRate = GetValue(cell, WellKnownNames.Ports.Attempted, "mean") ?? 0;
-        if (attemptRate > 0 && blocker < AttackBlocker.Unreachable)
+        if ((attemptRate > 0 && blocker < AttackBlocker.Unreachable) || HasWorkingTactic(evaluated, attack))
         {
             return null;
         }

@@ -48,7 +48,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var assessor = Create(context.Campaign, context.Grid);
         if (omitted is not null)
         {
-            assessor.CopyCounts(omitted);
+            // Omitted cells faced only the tactic in the file. They cannot supply a pass that the others have lost.
+            var isRefuted = context.Evidence.AttackCases.Count > 0 && !context.Frontier.Cells.Any(cell => cell.Passes);
+            assessor.CopyCounts(omitted, passesAreUndecided: isRefuted);
         }
 
         foreach (var cell in context.Frontier.Cells)
@@ -128,10 +130,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         return new RunAssessment(status, _current?.Verdict, counts, findings);
     }
 
-    private void CopyCounts(RunAssessor other)
+    private void CopyCounts(RunAssessor other, bool passesAreUndecided)
     {
         _done = other._done;
         _errors = other._errors;
+        if (passesAreUndecided)
+        {
+            _undecided = other._undecided + other._passing;
+            return;
+        }
+
         _passing = other._passing;
         _passingAndTested = other._passingAndTested;
         _undecided = other._undecided;

@@ -126,7 +126,7 @@ public sealed class DecisionRule(
         return new Recommendation(choice, reason);
     }
 
-    private static Recommendation DecideWhetherToKeep(
+    private Recommendation DecideWhetherToKeep(
         CellRanking ranking, List<EvaluatedCell> passing, EvaluatedCell current)
     {
         var isBroken = CellRanking.CountSingleBreaks(current) > 0;
@@ -136,9 +136,8 @@ public sealed class DecisionRule(
         }
 
         // Without limits every cell passes, so only the goal can justify a change.
-        if (current is { Limits.Length: 0, IsTested: true }
-            && ranking.Choose(passing) is { } best
-            && ranking.GetChangedAxes(best).Any())
+        var better = passing.Where(cell => cell.IsTested && Goal.IsClearlyBetter(cell, current));
+        if (current is { Limits.Length: 0, IsTested: true } && ranking.Choose([.. better]) is { } best)
         {
             return new Recommendation(best, DecisionReason.BetterGoal);
         }

@@ -26,6 +26,12 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
     /// <summary>The limits that also fail without the attack, by index. They cannot count against a tactic.</summary>
     public IReadOnlyList<int> IgnoredLimits { get; init; } = [];
 
+    /// <summary>
+    /// For each limit, the relative violation that sampling error could explain without the attack. A tactic that
+    /// stays within it leaves the limit undecided. It is empty if no limit is in doubt.
+    /// </summary>
+    public IReadOnlyList<double> UnrelatedViolations { get; init; } = [];
+
     /// <summary>True if the horizon cut off the tactic in the file during the sweep.</summary>
     public bool IsWrittenTooLate { get; init; }
 

@@ -34,6 +34,10 @@ internal sealed class TacticBudget(DecisionState state)
         }
     }
 
+    /// <summary>Returns the effort of a search in a further user-defined case: half of the guaranteed one.</summary>
+    public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>
+        SearchSize.Create(target.Space, GetGuaranteedPaths(cellPaths) / 2, cellPaths);
+
     /// <summary>
     /// Returns the effort of a search. A small sweep may exceed its share, so that a pass has meaning.
     /// </summary>
@@ -41,7 +45,8 @@ internal sealed class TacticBudget(DecisionState state)
     {
         var attacks = state.Campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
         var share = _total / (SearchesPerAttack * Math.Max(1, attacks));
-        var floor = SearchSize.MinPaths * Math.Min(cellPaths, GuaranteedTactics);
-        return SearchSize.Create(target.Space, Math.Max(share, floor), cellPaths);
+        return SearchSize.Create(target.Space, Math.Max(share, GetGuaranteedPaths(cellPaths)), cellPaths);
     }
+
+    private static int GetGuaranteedPaths(int paths) => SearchSize.MinPaths * Math.Min(paths, GuaranteedTactics);
 }

@@ -17,9 +17,13 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     private readonly int[] _attacks =
         [.. state.Campaign.Instances.Index().Where(entry => entry.Item.Kind.IsAttack).Select(entry => entry.Index)];
 
-    /// <summary>Searches the base case and then, unless that breaks the cell, its most severe stress case.</summary>
-    public DecisionEvidence? Search(EvaluatedCell cell) =>
-        SearchBaseCase(cell) ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell));
+    /// <summary>
+    /// Searches the base case and then, unless that breaks the cell, its most severe stress case. A cell that still
+    /// passes is also searched in every other case that it must pass.
+    /// </summary>
+    public DecisionEvidence? Search(EvaluatedCell cell) => SearchBaseCase(cell)
+        ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell))
+        ?? (cell.Passes && state.Campaign.StressCases.IsUserDefined ? SearchRequiredCases(cell) : null);
 
     /// <summary>Searches every attack in the base case.</summary>
     public DecisionEvidence? SearchBaseCase(EvaluatedCell cell)
@@ -28,7 +32,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             .Select(attack => AttackTarget.InBaseCase(state, _results[cell.Index], attack))
             .Where(target => target.IsActive)
             .ToArray();
-        return targets.Length == 0 ? null : targets.Aggregate(_evidence, AddSearch);
+        return targets.Length == 0 ? null : targets.Aggregate(_evidence, (sum, target) => AddSearch(sum, target));
     }
 
     /// <summary>Tries the tactics that broke other configurations, or left them undecided, against a cell.</summary>
@@ -38,7 +42,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     /// </remarks>
     public DecisionEvidence? TryBreakingTactics(EvaluatedCell cell)
     {
-        AttackCaseResult[] tactics = [.. GetFoundTactics().Where(tactic => tactic.Verdict != Verdict.Pass)];
+        var tactics = GetBreakingTactics();
         if (GetTransfers(cell, tactics).Count == 0)
         {
             return null;
@@ -69,12 +73,25 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return transfers.Length == 0 ? null : AddTransfers(_evidence, transfers);
     }
 
+    /// <summary>Tries the most persistent tactic against the cells that have had no search.</summary>
+    /// <remarks>A search against a safe configuration has nothing to aim for, so its result may harm no cell.</remarks>
+    public DecisionEvidence? TryLongestTactics(IReadOnlyList<EvaluatedCell> cells)
+    {
+        var missing =
+            from cell in cells
+            from attack in _attacks
+            where IsSearchable(attack) && !HasSearched(cell, attack, inStressCase: false)
+            let transfer = TacticTransfer.CreateLongest(AttackTarget.InBaseCase(state, _results[cell.Index], attack))
+            where transfer.Target.IsActive && !cell.AttackCases.Any(transfer.HasResult)
+            select transfer;
+        return missing.ToArray() is { Length: > 0 } transfers ? AddTransfers(_evidence, transfers) : null;
+    }
+
     private DecisionEvidence? SearchStressCase(EvaluatedCell cell)
     {
-        foreach (var attack in _attacks.Where(attack => !HasSearched(cell, attack, inStressCase: true)))
+        foreach (var attack in _attacks.Where(a => IsSearchable(a) && !HasSearched(cell, a, inStressCase: true)))
         {
-            var spec = state.Campaign.Instances[attack];
-            var targets = GetStressTargets(cell, attack).Where(_ => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
+            var targets = GetStressTargets(cell, attack);
             if (targets.FirstOrDefault() is not { } mostSevere)
             {
                 continue;
@@ -89,6 +106,31 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         }
 
         return null;
+    }
+
+    /// <summary>Searches the user-defined cases that have had no search, until one of them does not pass.</summary>
+    /// <remarks>
+    /// The sweep cannot show which case is the most severe if the tactic in the file is harmless in all of them. A
+    /// case that changes more uncertainties need not be worse either, because a listed value may favour the defender.
+    /// </remarks>
+    private DecisionEvidence? SearchRequiredCases(EvaluatedCell cell)
+    {
+        var searched = _evidence.TacticSearches.Where(search => search.Cell == cell.Index)
+            .Select(search => (search.Attack, search.StressCase))
+            .ToHashSet();
+        var targets = _attacks.Where(IsSearchable).SelectMany(attack => GetStressTargets(cell, attack))
+            .Where(target => !searched.Contains((target.Attack.Name, target.StressCase)));
+        DecisionEvidence? evidence = null;
+        foreach (var target in targets)
+        {
+            evidence = AddSearch(evidence ?? _evidence, target, isBrief: true);
+            if (evidence.TacticSearches[^1].Best is { Verdict: not Verdict.Pass })
+            {
+                break;
+            }
+        }
+
+        return evidence;
     }
 
     /// <summary>Returns the tactics to try in another stress case after a search in the most severe one.</summary>
@@ -108,12 +150,27 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             return [];
         }
 
-        return [new(to, tactic.Positions), new(to, to.Space.Export(TacticDesign.GetLongest(to.Space)))];
+        return [new(to, tactic.Positions), TacticTransfer.CreateLongest(to)];
     }
 
     private IEnumerable<AttackTarget> GetStressTargets(EvaluatedCell cell, int attack) =>
         AttackTarget.InStressCases(state, _results[cell.Index], attack).Where(target =>
             AttackConstraints.FindWorst(cell.AttackCases, target.StressCase)?.Verdict != Verdict.Fail);
+
+    /// <summary>Returns each tactic that any cell did not pass, once.</summary>
+    private List<AttackCaseResult> GetBreakingTactics()
+    {
+        var tactics = new List<AttackCaseResult>();
+        foreach (var result in _evidence.AttackCases.Where(r => r is { Verdict: not Verdict.Pass, Criteria: not [] }))
+        {
+            if (!tactics.Exists(tactic => TacticTransfer.Matches(result, tactic)))
+            {
+                tactics.Add(result);
+            }
+        }
+
+        return tactics;
+    }
 
     private IEnumerable<AttackCaseResult> GetFoundTactics() =>
         _evidence.AttackCases.Where(result => result is { Origin: AttackCaseOrigin.Search, Error: null });
@@ -148,14 +205,18 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return inBaseCase.Count > 0 ? inBaseCase : transfers;
     }
 
+    private bool IsSearchable(int attack) =>
+        state.Campaign.Instances[attack].Kind.Tactics.Count > state.Campaign.Instances[attack].PinnedTactics.Count;
+
     private bool HasSearched(EvaluatedCell cell, int attack, bool inStressCase) =>
         _evidence.TacticSearches.Any(search => search.Cell == cell.Index
             && search.Attack == state.Campaign.Instances[attack].Name
             && (search.StressCase is not null) == inStressCase);
 
-    private DecisionEvidence AddSearch(DecisionEvidence evidence, AttackTarget target)
+    private DecisionEvidence AddSearch(DecisionEvidence evidence, AttackTarget target, bool isBrief = false)
     {
-        var size = new TacticBudget(state).GetSize(target, _results[target.Cell].Paths);
+        var paths = _results[target.Cell].Paths;
+        var size = isBrief ? TacticBudget.GetBriefSize(target, paths) : new TacticBudget(state).GetSize(target, paths);
         var (summary, deciding) = TacticSearch.Run(target, size, runner);
         return evidence with
         {

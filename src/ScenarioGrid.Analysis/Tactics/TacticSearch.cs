@@ -32,7 +32,7 @@ internal static class TacticSearch
 
         var runner = new TrialRunner(cases);
         var withoutAttack = runner.RunWithoutAttack(target, size.Paths);
-        target = target with { IgnoredLimits = [.. FindUnrelatedFailures(target, withoutAttack)] };
+        target = AddUnrelatedBreaches(target, runner);
         var goals = TacticGoal.Create(withoutAttack);
         var trials = new TacticExplorer(target, size, runner, goals).Explore();
         var confirmation = new TacticConfirmation(runner);
@@ -78,11 +78,28 @@ internal static class TacticSearch
         return (summary with { Best = result }, result);
     }
 
-    /// <summary>Returns the limits that fail in the sweep and are also breached without the attack.</summary>
-    private static IEnumerable<int> FindUnrelatedFailures(AttackTarget target, TacticTrial withoutAttack) =>
-        target.SweptLimits.Zip(withoutAttack.Limits).Index()
+    /// <summary>Returns the target with the breaches of the sweep that also occur without the attack.</summary>
+    /// <remarks>This takes all paths of the sweep, because those of a search miss a breach in the tail.</remarks>
+    private static AttackTarget AddUnrelatedBreaches(AttackTarget target, TrialRunner runner)
+    {
+        if (!target.IsRequired || !target.SweptLimits.Any(limit => limit.Verdict == Verdict.Fail || limit.Margin < 0))
+        {
+            return target;
+        }
+
+        // Two estimates differ clearly if they are two half-widths of the interval apart.
+        static double GetViolation(LimitVerdict limit) =>
+            limit.Margin < 0 ? limit.BoundViolation + (limit.BoundViolation - limit.EstimateViolation) : 0;
+        var withoutAttack = runner.RepeatSweepWithoutAttack(target).Limits;
+        var ignored = target.SweptLimits.Zip(withoutAttack).Index()
             .Where(limit => limit.Item.First.Verdict == Verdict.Fail && limit.Item.Second.Margin < 0)
             .Select(limit => limit.Index);
+        return target with
+        {
+            IgnoredLimits = [.. ignored],
+            UnrelatedViolations = [.. withoutAttack.Select(GetViolation)],
+        };
+    }
 
     /// <summary>Returns the tactics to simulate on fresh paths. Every trial competes, wherever it was made.</summary>
     private static IEnumerable<Tactic> SelectFinalists(

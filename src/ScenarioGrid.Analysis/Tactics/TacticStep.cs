@@ -18,6 +18,9 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
 {
     public const int DefaultMaxRounds = 8;
 
+    /// <summary>The number of passing cells of a sweep of circumstances that must survive a challenge.</summary>
+    private const int MaxCircumstances = 32;
+
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
         var campaign = state.Campaign;
@@ -47,9 +50,14 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
             }
         }
 
-        var options = (recommendation?.Options ?? []).Select(option => option.Cell).Where(c => c.Passes).ToArray();
+        // Without a recommendation there are no options, but the result is the set of cells that pass.
+        var others = recommendation?.Options.Select(option => option.Cell)
+            ?? frontier.Cells.Where(cell => cell.Passes).Reverse().OrderBy(cell => cell.Margin).Take(MaxCircumstances);
+        var options = others.Where(cell => cell.Passes).ToArray();
         var mayAffordSearch = new TacticBudget(state).AllowsOptionalSearch;
-        return challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
+        return options.Select(challenge.TryBreakingTactics).FirstOrDefault(evidence => evidence is not null)
+            ?? challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
+            ?? challenge.TryLongestTactics(options)
             ?? options.Where(_ => mayAffordSearch).Select(challenge.SearchBaseCase).FirstOrDefault(e => e is not null);
     }
 

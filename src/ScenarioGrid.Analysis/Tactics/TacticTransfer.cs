@@ -10,6 +10,10 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <param name="Positions">The tactic, relative to the ranges that the configuration allows.</param>
 internal sealed record TacticTransfer(AttackTarget Target, IReadOnlyList<TacticPosition> Positions)
 {
+    /// <summary>Creates the tactic that starts at once and sets everything else to its largest value.</summary>
+    public static TacticTransfer CreateLongest(AttackTarget target) =>
+        new(target, target.Space.Export(TacticDesign.GetLongest(target.Space)));
+
     /// <summary>
     /// Tries each tactic with the gate on and off, and returns the result that is worse for the defender.
     /// </summary>
@@ -30,6 +34,11 @@ internal sealed record TacticTransfer(AttackTarget Target, IReadOnlyList<TacticP
     public static bool Matches(AttackCaseResult result, AttackCaseResult tactic) =>
         result.Attack == tactic.Attack && result.StressCase == tactic.StressCase
         && result.Positions.SequenceEqual(tactic.Positions);
+
+    /// <summary>Returns true if a result of the target's cell is that of this tactic.</summary>
+    public bool HasResult(AttackCaseResult result) =>
+        result.Attack == Target.Attack.Name && result.StressCase == Target.StressCase
+        && result.Positions.SequenceEqual(Positions);
 
     private IEnumerable<(AttackTarget, Tactic)> GetVariants() =>
         TacticConfirmation.WithBothGates(Target.Space.Import(Positions)).Select(tactic => (Target, tactic));

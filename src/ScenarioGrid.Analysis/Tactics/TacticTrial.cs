@@ -86,7 +86,7 @@ internal sealed class TacticTrial
                 return Verdict.Pass;
             }
 
-            if (CountedLimits.Any(limit => limit.Verdict == Verdict.Fail))
+            if (Limits.Where(FailsThroughTactic).Any())
             {
                 return Verdict.Fail;
             }
@@ -123,6 +123,10 @@ internal sealed class TacticTrial
             Positions = Target.Space.Export(Tactic),
             Error = _result.Error,
         };
+
+    private bool FailsThroughTactic(LimitVerdict limit, int index) =>
+        limit.Verdict == Verdict.Fail && !Target.IgnoredLimits.Contains(index)
+        && limit.EstimateViolation >= Target.UnrelatedViolations.ElementAtOrDefault(index);
 
     private Estimate? GetMean(string port)
     {

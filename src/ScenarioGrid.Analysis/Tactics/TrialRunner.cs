@@ -50,15 +50,17 @@ internal sealed class TrialRunner(ICaseRunner runner)
     }
 
     /// <summary>Returns the outcome on the paths of the search if the attack does not take place.</summary>
-    public TacticTrial RunWithoutAttack(AttackTarget target, int paths)
+    public TacticTrial RunWithoutAttack(AttackTarget target, int paths) => RunWithoutAttack(
+        target, new CaseRequest(target.Settings, paths) { SeedOffset = target.SeedOffset, SkipsSplitting = true });
+
+    /// <summary>Returns the outcome on the paths of the sweep if the attack does not take place.</summary>
+    public TacticTrial RepeatSweepWithoutAttack(AttackTarget target) =>
+        RunWithoutAttack(target, new CaseRequest(target.Settings, target.Paths));
+
+    private TacticTrial RunWithoutAttack(AttackTarget target, CaseRequest withAttack)
     {
-        var request = new CaseRequest(target.Settings, paths)
-        {
-            Overrides = [new InputOverride(target.Attack.Name, "severity", 0)],
-            SeedOffset = target.SeedOffset,
-            SkipsSplitting = true,
-        };
-        PathsSimulated += paths;
+        var request = withAttack with { Overrides = [new InputOverride(target.Attack.Name, "severity", 0)] };
+        PathsSimulated += request.Paths;
         return new TacticTrial(target, target.Space.Written, request, runner.Run([request])[0]);
     }
 

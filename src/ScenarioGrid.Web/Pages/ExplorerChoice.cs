@@ -9,7 +9,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Cell">The cell to which the outcome refers, or null if the campaign has no recommendation.</param>
 /// <param name="Action">"keep", "change" or "none".</param>
 /// <param name="Outcome">The predicate of the heading, whose subject is the cell.</param>
-/// <param name="Reason">The reason for the action in one or two sentences.</param>
+/// <param name="Reason">The reason for the action in up to three sentences.</param>
 /// <param name="Verdicts">One letter per configuration: p for pass, f for fail and u for undecided.</param>
 /// <param name="Options">The cells that are listed as options.</param>
 internal sealed record ExplorerChoice(
@@ -40,6 +40,12 @@ internal sealed record ExplorerChoice(
         }
 
         var (outcome, reason) = Describe(recommendation.Reason);
+        var searches = data.Outcome.Evidence.TacticSearches.Where(search => search.TacticsTried > 0).ToList();
+        if (recommendation.Passes && searches.Count > 0 && searches.All(s => s.Cell != recommendation.Cell.Index))
+        {
+            reason += " Attackers' tactics were not searched against it, so run the campaign with these inputs.";
+        }
+
         return new ExplorerChoice(
             recommendation.Cell.Index, recommendation.Action.ToString().ToLowerInvariant(), outcome, reason, verdicts,
             recommendation.Options.Select(option => option.Cell.Index));

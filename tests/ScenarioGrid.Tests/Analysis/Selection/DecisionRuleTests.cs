@@ -177,6 +177,7 @@ public class DecisionRuleTests
 
     [Theory]
     [InlineData(0.1, RecommendedAction.Keep)]
+    [InlineData(1.5, RecommendedAction.Change)]
     [InlineData(10, RecommendedAction.Change)]
     public void Without_limits_only_a_clearly_better_goal_justifies_a_change(double slope, RecommendedAction expected)
     {

@@ -125,6 +125,77 @@ public sealed class TacticStepTests
         Assert.NotNull(Assert.Single(cell.StressCases).Attack);
     }
 
+    [Theory]
+    [InlineData("[2M USD, 30B USD]")]
+    [InlineData("[30B USD, 2M USD]")]
+    public void The_order_of_the_levels_of_an_uncertainty_does_not_hide_a_broken_case(string levels)
+    {
+        var state = RunSearches(Read(DeepPool, "pump.fixed=[sizing]", $"uncertainties={{pool.liquidity: {levels}}}"));
+
+        Assert.Equal(RunStatus.Fail, Assess(state).Status);
+        Assert.Equal("pool.liquidity 2M USD", Assert.Single(state.Frontier.Cells[0].BrokenCases).Name);
+    }
+
+    [Fact]
+    public void An_option_is_challenged_even_if_the_budget_allows_no_search()
+    {
+        var state = RunSearches(Read(Depths, CheapestPool, "current={pool.liquidity: 20B USD}", "paths=8"));
+
+        Assert.Equal([2], state.Evidence.TacticSearches.Select(search => search.Cell));
+        Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Pass], state.Frontier.Cells.Select(cell => cell.Verdict));
+        Assert.Empty(state.Frontier.Recommendation!.Options);
+    }
+
+    [Fact]
+    public void A_sweep_of_circumstances_is_challenged_beyond_its_first_passing_cell()
+    {
+        var text = Market.Replace("objectives:\n  lag: minimise twap.lag.mean\n", "", StringComparison.Ordinal);
+
+        var state = RunSearches(ReadText(text, "sweep={pump.budget: [1k USD, 20M USD]}", "paths=8"));
+
+        Assert.Null(state.Frontier.Recommendation);
+        Assert.Equal([Verdict.Pass, Verdict.Fail], state.Frontier.Cells.Select(cell => cell.Verdict));
+    }
+
+    [Theory]
+    [InlineData("1.4 %", Verdict.Fail)]
+    [InlineData("1.6 %", Verdict.Undecided)]
+    public void A_limit_that_the_market_breaches_in_its_tail_is_not_blamed_on_an_attack(string limit, Verdict verdict)
+    {
+        string[] pins = ["pump.fixed=[maxWait, repeat, holdTime, sizing, bundled]", "pump.maxLoss=1M USD"];
+
+        var state = RunSearches(Read([DeepPool, $"limits=[token.drawdown.p99 < {limit}]", "paths=256", .. pins]));
+
+        Assert.Equal(verdict, state.Frontier.Cells[0].Limits[0].Verdict);
+        Assert.NotEqual(Verdict.Fail, state.Frontier.Cells[0].AttackVerdict);
+    }
+
+    [Theory]
+    [InlineData("pump.at=29m", FindingCode.AttackExceedsHorizon)]
+    [InlineData("pump.at=10m", FindingCode.AttackUnprofitable)]
+    public void An_attack_is_not_reported_as_blocked_if_another_tactic_works(string tactic, FindingCode code)
+    {
+        var swept = Sweep(Read(tactic, "paths=8"));
+
+        var state = RunSearches(swept, CreateRunner(swept.Campaign));
+
+        Assert.Contains(Assess(swept).Findings, finding => finding.Code == code);
+        Assert.DoesNotContain(Assess(state).Findings, finding => finding.Code == code);
+    }
+
+    [Fact]
+    public void Cells_outside_a_refuted_shortlist_do_not_make_the_run_pass()
+    {
+        var swept = Sweep(Read("sweep={pool.liquidity: [2M USD, 3M USD]}", "paths=8"));
+        var shortlist = new DecisionState(swept.Campaign, [swept.Results[0]], DecisionEvidence.None);
+        var omitted = RunAssessor.Create(swept.Campaign, swept.Grid);
+        omitted.Add(swept.Results[1]);
+
+        var state = RunSearches(shortlist, CreateRunner(swept.Campaign));
+
+        Assert.Equal(RunStatus.Undecided, Assess(state, omitted).Status);
+    }
+
     [Fact]
     public void A_tactic_in_a_default_stress_case_fails_that_case_but_not_the_configuration()
     {
@@ -203,13 +274,13 @@ public sealed class TacticStepTests
         Assert.True(best.VictimLoss > 12.5e6, $"the victims lose {best.VictimLoss} USD");
     }
 
-    private static RunAssessment Assess(DecisionState state)
+    private static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null)
     {
         var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
         {
             Evidence = state.Evidence,
         };
-        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
+        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0, omitted);
     }
 
     /// <summary>Changes each request before it is simulated. A request that becomes null gives an error.</summary>
