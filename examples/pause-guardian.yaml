@@ -40,11 +40,17 @@ uncertainties:
   thieves.addedBreachRate: [4 /yr]
   guard.reaction: [3h]
 sweep:
-  guard.threshold: [3, 6, 25, 50, 200]
+  guard.threshold: [6, 25, 100]
   guard.regions: [1, 3]
-  bridge.keyRotation: [4 /yr, 12 /yr, 26 /yr]
+  bridge.keyRotation: [12 /yr, 26 /yr, 52 /yr]
 current: {guard.threshold: 6, guard.regions: 1, bridge.keyRotation: 4 /yr}
 objectives:
-  efficiency: minimise cost.mean
+  cost: minimise cost.mean
+  false-pauses: {report: guard.falsePauses.mean}
 limits:
   - bridge.downtime.mean < 2d
+  # This is 1 % of the value locked.
+  - bridge.stolen.mean < 3M USD
+labels:
+  guard.threshold: Alarm threshold
+  guard.regions: Guardians' time zones

@@ -25,12 +25,15 @@ sweep:
   perps.marginMode: [isolated, cross]
   perps.initialMargin: [5 %, 10 %, 20 %]
   perps.maintenanceFraction: [30 %, 60 %, 90 %]
-  perps.initialInsuranceFund: [1M USD, 5M USD]
+  perps.initialInsuranceFund: [1M USD, 5M USD, 10M USD]
 current: {perps.marginMode: cross, perps.initialMargin: 10 %, perps.maintenanceFraction: 60 %, perps.initialInsuranceFund: 1M USD}
 objectives:
-  robustness: minimise perps.adlNotional.es95
-  owners: minimise perps.longsClosed.mean
-  efficiency: minimise perps.capitalPerNotional.mean
+  capital: minimise perps.capitalPerNotional.mean
+  deleveraging: {report: perps.adlNotional.es95}
+  longs-closed: {report: perps.longsClosed.mean}
 limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD
+labels:
+  perps.maintenanceFraction: Maintenance share of initial margin
+  perps.initialInsuranceFund: Insurance fund

@@ -19,18 +19,20 @@ scenario:
   stress:
     - {name: nudge, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.01,
        collateral: 0 USD, budget: 30M USD, maxWait: 5d, holdTime: 0s}
-    - {name: push, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.05,
-       collateral: 0 USD, budget: 30M USD, maxWait: 5d, holdTime: 0s}
 uncertainties:
   token.drift: [8 /yr]
 sweep:
-  perpetuals.openInterestCap: [2M USD, 4M USD, 8M USD, 16M USD]
-  perpetuals.tradeFee: [6 bps, 15 bps, 30 bps]
-  oracle.window: [1m, 5m, 15m]
+  perpetuals.openInterestCap: [2M USD, 4M USD, 8M USD]
+  perpetuals.tradeFee: [15 bps, 20 bps, 30 bps]
+  oracle.window: [5m, 15m, 30m]
 current: {perpetuals.openInterestCap: 16M USD, perpetuals.tradeFee: 6 bps, oracle.window: 1m}
 objectives:
-  robustness: minimise perpetuals.providerLoss.mean
-  scalability: maximise perpetuals.openInterest.mean
+  open-interest: maximise perpetuals.openInterest.mean
+  rejected: {report: perpetuals.rejectedShare.mean}
 limits:
   - perpetuals.manipulated.p95 < 10k USD
+  # A longer window lags more, and the fee must cover what the pool then loses to arbitrage.
   - perpetuals.providerLoss.mean < 0 %
+labels:
+  perpetuals.tradeFee: Trading fee
+  oracle.window: Oracle window

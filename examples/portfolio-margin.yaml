@@ -31,9 +31,11 @@ sweep:
   exchange.priceRange: [5 %, 8 %, 10 %, 12.5 %, 16 %, 20 %, 25 %, 35 %]
 current: {exchange.priceRange: 16 %}
 objectives:
-  robustness: minimise exchange.makersLoss.es99
-  efficiency: minimise exchange.capitalPerNotional.mean
+  capital: minimise exchange.capitalPerNotional.mean
+  loss: {report: exchange.makersLoss.es99}
 limits:
   # A market maker that loses a third of its capital quotes less the next day, when liquidity is needed most.
   - exchange.makersLoss.p99 < 33 %
   - exchange.socialisedLoss.p99 < 1M USD
+labels:
+  exchange.priceRange: Price range of margin scenarios

@@ -45,7 +45,14 @@ uncertainties:
   depeg.severity: [1]
 current: {lender.liquidationThreshold: 90 %, lender.oracle: linear, pool.liquidity: 20M USD}
 objectives:
-  robustness: minimise lender.badDebt.es95
-  efficiency: maximise lender.capitalEfficiency.mean
+  ltv: maximise lender.capitalEfficiency.mean
+  # The incentives for 20M USD of liquidity cost as much as one point of loan-to-value earns (assumed).
+  liquidity: {minimise: pool.tvl.mean, worth: 1 point per 20M USD}
+  loss: {report: lender.badDebt.es95}
 limits:
   - lender.badDebt.p95 < 2M USD
+change:
+  lender.liquidationThreshold: {step: 5 points}
+labels:
+  lender.oracle: Oracle
+  pool.liquidity: Pool liquidity

@@ -21,13 +21,12 @@ scenario:
     - {name: outage, at: 54h, shock: server-outage, service: prover, fraction: 20 %, for: 2h, severity: 0}
     - {name: break, at: 4d, shock: cryptanalysis, prover: prover, severity: 0}
 sweep:
-  prover.provers: [400, 700, 1100, 1600, 2300, 3300]
-  prover.batchInterval: [2m, 5m, 8m, 12m]
+  prover.provers: [1100, 1600, 2300, 3300, 4700]
+  prover.batchInterval: [2m, 5m, 8m]
   prover.secondProof: [none, groth, groth-bls]
 current: {prover.provers: 700, prover.batchInterval: 12m, prover.secondProof: none}
 objectives:
-  robustness: minimise rollup.expectedLoss.mean
-  efficiency: minimise prover.provingCost.mean
+  cost: minimise prover.provingCost.mean
 limits:
   - rollup.settlementMax.p95 < 30m
   - rollup.expectedLoss.mean < 100k USD
@@ -35,3 +34,5 @@ uncertainties:
   break.severity: [1]
   outage.severity: [1]
   rush.multiple: [4]
+labels:
+  prover.secondProof: Second proof system

@@ -3,7 +3,7 @@ version: 1
 campaign: rebalancing-tools
 description: >-
   What is the cheapest way, including gas, to keep a fund of 500,000 USD about 50 % in ether? The campaign compares
-  rebalancing to the target with rebalancing to the edge of a tolerance band, for six band widths on two chains.
+  rebalancing to the target with rebalancing to the edge of a tolerance band, for five band widths on two chains.
 seed: 19880601
 paths: 512
 scenario:
@@ -28,10 +28,16 @@ uncertainties:
 sweep:
   fund.router: [mainnet, layer2]
   fund.rule: [threshold, band]
-  fund.width: [0.5 %, 1 %, 2 %, 4 %, 8 %, 16 %]
+  fund.width: [1 %, 2 %, 3 %, 4 %, 8 %]
 current: {fund.router: mainnet, fund.rule: threshold, fund.width: 1 %}
 objectives:
-  robustness: minimise fund.trackingError.mean
-  efficiency: minimise fund.tradingCost.mean
+  cost: minimise fund.tradingCost.mean
+  trades: {report: fund.trades.mean}
 limits:
   - fund.trackingError.p95 < 3 %/yr
+  # The budget for trading is 1 % of the fund a year (assumed).
+  - fund.tradingCost.mean < 2500 USD
+labels:
+  fund.router: Venue
+  fund.rule: Rebalancing rule
+  fund.width: Band width

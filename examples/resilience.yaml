@@ -28,15 +28,22 @@ scenario:
     - {name: halt, at: 132h, shock: chain-halt, chain: rollup, for: 8h}
     - {name: run, at: 6d, shock: bridge-run, bridge: bridge, multiple: 6, for: 2d}
     - {name: thieves, at: 5d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 35 /yr, for: 10d}
+measures:
+  cost: fund.capitalCost + bridge.stolen + bridge.livenessCost + vaults.badDebt
 sweep:
-  bridge.bucketCapacity: [5M USD, 10M USD, 20M USD, 40M USD, 80M USD]
-  fund.capital: [0 USD, 10M USD, 20M USD, 40M USD, 80M USD]
+  bridge.bucketCapacity: [2.5M USD, 5M USD, 10M USD, 20M USD]
+  fund.capital: [20M USD, 40M USD, 80M USD, 160M USD]
 current: {bridge.bucketCapacity: 40M USD, fund.capital: 0 USD}
 uncertainties:
   thieves.addedBreachRate: [50 /yr]
   crash.size: [-50 %]
 objectives:
-  robustness: minimise market.lost.mean
-  efficiency: minimise fund.coverCost.mean
+  cost: minimise cost.mean
+  recovery: {report: market.recoveryTime.p50}
 limits:
-  - market.recoveryTime.p90 < 3d
+  # A limit on the recovery time would fail whenever a theft comes just before the horizon.
+  - market.lost.mean < 3d
+  - fund.unpaid.p95 < 1M USD
+labels:
+  bridge.bucketCapacity: Capacity of the rate limit
+  fund.capital: Insurance fund

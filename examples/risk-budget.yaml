@@ -33,8 +33,12 @@ sweep:
   fund.leverageLimit: [0.5, 1, 2]
 current: {fund.targetVolatility: 40 %/yr, fund.lookback: 60d, fund.leverageLimit: 2}
 objectives:
-  efficiency: maximise fund.tokenWeight.mean
-  cost: minimise fund.tradingCost.mean
+  exposure: maximise fund.tokenWeight.mean
+  # A weight of 0.01 is 2M USD of ether, which earns 200k USD in half a year at a return of 20 % a year (assumed).
+  cost: {minimise: fund.tradingCost.mean, worth: 0.01 per 200k USD}
 limits:
   - fund.isLiquidated.prob < 1 %
   - fund.drawdown.p95 < 50 %
+labels:
+  fund.targetVolatility: Volatility target
+  fund.lookback: Lookback period

@@ -55,7 +55,7 @@ scenario:
     - {at: 180d, shock: liquidity-flight, venue: gold-pool, fraction: 60 %, for: 21d, recovery: 5d}
 sweep:
   fund.weights: [equal-risk, inverse-volatility, equal-weight]
-  fund.lookback: [2d, 5d, 10d, 30d, 180d]
+  fund.lookback: [5d, 10d, 30d, 90d, 180d]
 uncertainties:
   # After an overnight crash, a fund with a short lookback period sells at the bottom.
   btc-fall.fall: [8h]
@@ -65,7 +65,10 @@ uncertainties:
   gold-pool.liquidity: [50M USD]
 current: {fund.weights: equal-weight, fund.lookback: 180d}
 objectives:
-  robustness: minimise fund.drawdown.es95
-  efficiency: minimise fund.lost.mean
+  loss: minimise fund.lost.mean
+  cost: {report: fund.tradingCost.mean}
 limits:
   - fund.drawdown.p95 < 55 %
+labels:
+  fund.weights: Weighting rule
+  fund.lookback: Lookback period

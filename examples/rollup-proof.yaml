@@ -31,11 +31,10 @@ measures:
     + vaults.chain.proofCost
 sweep:
   vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both]
-  council.upgradeDelay: [0s, 12h, 1d, 2d, 4d, 7d, 14d]
+  council.upgradeDelay: [0s, 12h, 2d, 7d, 14d]
 current: {vaults.chain: fraud-proofs, council.upgradeDelay: 7d}
 objectives:
-  robustness: minimise cost.mean
-  scalability: minimise vaults.chain.withdrawalDelay.mean
+  cost: minimise cost.mean
 limits:
   # About a tenth of the cost of insuring the rollup's 2 billion USD at 0.2 % a year.
   - vaults.chain.expectedLoss.mean < 330k USD
@@ -44,3 +43,5 @@ uncertainties:
   council.reactionTime: [12h]
   council.commonCause: [0.03 /yr]
   prover.breakRate: [0.3 /yr]
+labels:
+  vaults.chain: Rollup design

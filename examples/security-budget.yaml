@@ -29,8 +29,9 @@ scenario:
     - {name: run, at: 30d, shock: bridge-run, bridge: bridge, multiple: 3, for: 2d}
 measures:
   spent: bridge.runningCost + 60k USD/yr * rollup.watchers
+  thefts: bridge.expectedLoss + rollup.expectedLoss
 costs:
-  thefts: bridge.expectedLoss
+  stolen-keys: bridge.expectedLoss
   false-blocks: rollup.expectedLoss
   bad-debt: vaults.badDebt
   keys: bridge.runningCost
@@ -38,7 +39,7 @@ costs:
   waiting: bridge.livenessCost + rollup.lockedCost
 sweep:
   bridge.keyRotation: [0.25 /yr, 0.5 /yr, 1 /yr, 2 /yr]
-  rollup.watchers: [1, 2, 3, 4, 6]
+  rollup.watchers: [1, 2, 3, 4]
   bridge.dailyLimit: [5M USD, 7M USD, 10M USD, 20M USD, 50M USD]
 current: {bridge.keyRotation: 0.5 /yr, rollup.watchers: 1, bridge.dailyLimit: 50M USD}
 uncertainties:
@@ -48,5 +49,10 @@ uncertainties:
 objectives:
   cost: minimise totalCost.mean
 limits:
+  # A quarter of the annual budget.
   - spent.mean < 125k USD
+  # About 0.5 % a year of the 700M USD in the bridge and the rollup (assumed).
+  - thefts.mean < 850k USD
   - bridge.delayMax.p95 < 3d
+labels:
+  bridge.dailyLimit: Daily outflow limit

@@ -36,14 +36,14 @@ scenario:
     - {at: 4m, shock: traffic-burst, service: gateway, multiple: 1.5, for: 5m}
     - {at: 6m, shock: server-outage, service: gateway, fraction: 33 %, for: 2m}
 sweep:
-  gateway.policy: [round-robin, random, power-of-d, join-shortest-queue, consistent-hash]
-  gateway.servers: [12, 16, 20, 24]
+  gateway.policy: [round-robin, power-of-d, join-shortest-queue, consistent-hash]
+  gateway.servers: [16, 20, 24, 28]
 current: {gateway.policy: round-robin, gateway.servers: 12}
 objectives:
-  robustness: minimise gateway.criticalP99.mean
-  scalability: maximise gateway.availability.mean
-  execution: minimise book.makerLoss.mean
-  efficiency: minimise gateway.serverCost.mean
+  cost: minimise gateway.serverCost.mean
+  loss: {report: book.makerLoss.mean}
 limits:
   - gateway.availability.mean > 98 %
   - gateway.criticalP99.mean < 1500ms
+labels:
+  gateway.policy: Load-balancing policy

@@ -21,16 +21,19 @@ scenario:
   stress:
     - {at: 2h, shock: price-jump, market: eth, size: -30 %, fall: 3h, recovery: 24h}
     - {name: rush, at: 2h, shock: hot-app, chain: shards, multiple: 25, for: 5h}
+measures:
+  cost: vaults.badDebt + shards.migrationCost
 sweep:
   shards.assignment: [static-hash, dynamic, split]
   shards.shards: [4, 8, 16]
   shards.migrationDelay: [6m, 30m, 2h]
 current: {shards.assignment: static-hash, shards.shards: 8, shards.migrationDelay: 30m}
 objectives:
-  robustness: minimise vaults.badDebt.es95
-  scalability: minimise shards.delay.mean
-  efficiency: minimise shards.migrationCost.mean
+  cost: minimise cost.mean
 limits:
   - vaults.badDebt.p95 < 500k USD
   - vaults.lateLiquidations.mean < 10M USD
   - shards.delay.p95 < 30s
+labels:
+  shards.assignment: Assignment of apps to shards
+  shards.shards: Number of shards

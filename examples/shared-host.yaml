@@ -40,7 +40,11 @@ sweep:
   bridge.secondHost: [east, west]
 current: {vaults.oracle: feed, second-feed.host: east, bridge.secondHost: east}
 objectives:
-  robustness: minimise loss.mean
-  scalability: minimise bridge.downtime.mean
+  loss: minimise loss.mean
+  downtime: {report: bridge.downtime.mean}
 limits:
   - loss.p95 < 8M USD
+labels:
+  vaults.oracle: Lender's oracle
+  second-feed.host: Host of the second feed
+  bridge.secondHost: Bridge's second host

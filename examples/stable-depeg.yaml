@@ -24,13 +24,14 @@ scenario:
     - {name: run, at: 12h, shock: price-jump, market: coin, size: -12 %, fall: 2h, recovery: 1d}
     - {at: 12h, shock: gas-demand, chain: ethereum, multiple: 2, for: 1d}
 sweep:
-  pool.amplification: [5, 20, 50, 100, 500, 2000]
+  pool.amplification: [5, 20, 50, 100, 500]
   pool.fee: [1 bps, 4 bps, 10 bps, 30 bps]
 current: {pool.amplification: 100, pool.fee: 4 bps}
 objectives:
-  robustness: minimise vaults.badDebt.es95
-  scalability: minimise pool.slippage.p95
-  efficiency: maximise pool.lpReturn.mean
+  return: maximise pool.lpReturn.mean
+  loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p99 < 100k USD
   - pool.slippage.p95 < 1.2 %
+labels:
+  pool.fee: Swap fee

@@ -2,9 +2,9 @@
 version: 1
 campaign: staking-run
 description: >-
-  Does a chain's stake still cover the value that it secures after its token falls by 60 %? The gain from an attack by a
-  third of the validators is in dollars, but the penalty is in tokens. Exiting validators sell, which lowers the price
-  further.
+  How long must unbonding take, and how much stake may be restaked, for a chain's stake to cover the value that it
+  secures after its token falls by 60 %? The gain from an attack by a third of the validators is in dollars, but the
+  penalty is in tokens. Exiting validators sell, which lowers the price further.
 seed: 20220509
 paths: 512
 scenario:
@@ -16,27 +16,26 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
     rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD}
     validators: {kind: validator-stake, market: eth, rollup: rollup, restaking: services, securedValue: 700M USD,
-                 exitLimit: 0.1 /d}
+                 slashedShare: 100 %, exitLimit: 0.1 /d}
     services: {kind: restaking-network, stake: validators, value: 300M USD}
   stress:
     - {at: 10d, shock: price-jump, market: eth, size: -60 %, fall: 3d, recovery: 0s}
-    - {name: briber, at: 10d, attack: validator-bribery, target: validators, budget: 10000M USD}
+    - {name: briber, at: 10d, attack: validator-bribery, target: validators, budget: 10B USD}
     - {at: 20d, shock: validators-offline, stake: validators}
 measures:
   loss: validators.expectedLoss + validators.expectedFaults + services.netLoss
 sweep:
-  validators.unbondingTime: [6h, 1d, 3d, 7d, 21d]
-  validators.slashedShare: [50 %, 100 %]
+  validators.unbondingTime: [1d, 3d, 7d, 14d, 21d, 28d]
   services.restakedShare: [0 %, 5 %, 20 %]
-current: {validators.unbondingTime: 1d, validators.slashedShare: 100 %, services.restakedShare: 5 %}
+current: {validators.unbondingTime: 1d, services.restakedShare: 5 %}
 uncertainties:
   price-jump.severity: [1.2]
   validators.exitSensitivity: [6 /yr]
   # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
   validators.attackRate: [0.5 /yr]
 objectives:
-  robustness: minimise loss.mean
-  scalability: minimise validators.exitDelay.mean
+  exit-delay: minimise validators.exitDelay.mean
+  loss: {report: loss.mean}
 limits:
   - validators.isCorrupted.prob < 2 %
   - validators.isUncovered.mean < 5 %

@@ -2,8 +2,8 @@
 version: 1
 campaign: surface-audit
 description: >-
-  How much do market makers lose to arbitrageurs when their volatility surface is stale or has no smile? Each update
-  costs gas. Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
+  How often should market makers update their volatility surface, and with how much smile? Each update costs gas.
+  Between updates, an arbitrageur who knows the true price process trades against mispriced quotes.
 seed: 19730501
 paths: 192
 scenario:
@@ -32,7 +32,10 @@ uncertainties:
   taker.depth: [3M USD/d]
 current: {quotes.interval: 1d, quotes.curvature: 0}
 objectives:
-  robustness: minimise cost.es95
-  efficiency: minimise cost.mean
+  cost: minimise cost.mean
+  tail: {report: cost.es95}
 limits:
   - cost.mean < 130k USD
+labels:
+  quotes.interval: Update interval
+  quotes.curvature: Curvature of the smile

@@ -3,8 +3,8 @@ version: 1
 campaign: theta-vault
 description: >-
   When should a vault that sells puts and calls on ether roll them, how many should it sell, and how much gamma can it
-  carry without one jump wiping out three months of premium? Time decay is fastest in the last days before expiry, but
-  that is also when a jump costs most.
+  carry without losing a quarter of its capital in three bad months? Time decay is fastest in the last days before
+  expiry, but that is also when a jump costs most.
 seed: 20220113
 paths: 512
 scenario:
@@ -28,7 +28,9 @@ uncertainties:
   eth.jumpMean: [-0.2]
 current: {vault.rollTime: 0s, vault.leverage: 2, vault.gammaLimit: 1000}
 objectives:
-  robustness: minimise vault.lost.es95
-  efficiency: minimise vault.lost.mean
+  loss: minimise vault.lost.mean
+  tail: {report: vault.lost.es95}
 limits:
   - vault.lost.p95 < 25 %
+labels:
+  vault.rollTime: Roll before expiry

@@ -28,11 +28,14 @@ uncertainties:
   eth.drift: [-0.5 /yr]
   thin.liquidity: [100M USD]
 sweep:
-  dao.saleShare: [0 %, 6 %, 12.5 %, 25 %, 50 %]
-  dao.runway: [0s, 182d, 365d, 730d]
+  dao.saleShare: [0 %, 12.5 %, 25 %, 37.5 %, 50 %]
+  dao.runway: [0s, 365d, 730d, 1095d]
 current: {dao.saleShare: 0 %, dao.runway: 0s}
 objectives:
-  robustness: minimise dao.isInsolvent.mean
-  efficiency: minimise dao.saleCost.mean
+  cost: minimise dao.saleCost.mean
+  reserves: {report: dao.liquidReserves.p50}
 limits:
   - dao.isInsolvent.prob < 5 %
+labels:
+  dao.saleShare: Share of own tokens sold
+  dao.runway: Runway held in dollars

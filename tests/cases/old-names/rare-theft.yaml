@@ -18,11 +18,12 @@ scenario:
       availability: 90 %
       outageTime: 1d
 sweep:
-  bridge.threshold: [6, 7, 8, 9, 10]
+  bridge.threshold: [8, 9, 10, 11, 12]
+current: {bridge.threshold: 8}
 across:
   bridge.keyCompromise: [0.2 /yr]
 objectives:
-  efficiency: minimise bridge.livenessCost.mean
+  waiting: minimise bridge.livenessCost.mean
 thresholds:
   - bridge.isCompromised.prob < 0.0001 %
 rare: bridge.keysCompromised
