@@ -1,4 +1,6 @@
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
@@ -7,8 +9,9 @@ public static class StressCaseSettings
 {
     /// <summary>Returns the value of every uncertainty in a stress case.</summary>
     /// <remarks>
-    /// In the combined worst case, each uncertainty has the level that was worst for the cell when varied alone. The
-    /// last level wins a tie.
+    /// In the combined worst case, each uncertainty has the level that was worst for the cell when varied alone. All
+    /// levels tie if only an attack is limited and the tactic in the file is harmless. A tie goes to the more adverse
+    /// level if that is known, and otherwise to the last.
     /// </remarks>
     /// <param name="campaign">The campaign.</param>
     /// <param name="index">The position of the stress case.</param>
@@ -31,11 +34,18 @@ public static class StressCaseSettings
         for (var earlier = 0; earlier < index; earlier++)
         {
             var uncertainty = cases.All[earlier].Uncertainty;
+            if (uncertainty < 0)
+            {
+                continue;
+            }
+
             var margin = GetSmallestMargin(stressCases[earlier]);
-            if (uncertainty >= 0 && margin <= margins[uncertainty])
+            var level = cases.All[earlier].Settings![uncertainty];
+            var winsTie = !IsMilder(cases.Axes[uncertainty], level, worst[uncertainty]);
+            if (margin < margins[uncertainty] || (margin == margins[uncertainty] && winsTie))
             {
                 margins[uncertainty] = margin;
-                worst[uncertainty] = cases.All[earlier].Settings![uncertainty];
+                worst[uncertainty] = level;
             }
         }
 
@@ -54,4 +64,14 @@ public static class StressCaseSettings
 
         return worst;
     }
+
+    /// <summary>Returns true if a level is known to be less adverse than another.</summary>
+    private static bool IsMilder(Axis axis, double level, double other) => axis switch
+    {
+        { Setting.Uncertainty.Direction: AdverseDirection.Lower } => level > other,
+        { Setting.Uncertainty.Direction: AdverseDirection.Higher } => level < other,
+        { Setting.Role: ParameterRole.Resource, Unit: not null } => level < other,
+        { Target: AxisTarget.Schedule, Field: "severity" } => level < other,
+        _ => false,
+    };
 }

@@ -137,6 +137,17 @@ public sealed class TacticStepTests
     }
 
     [Fact]
+    public void The_combined_case_takes_the_adverse_levels_if_the_written_tactic_is_harmless_at_all_of_them()
+    {
+        const string Levels = "uncertainties={pool.liquidity: [2M USD, 10B USD], pump.budget: [20M USD, 2k USD]}";
+
+        var cell = RunSearches(Read(DeepPool, "pump.budget=1k USD", Levels, "paths=8")).Frontier.Cells[0];
+
+        Assert.Equal(Verdict.Fail, cell.Verdict);
+        Assert.Equal(cell.StressCases[^1], Assert.Single(cell.BrokenCases));
+    }
+
+    [Fact]
     public void An_option_is_challenged_even_if_the_budget_allows_no_search()
     {
         var state = RunSearches(Read(Depths, CheapestPool, "current={pool.liquidity: 20B USD}", "paths=8"));
