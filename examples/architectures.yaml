@@ -28,16 +28,18 @@ scenario:
     - {name: validators, at: 2h, shock: chain-halt, chain: own-chain, for: 5m}
 sweep:
   perps.chain: [ethereum, rollup, own-chain]
-  perps.initialMargin: [2 %, 3 %, 5 %, 7 %, 10 %, 15 %, 20 %]
+  perps.initialMargin: [5 %, 10 %, 20 %, 25 %, 33 %]
 uncertainties:
   fall.size: [-35 %]
   sequencer.for: [40m]
   validators.for: [40m]
 current: {perps.chain: rollup, perps.initialMargin: 5 %}
+labels:
+  perps.chain: Chain
 objectives:
-  robustness: minimise perps.badDebt.mean
-  scalability: minimise perps.chain.delay.p95
-  efficiency: minimise perps.capitalPerNotional.mean
+  capital: minimise perps.capitalPerNotional.mean
+  loss: {report: perps.badDebt.mean}
+  delay: {report: perps.chain.delay.p95}
 limits:
   - perps.socialisedLoss.p95 < 500k USD
   - perps.adlNotional.p95 < 10M USD

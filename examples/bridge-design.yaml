@@ -2,9 +2,9 @@
 version: 1
 campaign: bridge-design
 description: >-
-  Which signature threshold (out of 19 signers), daily outflow limit, key rotation rate and number of confirmations
-  should a bridge use? The sweep has 10,000 configurations. "scenariogrid balance" searches them adaptively and finds
-  the recommended one with a tenth of the work.
+  Which signature threshold (out of 19 signers), daily outflow limit, key rotation rate and number of confirmations give
+  a bridge the lowest total of expected losses, running costs and waiting costs? The sweep has 10,000 configurations.
+  "scenariogrid balance" searches them adaptively instead of running them all.
 seed: 20220330
 paths: 128
 scenario:
@@ -21,21 +21,24 @@ scenario:
     - {at: 30d, shock: chain-halt, chain: ethereum, for: 6h}
     - {at: 60d, shock: chain-reorganisation, chain: ethereum, blocks: 7 blocks}
 measures:
-  upkeep: bridge.runningCost + bridge.livenessCost
+  cost: bridge.expectedLoss + bridge.runningCost + bridge.livenessCost
 sweep:
   bridge.threshold: {from: 7, to: 16, steps: 10}
-  bridge.dailyLimit: {from: 5M USD, to: 50M USD, steps: 10, scale: log}
-  bridge.keyRotation: {from: 0.5 /yr, to: 12 /yr, steps: 10, scale: log}
+  bridge.dailyLimit: [5M USD, 6M USD, 8M USD, 10M USD, 12M USD, 15M USD, 20M USD, 30M USD, 40M USD, 50M USD]
+  bridge.keyRotation: [0.25 /yr, 0.5 /yr, 0.75 /yr, 1 /yr, 1.5 /yr, 2 /yr, 3 /yr, 4 /yr, 6 /yr, 12 /yr]
   bridge.confirmations: [2 blocks, 4 blocks, 8 blocks, 16 blocks, 32 blocks, 48 blocks, 64 blocks, 80 blocks,
                          128 blocks, 256 blocks]
 uncertainties:
   bridge.keyCompromise: [0.4 /yr]
   chain-reorganisation.blocks: [60 blocks]
-current: {bridge.threshold: 10, bridge.dailyLimit: 50M USD, bridge.confirmations: 32 blocks}
+current: {bridge.threshold: 10, bridge.dailyLimit: 50M USD, bridge.keyRotation: 2 /yr, bridge.confirmations: 32 blocks}
+labels:
+  bridge.threshold: Signatures required, of 19
+  bridge.dailyLimit: Daily outflow limit
 objectives:
-  robustness: minimise bridge.expectedLoss.mean
-  scalability: minimise bridge.delay.p95
-  efficiency: minimise upkeep.mean
+  cost: minimise cost.mean
+  loss: minimise bridge.expectedLoss.mean
+  delay: minimise bridge.delay.p95
 limits:
   - bridge.expectedLoss.mean < 500k USD
   - bridge.delay.p95 < 6h

@@ -34,15 +34,19 @@ scenario:
   stress:
     - {at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 3 /yr, for: 90d, budget: 2M USD}
     - {at: 60d, shock: chain-halt, chain: ethereum, for: 5h}
+measures:
+  cost: bridge.stolen + bridge.livenessCost
 sweep:
-  bridge.threshold: [7, 9, 10, 11, 12, 13, 14, 15, 16]
-  bridge.dailyLimit: [7M USD, 8M USD, 10M USD, 15M USD, 30M USD]
+  bridge.threshold: [7, 9, 11, 13, 15]
+  bridge.dailyLimit: [8M USD, 12M USD, 15M USD, 30M USD]
 current: {bridge.threshold: 9, bridge.dailyLimit: 30M USD}
+labels:
+  bridge.threshold: Signatures required, of 19
+  bridge.dailyLimit: Daily outflow limit
 objectives:
-  robustness: minimise bridge.stolen.mean
-  scalability: minimise bridge.delay.p95
-  efficiency: minimise bridge.livenessCost.mean
+  cost: minimise cost.mean
 limits:
   - bridge.isExploited.prob < 2 %
+  - bridge.stolen.mean < 500k USD
   - bridge.delay.p95 < 6h
   - bridge.downtime.mean < 2d

@@ -46,17 +46,19 @@ measures:
         + vaults.badDebt
 sweep:
   wrapped.bridge: [signers, watchers, light-client, proofs, providers-20m, providers-60m]
-  wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks, 10000 blocks]
+  wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks, 2400 blocks]
 current: {wrapped.bridge: signers, wrapped.bridge.confirmations: 64 blocks}
 uncertainties:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]
-  # Without this stress case the multisig is recommended instead of the light client, with the same confirmations.
   thieves.addedBreachRate: [6 /yr]
   validators.attackRate: [0.3 /yr]
+labels:
+  wrapped.bridge: Bridge design
+  wrapped.bridge.confirmations: Confirmations
 objectives:
-  robustness: minimise cost.mean
-  scalability: minimise wrapped.bridge.delay.p95
+  cost: minimise cost.mean
+  delay: {report: wrapped.bridge.delay.p95}
 limits:
   - wrapped.bridge.isExploited.prob < 2 %
   - wrapped.bridge.reorgLoss.mean < 500k USD

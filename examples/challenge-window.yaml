@@ -2,12 +2,12 @@
 version: 1
 campaign: challenge-window
 description: >-
-  How long must the challenge window of an optimistic rollup be, and how many watchers does it need, when an attacker
-  bribes block builders to censor challenges? A longer window locks capital and delays withdrawals, so the best window
-  is the shortest that outlasts the bribes, the bursts of censorship and the watchers' downtime. The defenders have 1M
-  USD for priority fees. With half of that, no window in this sweep passes.
+  Is a challenge window of 7 days with two watchers safe, and if not, what is the smallest change that makes it safe? An
+  attacker can bribe block builders to censor challenges, or make a false claim and hope that every watcher is offline.
+  A longer window raises the bribes, but locks capital and delays withdrawals. The defenders have 1M USD for priority
+  fees.
 seed: 20240601
-paths: 2048
+paths: 512
 scenario:
   horizon: 30d
   tick: 30m
@@ -38,13 +38,15 @@ uncertainties:
   challenge-censorship.claim: [800M USD]
   rollup.detectionTime: [18h]
 sweep:
-  rollup.window: [1d, 2d, 54h, 60h, 3d, 84h, 5d, 7d]
-  rollup.watchers: [1, 2, 3, 5]
+  rollup.window: [3d, 5d, 7d]
+  rollup.watchers: [2, 3, 6, 8]
 current: {rollup.window: 7d, rollup.watchers: 2}
+labels:
+  rollup.window: Challenge window
+# Neither objective decides, so the recommendation is the smallest change that passes.
 objectives:
-  robustness: minimise rollup.stolen.mean
-  scalability: minimise rollup.withdrawalDelay.mean
-  efficiency: minimise rollup.lockedCost.mean
+  cost: {report: rollup.lockedCost.mean}
+  delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.fraudAccepted.prob < 2 %
-  - rollup.withdrawalDelay.p95 < 7d
+  - challenge-censorship.victimLoss.mean < 1M USD

@@ -28,13 +28,15 @@ scenario:
     - {name: rush, at: 4h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 48h}
     - {at: 12h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 24h}
 sweep:
-  vaults.liquidationRatio: [1.3, 1.5, 1.75]
+  vaults.liquidationRatio: [1.3, 1.5, 1.6, 1.75, 2]
   vaults.auction: [flip, clip]
 current: {vaults.liquidationRatio: 1.5, vaults.auction: flip}
+labels:
+  vaults.auction: Auction type
 objectives:
-  robustness: minimise vaults.badDebt.es95
-  efficiency: maximise vaults.capitalEfficiency.mean
-  owners: minimise vaults.bonusPaid.mean
+  ltv: maximise vaults.capitalEfficiency.mean
+  loss: {report: vaults.badDebt.es95}
+  penalties: {report: vaults.bonusPaid.mean}
 limits:
   - vaults.badDebt.p99 < 5M USD
   - vaults.zeroBidShare.mean < 5 %

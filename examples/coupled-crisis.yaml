@@ -55,18 +55,23 @@ scenario:
     - {name: key-theft, at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 4d,
        spending: 100k USD/d}
 sweep:
-  twap.window: [6m, 15m, 30m]
+  twap.window: [15m, 30m, 1h]
   vaults.liquidationThreshold: [70 %, 75 %, 80 %]
   guard.fall: [20 %, 100 %]
   bridge.secondHost: [region, elsewhere]
 current: {twap.window: 30m, vaults.liquidationThreshold: 80 %, guard.fall: 100 %, bridge.secondHost: region}
+change:
+  vaults.liquidationThreshold: {step: 3 points}
+labels:
+  guard.fall: Price fall that pauses lending
+  bridge.secondHost: Second host of the bridge
 objectives:
-  robustness: minimise vaults.badDebt.es95
-  scalability: minimise bridge.delay.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
+  ltv: maximise vaults.capitalEfficiency.mean
+  loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p99 < 25M USD
   - oracle-push.success.prob < 1 %
   - rollup.fraudAccepted.prob < 5 %
   - dao.isCaptured.prob < 5 %
+  - bridge.stolen.mean < 2M USD
   - bridge.delay.mean < 2d

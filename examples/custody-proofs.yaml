@@ -36,12 +36,12 @@ uncertainties:
   custodian.misappropriatedShare: [40 %]
   price-jump.size: [-85 %]
 sweep:
-  custodian.proofInterval: [1h, 6h, 1d, 7d, 30d, 90d]
+  custodian.proofInterval: [1h, 6h, 1d, 7d, 30d]
   vaults.liquidationThreshold: [70 %, 80 %]
 current: {custodian.proofInterval: 30d, vaults.liquidationThreshold: 80 %}
 objectives:
-  robustness: minimise cost.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
+  cost: minimise cost.mean
+  ltv: {report: vaults.capitalEfficiency.mean}
 limits:
   - vaults.badDebt.mean < 1M USD
   - custodian.reserveShortfall.mean < 50M USD

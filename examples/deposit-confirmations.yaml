@@ -32,7 +32,7 @@ measures:
   loss: btc-desk.expectedLoss + eth-desk.expectedLoss
   cost: btc-desk.expectedLoss + btc-desk.waitingCost + eth-desk.expectedLoss + eth-desk.waitingCost
 sweep:
-  btc-desk.confirmations: [3 blocks, 6 blocks, 12 blocks, 24 blocks, 36 blocks, 48 blocks]
+  btc-desk.confirmations: [3 blocks, 6 blocks, 12 blocks, 24 blocks]
   btc-desk.depositLimit: [10M USD, 20M USD, 50M USD]
   eth-desk.confirmations: [12 blocks, 80 blocks, 120 blocks]
 current: {btc-desk.confirmations: 3 blocks, btc-desk.depositLimit: 50M USD, eth-desk.confirmations: 12 blocks}
@@ -40,9 +40,12 @@ uncertainties:
   bitcoin.rentableHash: [0.001, 0.1]
   miner.otherDeposits: [20M USD]
   ethereum.accidentDepth: [32 blocks]
+labels:
+  btc-desk.confirmations: Bitcoin confirmations
+  btc-desk.depositLimit: Bitcoin deposit limit
+  eth-desk.confirmations: Ethereum confirmations
 objectives:
-  robustness: minimise cost.mean
-  scalability: minimise btc-desk.delay.mean
+  cost: minimise cost.mean
 limits:
   - btc-desk.isExploited.prob < 2 %
   - eth-desk.isExploited.prob < 2 %

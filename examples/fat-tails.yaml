@@ -2,9 +2,10 @@
 version: 1
 campaign: fat-tails
 description: >-
-  How far short does an insurance fund fall if it was sized for lognormal prices? Every stress case has the variance of
-  the base case, but a third of it comes from 3, 12 or 48 jumps a year. During the simulated month the chain halts for
-  12 hours, which stops liquidations, and market makers leave the venues.
+  Is an insurance fund of 2M USD, which suffices for lognormal prices, large enough when prices jump, and what is the
+  smallest fund that is? Every stress case has the variance of the base case, but a third of it comes from 3, 12 or 48
+  jumps a year. During the simulated month the chain halts for 12 hours, which stops liquidations, and market makers
+  leave the venues.
 seed: 19760101
 paths: 768
 scenario:
@@ -36,8 +37,10 @@ sweep:
 uncertainties:
   eth: [rare-jumps, jumps, many-jumps]
 current: {exchange.initialInsuranceFund: 2M USD}
+labels:
+  exchange.initialInsuranceFund: Insurance fund
 objectives:
-  robustness: minimise exchange.socialisedLoss.mean
-  efficiency: minimise exchange.capitalPerNotional.mean
+  capital: minimise exchange.capitalPerNotional.mean
+  loss: {report: exchange.socialisedLoss.mean}
 limits:
   - exchange.socialisedLoss.prob < 2 %

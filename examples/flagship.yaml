@@ -80,11 +80,18 @@ uncertainties:
   halt.for: [6h]
   # A takeover is a once-a-century event that hits all services at once, so it is a stress case, not the base case.
   takeover.severity: [1]
+change:
+  vaults.liquidationThreshold: {step: 3 points}
+  perps.initialMargin: {step: 5 points}
+labels:
+  perps.oracle: Oracle of the exchange
+  bridge.secondHost: Second host of the bridge
 objectives:
-  robustness: minimise totalCost.mean
-  scalability: minimise bridge.delay.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
-  margin: minimise perps.capitalPerNotional.mean
+  cost: minimise totalCost.mean
+  # Assumed prices: a year of income from a point of LTV, and a year at 5 % on a point of the open interest.
+  ltv: {maximise: vaults.capitalEfficiency.mean, worth: 40k USD per point}
+  margin: {minimise: perps.capitalPerNotional.mean, worth: 75k USD per point}
+  delay: {report: bridge.delay.mean}
 limits:
   # This is 0.1 % per day of the 2 billion USD at stake.
   - totalCost.mean < 20M USD

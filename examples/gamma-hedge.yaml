@@ -33,7 +33,10 @@ uncertainties:
   makers.spread: [0.5 %]
   surface.premium: [10 %]
 current: {hedger.hedgeRatio: 0 %, vault.leverage: 2}
+labels:
+  hedger.hedgeRatio: Share hedged with options
+  vault.leverage: Options sold per unit of capital
 objectives:
-  efficiency: minimise vault.lost.mean
+  loss: minimise vault.lost.mean
 limits:
   - vault.lost.es95 < 25 %

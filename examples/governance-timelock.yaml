@@ -37,13 +37,16 @@ uncertainties:
   council.reactionTime: [12h]
   buyer.budget: [120M USD]
 sweep:
-  dao.votingPeriod: [12h, 1d, 3d]
-  dao.timelock: [0s, 12h, 1d, 2d]
+  dao.votingPeriod: [1d, 3d]
+  dao.timelock: [12h, 1d, 2d]
   guard.governance: [dao, council]
 current: {dao.votingPeriod: 3d, dao.timelock: 2d, guard.governance: dao}
+labels:
+  guard.governance: Who may pause
 objectives:
-  robustness: minimise loss.mean
-  scalability: minimise dao.decisionTime.mean
+  loss: minimise loss.mean
+  decision-time: {report: dao.decisionTime.mean}
 limits:
   - dao.isCaptured.prob < 2 %
-  - loss.p95 < 12M USD
+  # This is 5 % of the deposits in the lending market.
+  - loss.p95 < 1M USD

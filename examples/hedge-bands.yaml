@@ -35,10 +35,15 @@ uncertainties:
 sweep:
   hedger.router: [mainnet, layer2]
   hedger.rule: [interval, band, optimal]
-  hedger.interval: [1h, 4h, 12h, 1d, 3d]
+  hedger.interval: [1h, 4h, 1d]
 current: {hedger.router: mainnet, hedger.rule: interval, hedger.interval: 1d}
+labels:
+  hedger.router: Hedging venue
+  hedger.rule: Hedging rule
+  hedger.interval: Hedging interval
 objectives:
-  robustness: minimise vault.lost.es95
-  efficiency: minimise vault.lost.mean
+  loss: minimise vault.lost.mean
 limits:
+  # The vault's mandate (assumed).
+  - vault.lost.es95 < 30 %
   - vault.isRuined.prob < 2 %

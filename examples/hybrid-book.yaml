@@ -26,13 +26,18 @@ scenario:
        recovery: 6h}
     - {name: outage, at: 150m, shock: chain-halt, chain: sequencer, for: 30m}
 sweep:
-  exchange.ammCapital: [0 %, 10 %, 20 %, 40 %, 70 %, 100 %]
-  vaults.liquidationThreshold: [75 %, 80 %, 85 %]
+  exchange.ammCapital: [0 %, 20 %, 40 %, 70 %, 100 %]
+  vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %]
 current: {exchange.ammCapital: 0 %, vaults.liquidationThreshold: 80 %}
+change:
+  vaults.liquidationThreshold: {step: 3 points}
+labels:
+  exchange.ammCapital: Share of capital in the pool
 objectives:
-  robustness: minimise vaults.badDebt.es95
-  scalability: minimise exchange.capitalPerDepth.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
+  ltv: maximise vaults.capitalEfficiency.mean
+  # The price is assumed. A pool needs more capital than an order book for the same depth.
+  capital: {minimise: exchange.capitalPerDepth.mean, worth: 1 point per 1}
+  loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p95 < 1M USD
   - exchange.timeWithoutQuotes.mean < 5m

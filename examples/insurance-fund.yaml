@@ -34,8 +34,11 @@ current: {fund.capital: 0 USD, fund.tokenShare: 0 %}
 uncertainties:
   eth.systemicMean: [-0.7]
   thieves.addedBreachRate: [3 /yr]
+labels:
+  fund.capital: Insurance fund
+  fund.tokenShare: Share of the fund in ether
 objectives:
-  robustness: minimise cost.es95
-  efficiency: minimise cost.mean
+  cost: minimise cost.mean
+  tail-cost: {report: cost.es95}
 limits:
   - fund.unpaid.p95 < 2M USD

@@ -24,19 +24,24 @@ scenario:
     - {at: 3h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 24h}
     - {at: 3h, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 6h}
 measures:
-  burden: vaults.bonusPaid + feed.pushCost
+  cost: vaults.badDebt + vaults.bonusPaid + feed.pushCost
 sweep:
   vaults.liquidationThreshold: {from: 62 %, to: 89 %, steps: 10}
   vaults.liquidationBonus: {from: 2 %, to: 11 %, steps: 10}
   vaults.closeFactor: {from: 10 %, to: 100 %, steps: 10}
-  feed.deviation: {from: 0.1 %, to: 10 %, steps: 10, scale: log}
+  feed.deviation: [0.1 %, 0.15 %, 0.25 %, 0.5 %, 1 %, 1.5 %, 2 %, 3 %, 5 %, 10 %]
 uncertainties:
   price-path.severity: [1.15]
   pool.liquidity: [50M USD]
 current: {vaults.liquidationThreshold: 83 %, vaults.liquidationBonus: 6 %, vaults.closeFactor: 50 %, feed.deviation: 0.5 %}
+change:
+  vaults.liquidationThreshold: {step: 3 points}
+labels:
+  feed.deviation: Oracle deviation threshold
 objectives:
-  robustness: minimise vaults.badDebt.mean
-  fairness: minimise burden.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
+  cost: minimise cost.mean
+  # The price is assumed: the income from a point of LTV between two such crashes.
+  ltv: {maximise: vaults.capitalEfficiency.mean, worth: 100k USD per point}
+  loss: minimise vaults.badDebt.mean
 limits:
   - vaults.badDebt.mean < 1M USD

@@ -30,14 +30,15 @@ scenario:
     - {at: 8h, shock: gas-demand, chain: ethereum, multiple: 2.2, for: 12h}
     - {name: flight, at: 8h, shock: liquidity-flight, venue: deep, fraction: 85 %, halfLife: 12h}
 sweep:
-  router.policy: [single, round-robin, uniform, pro-rata, sticky, optimal, congestion-aware]
+  router.policy: [single, round-robin, pro-rata, optimal, congestion-aware]
   mover.speed: [0 /yr, 24 /d, 240 /d]
 current: {router.policy: single, mover.speed: 0 /yr}
+labels:
+  router.policy: Routing policy
+  mover.speed: Speed of moving liquidity
 objectives:
-  robustness: minimise vaults.badDebt.es95
   execution: minimise router.regretLoss.mean
-  scalability: minimise router.waitingTime.mean
-  efficiency: maximise router.capitalEfficiency.mean
+  loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.mean < 250k USD
   - router.regretLoss.mean < 50k USD

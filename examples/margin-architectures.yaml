@@ -31,12 +31,15 @@ measures:
   others-loss: exchange.socialisedLoss + exchange.adlLoss
 sweep:
   exchange.marginModel: [isolated, cross, derive]
-  exchange.initialInsuranceFund: [5M USD, 20M USD, 50M USD]
+  exchange.initialInsuranceFund: [5M USD, 20M USD, 50M USD, 80M USD]
   exchange.shortfall: [socialised, deleveraged]
 current: {exchange.marginModel: isolated, exchange.initialInsuranceFund: 5M USD, exchange.shortfall: socialised}
+labels:
+  exchange.initialInsuranceFund: Insurance fund
+  exchange.shortfall: Allocation of a shortfall
 objectives:
-  robustness: minimise others-loss.mean
-  efficiency: minimise exchange.capitalPerNotional.mean
+  capital: minimise exchange.capitalPerNotional.mean
+  loss: {report: others-loss.mean}
 limits:
   - others-loss.p95 < 1M USD
   - exchange.adlNotional.p95 < 40M USD

@@ -27,8 +27,10 @@ uncertainties:
   eth: [eth-as-recorded]
   eth.downRate: [10, 6]
 current: {vaults.liquidationThreshold: 85 %}
+change:
+  vaults.liquidationThreshold: {step: 3 points}
 objectives:
-  robustness: minimise vaults.badDebt.es99
-  efficiency: maximise vaults.capitalEfficiency.mean
+  ltv: maximise vaults.capitalEfficiency.mean
+  loss: {report: vaults.badDebt.es99}
 limits:
   - vaults.badDebt.p99 < 10M USD

@@ -4,11 +4,11 @@ campaign: multi-asset-lending
 description: >-
   How far should a lender cut the liquidation threshold of wstETH before a crash in which stETH loses its peg? A cut
   liquidates the riskiest wstETH/WETH loops at once, while liquidity is still good. Without it, they are liquidated in
-  the crash, when their bonus of 1 % no longer pays for the price impact. Only a cut of 8 points meets the limit in
-  every stress case, including half the depth with a depeg of 15 %. The book is SYNTHETIC: 1,000 generated accounts,
-  shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against history.
-  The pass also rests on the assumption that sold depth returns with a half-life of 10 minutes. With a refillHalfLife
-  of 1 hour for stETH, even the cut of 8 points fails.
+  the crash, when their bonus of 1 % no longer pays for the price impact. A cut of 8 points is the least that meets the
+  limit in every stress case, including half the depth with a depeg of 15 %. The book is SYNTHETIC: 1,000 generated
+  accounts, shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against
+  history. The pass also rests on the assumption that sold depth returns with a half-life of 10 minutes. With a
+  refillHalfLife of 1 hour for stETH, even the cut of 8 points fails.
 seed: 202206
 paths: 384
 scenario:
@@ -53,13 +53,18 @@ scenario:
     - {at: 18h, name: depeg, shock: price-jump, market: steth, size: -12 %, fall: 2h, recovery: 0s}
     - {at: 12h, shock: liquidity-flight, venue: steth-depth, fraction: 80 %, halfLife: 2h}
 sweep:
-  lending.assets.wstETH.thresholdCut: [0 %, 2 %, 4 %, 6 %, 8 %]
+  lending.assets.wstETH.thresholdCut: [0 %, 2 %, 4 %, 6 %, 8 %, 10 %]
+current: {lending.assets.wstETH.thresholdCut: 0 %}
 uncertainties:
   steth-depth.depthScale: [0.5]
   depeg.size: [-15 %]
+change:
+  lending.assets.wstETH.thresholdCut: {step: 2 points}
+labels:
+  lending.assets.wstETH.thresholdCut: wstETH threshold cut
 objectives:
-  robustness: minimise lending.badDebt.es99
-  efficiency: maximise lending.capitalEfficiency.mean
   disruption: minimise lending.liquidatableAtStart.mean
+  loss: {report: lending.badDebt.es99}
+  ltv: {report: lending.capitalEfficiency.mean}
 limits:
   - lending.badDebt.p99 < 1M USD

@@ -5,7 +5,7 @@ description: >-
   How many option positions can an account hold and still be liquidated in one transaction? To check an account's
   margin, a contract prices each option in 33 scenarios. A low position limit forces market makers to split their books
   and post margin for risks that would offset. An account whose check exceeds the gas limit can never be liquidated.
-  Ethereum allows 16.8M gas per transaction, and a rollup may allow 30M.
+  Ethereum allows 16.8M gas per transaction.
 seed: 20251203
 paths: 96
 scenario:
@@ -19,7 +19,7 @@ scenario:
     feed: {kind: push-feed, chain: ethereum, market: eth}
     surface: {kind: volatility-surface, market: eth, interval: 30m}
     pricer: {kind: on-chain-pricer, chain: ethereum, exchange: exchange, positionValue: 100k USD,
-             makerPositions: 240}
+             makerPositions: 240, gasLimit: 16.8M gas}
     exchange: {kind: portfolio-margin, chain: ethereum, oracle: feed, surface: surface, router: venues, pricer: pricer,
                initialInsuranceFund: 20M USD}
   stress:
@@ -27,15 +27,17 @@ scenario:
     - {name: rush, at: 1d, shock: gas-demand, chain: ethereum, multiple: 2, for: 24h}
 sweep:
   pricer.library: [lyra-utils, solady, premia]
-  pricer.positions: [40, 80, 120, 160, 200]
-  pricer.gasLimit: [16.8M gas, 30M gas]
+  pricer.positions: [60, 80, 100, 120, 160]
 uncertainties:
   crash.size: [-22 %]
   rush.multiple: [4]
-current: {pricer.library: lyra-utils, pricer.positions: 120, pricer.gasLimit: 16.8M gas}
+current: {pricer.library: lyra-utils, pricer.positions: 120}
+labels:
+  pricer.library: Pricing library
+  pricer.positions: Positions per account
 objectives:
-  robustness: minimise exchange.badDebt.es95
-  efficiency: minimise exchange.capitalPerNotional.mean
+  capital: minimise exchange.capitalPerNotional.mean
+  loss: {report: exchange.badDebt.es95}
 limits:
   - exchange.socialisedLoss.p95 < 1M USD
   # Any pricing error is profit for the traders who trade against it.

@@ -27,13 +27,15 @@ measures:
   # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
   loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost
 sweep:
-  oracle.window: [30m, 1h, 90m, 2h, 3h]
+  oracle.window: [30m, 1h, 2h, 3h]
   oracle.watchers: [2, 5]
   vaults.liquidationBonus: [5 %, 10 %, 15 %, 20 %]
 current: {oracle.window: 2h, oracle.watchers: 2, vaults.liquidationBonus: 5 %}
+labels:
+  oracle.window: Dispute window
 objectives:
-  robustness: minimise loss.mean
-  efficiency: minimise oracle.lag.mean
+  loss: minimise loss.mean
+  lag: {report: oracle.lag.mean}
 limits:
   # An insurance fund of 5 % of the debt would cover this loss.
   - vaults.badDebt.mean < 2.5M USD

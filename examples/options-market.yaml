@@ -30,14 +30,16 @@ uncertainties:
   fall.size: [-30 %]
   halt.for: [40m]
 sweep:
-  exchange.marginModel: [isolated, cross, grid-35, derive]
+  exchange.marginModel: [isolated, cross, derive]
   exchange.makerInterval: [2m, 10m, 1h]
-  exchange.initialInsuranceFund: [20M USD, 50M USD]
+  exchange.initialInsuranceFund: [20M USD, 50M USD, 80M USD]
 current: {exchange.marginModel: derive, exchange.makerInterval: 1h, exchange.initialInsuranceFund: 20M USD}
+labels:
+  exchange.makerInterval: Hedging interval of market makers
+  exchange.initialInsuranceFund: Insurance fund
 objectives:
-  robustness: minimise exchange.badDebt.es95
-  makers: minimise exchange.makersClosed.mean
-  efficiency: minimise exchange.capitalPerNotional.mean
+  capital: minimise exchange.capitalPerNotional.mean
+  loss: {report: exchange.badDebt.es95}
 limits:
   - exchange.socialisedLoss.p95 < 1M USD
   # The market still has quotes if two thirds of its market makers remain.

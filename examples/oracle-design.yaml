@@ -28,14 +28,16 @@ scenario:
        targetMultiple: 1.7, holdTime: 12s}
     - {name: crash, at: 10h, shock: price-jump, market: token, size: -45 %, fall: 2h, recovery: 0s}
 sweep:
-  twap.window: [1m, 5m, 15m, 30m, 1h, 2h]
+  twap.window: [5m, 15m, 30m, 1h]
   twap.mean: [arithmetic, geometric, median]
   twap.truncation: [none, 9116]
 current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: none}
+labels:
+  twap.mean: Type of average
+  twap.truncation: Largest move per block, in ticks
 objectives:
-  robustness: minimise vaults.badDebt.mean
-  scalability: minimise twap.lag.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
+  loss: minimise vaults.badDebt.mean
+  lag: {report: twap.lag.mean}
 limits:
   - vaults.badDebt.p95 < 200k USD
   - market-push.success.prob < 1 %

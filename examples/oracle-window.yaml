@@ -32,10 +32,12 @@ sweep:
   twap.window: [1m, 5m, 15m, 30m, 1h, 2h]
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %, 90 %]
 current: {twap.window: 30m, vaults.liquidationThreshold: 80 %}
+change:
+  vaults.liquidationThreshold: {step: 3 points}
 objectives:
-  robustness: minimise vaults.badDebt.es99
-  scalability: minimise twap.lag.p95
-  efficiency: maximise vaults.capitalEfficiency.mean
+  loss: minimise vaults.badDebt.es99
+  ltv: {maximise: vaults.capitalEfficiency.mean, worth: 40k USD per point} # The price is assumed.
+  lag: {report: twap.lag.p95}
 limits:
   - vaults.badDebt.p99 < 8M USD
   - twap-manipulation.success.prob < 1 %

@@ -70,10 +70,11 @@ across:
   halt.for: [6h]
   takeover.severity: [1]
 objectives:
-  robustness: minimise ledger.mean
-  scalability: minimise bridge.delay.mean
-  efficiency: maximise vaults.capitalEfficiency.mean
-  margin: minimise perps.capitalPerNotional.mean
+  cost: minimise ledger.mean
+  # Assumed prices: a year of income from a point of LTV, and a year at 5 % on a point of the open interest.
+  ltv: {maximise: vaults.capitalEfficiency.mean, worth: 40k USD per point}
+  margin: {minimise: perps.capitalPerNotional.mean, worth: 75k USD per point}
+  delay: {report: bridge.delay.mean}
 thresholds:
   - ledger.mean < 20M USD
   - vaults.haircut.mean < 1 %

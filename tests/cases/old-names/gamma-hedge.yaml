@@ -29,6 +29,6 @@ across:
   surface.premium: [10 %]
 current: {hedger.cover: 0 %, vault.leverage: 2}
 objectives:
-  efficiency: minimise vault.lost.mean
+  loss: minimise vault.lost.mean
 thresholds:
   - vault.lost.es95 < 25 %
