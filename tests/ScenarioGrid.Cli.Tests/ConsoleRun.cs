@@ -47,6 +47,14 @@ internal sealed record CliResult(int Exit, string Out, string Error)
 {
     public string[] OutLines => Out.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
+    /// <summary>The lines of a decision memo, without those that contain the name or the folder of the run.</summary>
+    public string[] MemoLines =>
+    [
+        .. OutLines.SkipWhile(line => !line.Contains(" paths, horizon ", StringComparison.Ordinal)).Skip(1)
+            .Where(line => !line.Contains(" scenariogrid run ", StringComparison.Ordinal))
+            .Where(line => !line.Contains(" scenariogrid show ", StringComparison.Ordinal)),
+    ];
+
     public string[] ErrorLines => Error.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Asserts the exit code, showing the output on failure, and returns this result.</summary>

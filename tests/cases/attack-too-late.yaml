@@ -14,7 +14,7 @@ scenario:
     lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD}
   stress:
     - {name: pump, at: 20m, attack: twap-manipulation, target: twap, lending: lender, budget: 5M USD,
-       collateral: 5M USD, targetMultiple: 2, holdTime: 0s}
+       collateral: 5M USD, targetMultiple: 2, holdTime: 0s, fixed: all}
 uncertainties: {}
 objectives:
   lag: maximise twap.lag.mean

@@ -20,7 +20,7 @@ internal sealed record ComparedRun(
     public static ComparedRun Read(RunFolder folder)
     {
         var state = StoredDecision.GetState(folder);
-        var data = ExplorerModel.Summarise(folder, state);
+        var data = ExplorerModel.CreateData(folder, state, state.Results);
         var number = ComparedCell.FindDefault(state);
         var result = state.Results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
         var cell = result is null ? null : new ComparedCell(state.Campaign, state.Grid, result);

@@ -96,7 +96,8 @@ public class ReadingCommandTests(SmallRun run)
 
     [Theory]
     [InlineData("3 of 12 cells checked, 3 equal, 0 different")]
-    [InlineData("12 of 12 cells checked, 12 equal, 0 different", "--cells", "all")]
+    [InlineData(
+        "12 of 12 cells checked, 12 equal, 0 different\nthe simulations after the sweep are equal", "--cells", "all")]
     [InlineData("5 of 12 cells checked, 5 equal, 0 different", "--cells", "5")]
     [InlineData("1 of 12 cells checked, 1 equal, 0 different", "--cell", "7")]
     public async Task Verify_reproduces_the_results_of_a_run(string found, params string[] args) =>

@@ -151,14 +151,14 @@ public class RemoteCommandTests(SmallRun run)
         cluster.Service.Campaigns["small-01"] = campaign;
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
-        Assert.Contains(
-            "cell 8 failed", (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        var details = (await RunOnAsync(cluster, [.. show, "--details"])).Expect(ExitCode.Ok);
+        Assert.Contains("cell 8 failed", details.Out, StringComparison.Ordinal);
 
         Assert.Equal("small-01: 2 cells will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.AddResults(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
-        Assert.Equal(run.Result.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
+        Assert.Equal(run.Result.MemoLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
         var part = Path.Combine("cells", "part-0.parquet");
         Assert.Equal(
             await File.ReadAllBytesAsync(Path.Combine(run.Run, part)),

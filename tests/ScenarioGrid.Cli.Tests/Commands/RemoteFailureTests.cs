@@ -112,7 +112,7 @@ public class RemoteFailureTests(SmallRun run)
         (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok);
         campaign.AddResults(small.Results);
         campaign.Complete(small.Results);
-        Assert.Equal(run.Result.OutLines[1..], (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).OutLines[1..]);
+        Assert.Equal(run.Result.MemoLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
     }
 
     [Fact]

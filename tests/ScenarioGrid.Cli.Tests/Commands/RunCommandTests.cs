@@ -100,8 +100,8 @@ public class RunCommandTests(SmallRun run)
         using var folder = new TempFolder();
         var ended = (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
             "--set", "objectives={}", "--set", "limits=[pool.volume.mean > 1B USD]")).Expect(ExitCode.LimitViolated);
-        var line = ended.OutLines.Single(l => l.Contains("pool.volume.mean > 1B", StringComparison.Ordinal));
-        Assert.Contains("FAIL", line, StringComparison.Ordinal);
+        var line = ended.OutLines.Single(l => l.StartsWith("Volume, mean ", StringComparison.Ordinal));
+        Assert.EndsWith("> 1B USD  fail", line, StringComparison.Ordinal);
     }
 
     [Theory]

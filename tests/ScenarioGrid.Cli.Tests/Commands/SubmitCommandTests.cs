@@ -46,7 +46,8 @@ public class SubmitCommandTests(SmallRun run)
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         Assert.Equal("small-01", ended.OutLines[0]);
-        Assert.Equal(run.Result.OutLines[1..], ended.OutLines[2..]);
+        Assert.NotEmpty(ended.MemoLines);
+        Assert.Equal(run.Result.MemoLines, ended.MemoLines);
         Assert.Contains("small-01 completed in 60 s: 12/12 cells, 0 failed", ended.Error, StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.Equal(
@@ -135,7 +136,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service["small-01"].Complete(small.Results);
         var shown = (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
             .Expect(ExitCode.Ok);
-        Assert.Equal(run.Result.OutLines[1..], shown.OutLines[1..]);
+        Assert.Equal(run.Result.MemoLines, shown.MemoLines);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }

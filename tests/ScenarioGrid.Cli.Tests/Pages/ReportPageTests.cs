@@ -94,7 +94,7 @@ public sealed class ReportPageTests
         { "sampled", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },
         { "sampled", 420, ColorScheme.Dark, "pareto response fan-0 fan-1 shares levels parallel" },
         { "failing", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "without-objectives", 420, ColorScheme.Light, "response" },
+        { "without-objectives", 420, ColorScheme.Light, "response fan-0 fan-1" },
         { "long-names", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
         { "long-names", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
         { "large", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },

@@ -23,13 +23,14 @@ public sealed class DecisionServiceTests
           instances:
             eth: {kind: gbm-market, spot: 2000 USD}
             chain: {kind: proof-of-stake-chain, market: eth}
-            pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 2M USD}
+            pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 2M USD,
+                   arbitrageTiming: next-tick}
             twap: {kind: twap-oracle, chain: chain, venue: pool, window: 1m}
             vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 50M USD, cohorts: 4,
                      initialUtilisation: 50 %}
           stress:
-            - {name: push, at: 19m, attack: twap-manipulation, target: twap, lending: vaults, chain: chain,
-               budget: 60M USD, collateral: 40M USD, targetMultiple: 1.01}
+            - {name: push, at: 5m, attack: twap-manipulation, target: twap, lending: vaults, chain: chain,
+               budget: 60M USD, collateral: 40M USD, targetMultiple: 1.01, sizing: fixed}
         sweep:
           twap.window: [1m, 2m]
         current: {twap.window: 1m}
@@ -54,7 +55,8 @@ public sealed class DecisionServiceTests
 
         Assert.NotEmpty(local.Evidence.TacticSearches);
         Assert.Equal(DecisionFormat.Write(local.Evidence, local.ResultHash), evidence);
-        Assert.Equal(evidence, DecisionFormat.Write(DecisionFormat.Read(evidence, local.ResultHash)!, local.ResultHash));
+        var read = DecisionFormat.Read(evidence, local.ResultHash)!;
+        Assert.Equal(evidence, DecisionFormat.Write(read, local.ResultHash));
         Assert.Null(DecisionFormat.Read(evidence, "the hash of other results"));
         Assert.Equal(RunStatus.Fail, local.Assessment.Status);
         Assert.Equal(RunStatus.Fail, status.Status);
@@ -70,7 +72,7 @@ public sealed class DecisionServiceTests
 
         var (status, _) = await cluster.Run(new CampaignSubmission(Campaign, BlockPaths: 16) { IsSweepOnly = true });
 
-        Assert.Equal(CampaignState.Completed, status.State);
+        Assert.Equal(RunStatus.Pass, status.Status);
         Assert.Empty(await cluster.Service.GetDecisionAsync(status.Campaign, Caller.Local));
     }
 }

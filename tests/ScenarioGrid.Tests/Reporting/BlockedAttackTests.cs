@@ -23,7 +23,9 @@ public class BlockedAttackTests
     [Fact]
     public void The_expected_cost_of_an_attack_allows_for_arbitrage()
     {
-        var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-plan")));
+        // The expected cost is that of the first round, while the cost covers all rounds.
+        var campaign = CampaignRuns.Read("infeasible-attack-plan", "pump.repeat=false");
+        var data = new ReportData(CampaignRuns.RunAllCells(campaign));
         Assert.False(data.Reported!.Passes);
         Assert.Empty(GetSentences(data));
         Assert.Equal(1, Mean(data, cell: 0, "pump.success"));

@@ -33,7 +33,7 @@ public sealed class TacticSpaceTests
     {
         var space = CreateSpace(Read("sweep={twap.window: [2m, 10m]}"), [window]);
 
-        var values = GetValues(space, space.Import([new("holdTime", 1), new("at", 1)]));
+        var values = GetValues(space, space.Import([new("holdTime", 1), new("maxWait", 0), new("at", 1)]));
 
         Assert.Equal(window, values["holdTime"]);
         Assert.InRange(1800 - window - values["at"], 12, 240);

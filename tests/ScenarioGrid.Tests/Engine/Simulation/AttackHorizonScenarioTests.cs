@@ -108,7 +108,11 @@ public class AttackHorizonScenarioTests
     public void Every_tactic_has_a_range_within_its_bounds(string kind)
     {
         var ranges = new List<TacticRange>();
-        foreach (var setup in GetSetups(kind))
+
+        // Only an attacker with a privileged regime has the choice of not using it.
+        var privileged = GetSetups(kind).Where(setup => setup.Kind == "twap-manipulation")
+            .Select(setup => setup with { Settings = setup.Settings + ", regime: single-block" });
+        foreach (var setup in GetSetups(kind).Concat(privileged))
         {
             var plan = new ScenarioPlan(TestCampaigns.Parse(setup.ToCampaign(LongHorizonHours)), Vec.MaxWidth);
             var instances = ScenarioFactory.CreateInstances(plan);

@@ -72,7 +72,7 @@ public class ListedMeasureTests
     {
         using var schema = JsonDocument.Parse(CampaignSchema.Generate(BuiltInComponents.Catalog, _ => ""));
         var objective = schema.RootElement.GetProperty("properties").GetProperty("objectives")
-            .GetProperty("additionalProperties").GetProperty("pattern").GetString()!;
+            .GetProperty("additionalProperties").GetProperty("anyOf")[0].GetProperty("pattern").GetString()!;
         Assert.Matches(objective, "minimise router.cost.uni-v3.mean");
     }
 
