@@ -29,7 +29,19 @@ public class TimeStepCheckTests
     }
 
     [Fact]
-    public async Task The_current_and_the_recommended_cell_are_checked_in_their_deciding_stress_case()
+    public async Task The_current_and_the_recommended_cell_are_checked()
+    {
+        var assessment = await AssessAsync("""
+            sweep: {pool.fee: [5 bps, 30 bps, 100 bps]}
+            current: {pool.fee: 5 bps}
+            objectives: {fees: maximise pool.fees.mean}
+            """);
+
+        Assert.Equal([0, 2], assessment.TimeStep!.Cases.Select(result => result.Cell));
+    }
+
+    [Fact]
+    public async Task A_cell_is_also_checked_in_its_deciding_stress_case()
     {
         var assessment = await AssessAsync("""
             sweep: {pool.fee: [5 bps, 30 bps, 100 bps]}
@@ -39,7 +51,7 @@ public class TimeStepCheckTests
             limits: [eth.drawdown.mean < 9 %]
             """);
 
-        Assert.Equal([0, 0, 2, 2], assessment.TimeStep!.Cases.Select(result => result.Cell));
+        Assert.Equal([0, 0], assessment.TimeStep!.Cases.Select(result => result.Cell));
         Assert.Equal((RunStatus.Undecided, Verdict.Undecided), (assessment.Status, assessment.Current));
         Assert.All(assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepChangesVerdict),
             finding => Assert.Contains("200", finding.Parent, StringComparison.Ordinal));
