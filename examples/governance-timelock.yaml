@@ -45,7 +45,7 @@ labels:
   guard.governance: Who may pause
 objectives:
   loss: minimise loss.mean
-  decision-time: {report: dao.decisionTime.mean}
+  decision-time: {report: dao.decisionTime.p50}
 limits:
   - dao.isCaptured.prob < 2 %
   # This is 5 % of the deposits in the lending market.

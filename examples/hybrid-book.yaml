@@ -26,7 +26,7 @@ scenario:
        recovery: 6h}
     - {name: outage, at: 150m, shock: chain-halt, chain: sequencer, for: 30m}
 sweep:
-  exchange.ammCapital: [0 %, 20 %, 40 %, 70 %, 100 %]
+  exchange.ammCapital: [0 %, 20 %, 40 %, 70 %]
   vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %]
 current: {exchange.ammCapital: 0 %, vaults.liquidationThreshold: 80 %}
 change:

@@ -3,8 +3,8 @@ version: 1
 campaign: oracle-design
 description: >-
   Which TWAP window, type of average and truncation should a lending market use for a token that trades in one thin
-  pool? An average over minutes can be manipulated by an attacker who holds the spot price up or proposes two
-  consecutive blocks. An average over hours reacts to a crash too late.
+  pool? An average can be manipulated by an attacker who holds the spot price up or proposes two consecutive blocks. A
+  longer window makes holding the price dearer, but reacts later to a crash.
 seed: 20220402
 paths: 384
 scenario:
@@ -28,7 +28,7 @@ scenario:
        targetMultiple: 1.7, holdTime: 12s}
     - {name: crash, at: 10h, shock: price-jump, market: token, size: -45 %, fall: 2h, recovery: 0s}
 sweep:
-  twap.window: [5m, 15m, 30m, 1h]
+  twap.window: [2m, 5m, 15m, 30m]
   twap.mean: [arithmetic, geometric, median]
   twap.truncation: [none, 9116]
 current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: none}

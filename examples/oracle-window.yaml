@@ -2,9 +2,9 @@
 version: 1
 campaign: oracle-window
 description: >-
-  Which oracle window and liquidation threshold let a lending market survive Black Thursday? An attacker can manipulate
-  a short TWAP window, while a long window delays liquidations. A higher liquidation threshold makes both problems
-  worse.
+  Should a lending market change its TWAP window of 30 minutes or its liquidation threshold of 80 % to survive Black
+  Thursday? An attacker can manipulate a short window, while a long window delays liquidations. A higher threshold makes
+  both problems worse. Neither setting protects against a much thinner pool.
 seed: 20200312
 paths: 512
 scenario:
