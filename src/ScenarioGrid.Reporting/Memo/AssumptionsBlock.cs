@@ -54,8 +54,8 @@ internal static class AssumptionsBlock
         var others = effects.Count switch
         {
             1 => "",
-            2 => " One more assumption puts a pass in doubt.",
-            _ => $" {effects.Count - 1} more assumptions put a pass in doubt.",
+            2 => " Another assumption also puts a pass in doubt.",
+            _ => $" Another {effects.Count - 1} assumptions put a pass in doubt.",
         };
         yield return first.OverturnsVerdict
             ? $"One plausible value overturns the {claim}: {change}. Then {subject} fails{place}.{others}"
@@ -73,10 +73,15 @@ internal static class AssumptionsBlock
     /// <summary>States where the effects were measured, because their figures differ from the other tables.</summary>
     private static IEnumerable<MemoNote> DescribeEffects(MemoContext context, IReadOnlyList<AssumptionEffect> effects)
     {
-        var places = effects.Where(effect => effect.StressCase is not null).DistinctBy(effect => effect.Cell)
-            .Select(effect => $" \"{DescribePlace(context, effect)}\" is {MemoContext.NameCase(effect.StressCase)}.");
-        const string Basis = "Each row has a sample of its own, so its first figure can differ from those above.";
-        return effects.Count == 0 ? [] : [new MemoNote("Effects", Basis + string.Concat(places))];
+        var cases = effects.Where(effect => effect.StressCase is not null).DistinctBy(effect => effect.Cell).ToList();
+        string Describe(AssumptionEffect effect) => context.Data.FindCell(effect.Cell) is { } cell
+            ? $" For {context.Name(cell)}, it uses {MemoContext.NameCase(effect.StressCase)}."
+            : "";
+        var places = cases.DistinctBy(effect => effect.StressCase).ToList() is [var only]
+            ? $" It uses {MemoContext.NameCase(only.StressCase)}."
+            : string.Concat(cases.Select(Describe));
+        const string Basis = "The screening has its own sample, so its figures can differ from those above.";
+        return effects.Count == 0 ? [] : [new MemoNote("Effects", Basis + places)];
     }
 
     private static Criterion GetCriterion(MemoContext context, AssumptionEffect effect) =>

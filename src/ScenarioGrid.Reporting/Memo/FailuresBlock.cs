@@ -38,7 +38,6 @@ internal sealed class FailuresBlock(MemoContext context)
 
     private IReadOnlyList<MemoTable> CreateTable(List<StressCaseResult> cases)
     {
-        Criterion GetLimit(StressCaseResult result) => context.FindTightestLimit(result.Limits);
         var table = new TableBuilder<StressCaseResult>(cases.Take(MaxStressCases));
         table.AddText("Stress case", result => result.Name);
         table.AddText("Measure", result => GetLimit(result).Label);
@@ -50,6 +49,18 @@ internal sealed class FailuresBlock(MemoContext context)
 
         table.AddFigures("Limit", result => GetLimit(result).LimitText);
         return table.Build();
+    }
+
+    /// <summary>Returns the tightest limit of a case or, if all pass, the one that loses most headroom.</summary>
+    private Criterion GetLimit(StressCaseResult result)
+    {
+        if (Array.Exists(result.Limits, limit => limit.Verdict != Verdict.Pass || !limit.HasData))
+        {
+            return context.FindTightestLimit(result.Limits);
+        }
+
+        var baseCase = context.Cells.Last(cell => cell.StressCases.Contains(result)).Limits;
+        return context.Limits.MinBy(limit => result.Limits[limit.Position].Margin - baseCase[limit.Position].Margin)!;
     }
 
     private static MemoValue FormatResult(EvaluatedCell cell, string stressCase, Criterion limit)

@@ -70,7 +70,10 @@ internal sealed class ImpactBlock(MemoContext context)
         {
             var intervals = context.Cells.Select(cell =>
                 $"{context.GetRole(cell)}: {limit.FormatInterval(context.GetEstimate(cell, limit))}.");
-            yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}");
+            var isOpen = context.GetEstimate(context.Cells[^1], limit) is { HasData: true } estimate
+                && double.IsInfinity(limit.IsHigherBetter ? estimate.Low : estimate.High);
+            var reason = isOpen ? " The paths are too few to bound it." : "";
+            yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
         }
     }
 

@@ -25,6 +25,9 @@ internal sealed class TextLayout(int width)
     /// <summary>The width below which a column of text is only narrowed if the figures are too.</summary>
     private const int MinTextWidth = 14;
 
+    /// <summary>The length up to which a word in a column of text, such as an input's name, is kept whole.</summary>
+    private const int MaxWholeWord = 28;
+
     /// <summary>The width down to which columns of text are wrapped before an optional column is left out.</summary>
     private const int ComfortableTextWidth = 40;
 
@@ -47,7 +50,10 @@ internal sealed class TextLayout(int width)
     }
 
     private static Column Measure(MemoColumn column, int index, List<TextSpan[]> rows) =>
-        new(column, index, valueWidth: rows.Skip(1).Max(row => row[index].Text.Length));
+        new(column, index, valueWidth: rows.Skip(1).Max(row => row[index].Text.Length))
+        {
+            LongestWord = rows.SelectMany(row => row[index].Text.Split(' ')).Max(word => word.Length),
+        };
 
     private static int GetTotal(IEnumerable<int> widths) => widths.Sum(column => column + ColumnGap) - ColumnGap;
 
@@ -119,10 +125,13 @@ internal sealed class TextLayout(int width)
 
         public int ValueWidth { get; } = valueWidth;
 
+        public int LongestWord { get; init; }
+
         public int Width { get; set; } = Math.Max(valueWidth, definition.Heading.Length);
 
         /// <summary>The width that keeps figures on one line and the words of the heading whole.</summary>
         public int MinWidth => Math.Max(
-            definition.IsNumeric ? ValueWidth : MinTextWidth, definition.Heading.Split(' ').Max(word => word.Length));
+            definition.IsNumeric ? ValueWidth : Math.Clamp(LongestWord, MinTextWidth, MaxWholeWord),
+            definition.Heading.Split(' ').Max(word => word.Length));
     }
 }

@@ -124,7 +124,7 @@ public static class TimeStepText
                     Verdict.Fail => "fails",
                     _ => "is undecided",
                 };
-                yield return $"The limit {limit.Text} {verb} in {DescribeCase(campaign, result)}. "
+                yield return $"There, the limit {limit.Text} {verb} in {DescribeCase(campaign, result)}. "
                     + $"The value is about {fineValue} instead of {value}.";
             }
         }
