@@ -75,7 +75,8 @@ internal static class Figures
         return (estimate.Low, estimate.High) switch
         {
             _ when !estimate.HasData => "not observed",
-            (double.NegativeInfinity, double.PositiveInfinity) => "too few paths",
+            (double.NegativeInfinity or 0, double.PositiveInfinity) => "too few paths",
+            (double.PositiveInfinity, _) => "unbounded",
             (double.NegativeInfinity, _) => $"at most {high}",
             (_, double.PositiveInfinity) => $"at least {low}",
             _ when estimate.Low == estimate.High => "no variation",

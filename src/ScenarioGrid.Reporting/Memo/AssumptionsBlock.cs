@@ -33,11 +33,11 @@ internal static class AssumptionsBlock
         return new MemoBlock("assumptions", "Assumptions", table.Build(), notes);
     }
 
-    /// <summary>Returns a warning if a plausible value overturns a pass or leaves it undecided.</summary>
+    /// <summary>Returns a warning if a plausible value causes a failure or leaves a pass undecided.</summary>
     public static IEnumerable<string> GetWarnings(MemoContext context)
     {
         var effects = (context.Data.Outcome.Evidence.Assumptions?.Effects ?? [])
-            .Where(effect => effect is { VerdictBefore: Verdict.Pass, VerdictAfter: Verdict.Fail or Verdict.Undecided })
+            .Where(e => e.WeakensPass || e is { VerdictBefore: not Verdict.Fail, VerdictAfter: Verdict.Fail })
             .OrderByDescending(effect => effect.OverturnsVerdict)
             .ToList();
         if (effects is not [var first, ..])
@@ -54,12 +54,17 @@ internal static class AssumptionsBlock
         var others = effects.Count switch
         {
             1 => "",
-            2 => " Another assumption also puts a pass in doubt.",
-            _ => $" Another {effects.Count - 1} assumptions put a pass in doubt.",
+            2 => " Another assumption also worsens a verdict.",
+            _ => $" Another {effects.Count - 1} assumptions worsen a verdict.",
         };
-        yield return first.OverturnsVerdict
-            ? $"One plausible value overturns the {claim}: {change}. Then {subject} fails{place}.{others}"
-            : $"One plausible value weakens the {claim}: {change}. Then {subject} is undecided{place}.{others}";
+        var effectOnClaim = first switch
+        {
+            { VerdictBefore: Verdict.Undecided } => "causes a failure",
+            { VerdictAfter: Verdict.Fail } => $"overturns the {claim}",
+            _ => $"weakens the {claim}",
+        };
+        var outcome = first.VerdictAfter == Verdict.Fail ? "fails" : "is undecided";
+        yield return $"One plausible value {effectOnClaim}: {change}. Then {subject} {outcome}{place}.{others}";
     }
 
     /// <summary>Names an input. One that several instances share is not attributed to the first of them.</summary>

@@ -42,7 +42,7 @@ internal sealed class AttackSummary
         table.AddFigures("Capital", response => Figures.FormatDollars(response.Best!.Capital));
         table.AddFigures("Profit", response => Figures.FormatDollars(response.Best!.Profit.Value));
         table.AddFigures("Victim's loss", response => Figures.FormatDollars(response.Best!.VictimLoss));
-        table.Add(new MemoColumn("Verdict"), response => MemoContext.FormatVerdict(response.Best!.Verdict));
+        table.Add(new MemoColumn("Verdict"), response => FormatVerdict(response.Best!));
         return table.Build();
     }
 
@@ -53,16 +53,17 @@ internal sealed class AttackSummary
             && response.Cell.AttackCases.All(tactic => tactic.Attack != response.Attack.Name || tactic.Error is null));
         foreach (var response in unprofitable)
         {
-            var tactics = Prose.Count(response.TacticsTried, "tactic");
             var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
-            var text = $"{response.Attack.Name} has no profitable attack among {tactics}{against}.";
-            yield return new MemoNote("Attack", text + DescribeBudget(response.Attack));
+            var searches = response.Searches.Where(search => search.TacticsTried > 0).GroupBy(s => s.StressCase)
+                .Select(group => $" In {MemoContext.NameCase(group.Key)}, it tried "
+                    + $"{Prose.Count(group.Sum(search => search.TacticsTried), "tactic")}.");
+            var text = $"The search found no profitable tactic of {response.Attack.Name}{against}.";
+            yield return new MemoNote("Attack", text + string.Concat(searches) + DescribeBudget(response.Attack));
         }
 
         foreach (var response in _responses)
         {
-            var tactics = response.Searches.Select(search => search.CheapestGriefing).OfType<AttackCaseResult>();
-            if (tactics.MaxBy(tactic => tactic.Profit.Value) is { } cheapest)
+            if (response.CheapestGriefing is { } cheapest)
             {
                 yield return DescribeGriefing(response, cheapest);
             }
@@ -72,7 +73,7 @@ internal sealed class AttackSummary
     /// <summary>Describes the tactic of each row of the table, with the command that replays it.</summary>
     public IEnumerable<MemoNote> GetTactics() => Successful.Select(response =>
     {
-        var chunks = response.Best!.Tactic.Select(input => Format(response.Attack, input)).Chunk(MaxListedInputs);
+        var chunks = Format(response.Attack, response.Best!.Tactic).Chunk(MaxListedInputs);
         var settings = string.Join(". Also: ", chunks.Select(chunk => string.Join(", ", chunk)));
         var text = $"{response.Attack.Name} against {_context.Name(response.Cell)}: "
             + $"{(settings.Length > 0 ? settings : "as in the file")}.{DescribeBudget(response.Attack)} "
@@ -83,10 +84,17 @@ internal sealed class AttackSummary
         };
     });
 
-    /// <summary>Returns a warning if the reported configuration passes without a search of an attack.</summary>
+    /// <summary>Warns if a pass lacks a tactic search, or holds only against attackers who seek profit.</summary>
     public IEnumerable<string> GetWarnings()
     {
-        var scripted = Reported.Where(response => response is { Cell.Passes: true, TacticsTried: 0 }).ToList();
+        var passing = Reported.Where(response => response.Cell.Passes);
+        if (passing.Select(r => r.CheapestGriefing).OfType<AttackCaseResult>().MaxBy(t => t.Profit.Value) is { } tactic)
+        {
+            yield return $"An attacker who accepts a loss of {Figures.FormatDollars(-tactic.Profit.Value)} can break "
+                + $"{_context.Name(_context.Cells[^1])} in {MemoContext.NameCase(tactic.StressCase)}.";
+        }
+
+        var scripted = passing.Where(response => response.TacticsTried == 0).ToList();
         if (scripted.Count > 0 && _context.Limits.Count > 0)
         {
             var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Attack.Name)));
@@ -159,6 +167,21 @@ internal sealed class AttackSummary
     private string GetReplayCommand(AttackCaseResult tactic) =>
         _context.GetRunCommand(AttackReplay.GetArguments(_context.Campaign, tactic));
 
+    /// <summary>Returns the verdict of a tactic, which ignores the limits that fail without the attack too.</summary>
+    private MemoValue FormatVerdict(AttackCaseResult tactic) => tactic.Verdict == Verdict.Pass
+        && StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria).Any(limit => limit.Verdict == Verdict.Fail)
+            ? new MemoValue("fails anyway", Verdict.Fail)
+            : MemoContext.FormatVerdict(tactic.Verdict);
+
+    /// <summary>Formats the inputs of a tactic. If it is sized per path, its multiple is only a direction.</summary>
+    private static IEnumerable<string> Format(InstanceSpec attack, IReadOnlyList<InputOverride> tactic)
+    {
+        var isSized = tactic.Any(input => Format(attack, input) == "sizing most-profitable");
+        return tactic.Select(input => isSized && input.Name == "targetMultiple"
+            ? $"direction {(input.Value > 1 ? "up" : "down")}"
+            : Format(attack, input));
+    }
+
     /// <summary>Formats one input of a tactic. An input that is not a parameter is a time in the schedule.</summary>
     private static string Format(InstanceSpec attack, InputOverride input)
     {
@@ -176,5 +199,8 @@ internal sealed class AttackSummary
         InstanceSpec Attack, EvaluatedCell Cell, IReadOnlyList<TacticSearchResult> Searches, AttackCaseResult? Best)
     {
         public int TacticsTried => Searches.Sum(search => search.TacticsTried);
+
+        public AttackCaseResult? CheapestGriefing => Searches.Select(search => search.CheapestGriefing)
+            .OfType<AttackCaseResult>().MaxBy(tactic => tactic.Profit.Value);
     }
 }

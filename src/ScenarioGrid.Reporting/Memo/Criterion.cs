@@ -81,7 +81,10 @@ internal sealed class Criterion
         })];
 
     /// <summary>Formats a value without rounding it across a limit on the same statistic.</summary>
-    public string Format(double value) => Figures.Format(value, Unit, _limitValues);
+    /// <remarks>An infinite duration is one that has not ended at the horizon.</remarks>
+    public string Format(double value) => double.IsPositiveInfinity(value) && Unit.Symbol == "s"
+        ? "beyond horizon"
+        : Figures.Format(value, Unit, _limitValues);
 
     /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
     public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues);

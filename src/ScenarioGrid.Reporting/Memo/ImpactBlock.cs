@@ -10,6 +10,7 @@ namespace ScenarioGrid.Reporting.Memo;
 internal sealed class ImpactBlock(MemoContext context)
 {
     private const string Arrow = "\u2192";
+    private const string EffectiveSample = " Crude Monte Carlo would need that many paths for the same precision.";
 
     public MemoBlock Create()
     {
@@ -88,7 +89,8 @@ internal sealed class ImpactBlock(MemoContext context)
                 + context.Data.DescribeEffectiveSampleSize(criterion.Statistic, estimate);
             if (basis.Length > 0)
             {
-                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.");
+                var meaning = basis.Contains("effective", StringComparison.Ordinal) ? EffectiveSample : "";
+                yield return new MemoNote("Sample", $"{criterion.Label}: {basis[2..]}.{meaning}");
             }
         }
     }
@@ -121,8 +123,11 @@ internal sealed class ImpactBlock(MemoContext context)
         ? FindAttack(cell, row.Criterion)?.Criteria[context.Objectives.Count + row.Criterion.Position]
         : context.GetEstimate(cell, row.Criterion);
 
-    private string FormatValue(EvaluatedCell cell, Row row) =>
-        GetEstimate(cell, row) is { } estimate ? row.Criterion.Format(estimate.Value) : "";
+    private string FormatValue(EvaluatedCell cell, Row row) => GetEstimate(cell, row) switch
+    {
+        { } estimate => row.Criterion.Format(estimate.Value),
+        null => context.HasTacticSearch(cell) ? "no attack" : "",
+    };
 
     private string FormatChangeOrInterval(Row row) =>
         context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
@@ -180,6 +185,7 @@ internal sealed class ImpactBlock(MemoContext context)
         {
             Verdict.Fail => MemoContext.FormatVerdict(verdict),
             _ when failsUnderStress && cell.FailsRequiredCases => new MemoValue("fail (stress)", Verdict.Fail),
+            Verdict.Undecided when failsUnderStress => new MemoValue("undecided, fails stress", Verdict.Undecided),
             _ when !cell.PassesRequiredCases && stressVerdicts.Exists(other => other != Verdict.Pass) =>
                 new MemoValue(verdict == Verdict.Pass ? "undecided (stress)" : "undecided", Verdict.Undecided),
             Verdict.Pass when failsUnderStress || isExceeded => new MemoValue("pass (base)", Verdict.Undecided),

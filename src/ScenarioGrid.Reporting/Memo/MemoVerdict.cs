@@ -39,6 +39,8 @@ internal sealed class MemoVerdict(MemoContext context)
             "No tested change prevents the failures under stress",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
+        RunStatus.Pass when context.Data.Recommendation is null && Counts.Passing < Counts.Total =>
+            $"The limits hold in only {Counts.Passing} of {Counts.Total} configurations",
         _ => "No recommendation",
     };
 
@@ -131,6 +133,7 @@ internal sealed class MemoVerdict(MemoContext context)
             _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
             { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",
             { FailsRequiredCases: true } => $"{subject} fails {failures}.",
+            { Passes: false } when failedCases > 0 => $"{subject} is undecided overall, and fails {failures}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 => $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
@@ -202,7 +205,14 @@ internal sealed class MemoVerdict(MemoContext context)
         var scope = context.Campaign.StressCases is { IsUserDefined: false, All.Count: > 0 } ? " the base case" : "";
         var unsearched = context.Data.Cells.Count(cell => cell.Passes && context.IsLeftOutOfSearch(cell));
         var caveat = unsearched > 0 ? $", {unsearched} of them without a search of attackers' tactics" : "";
-        return Counts.Total == 1 ? null : $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}{caveat}.";
+        var open = Counts.Undecided switch
+        {
+            0 => "",
+            1 => "; 1 is undecided",
+            var count => $"; {count} are undecided",
+        };
+        var passing = $"{Counts.Passing} of {Counts.Total} configurations {verb}{scope}{caveat}";
+        return Counts.Total == 1 ? null : $"{passing}{open}.";
     }
 
     /// <summary>Returns the reason why more paths cannot decide a configuration, or null if they can.</summary>

@@ -17,7 +17,9 @@ internal static class MemoWarnings
     /// <summary>Returns the warnings that qualify the verdict, most important first.</summary>
     public static IReadOnlyList<string> GetWarnings(MemoContext context) =>
     [
-        .. TimeStepText.GetWarnings(context.Campaign, context.Data.Assessment),
+        .. TimeStepText.GetWarnings(
+            context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
+        .. DescribeWorstCircumstance(context),
         .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
         .. new AttackSummary(context).GetWarnings(),
@@ -51,6 +53,18 @@ internal static class MemoWarnings
         {
             yield return $"{Prose.Capitalise(context.Name(cell))} fails {MemoContext.NameCase(worst.Name)}. "
                 + $"{context.DescribeTightestLimit(worst.Limits)}.";
+        }
+    }
+
+    /// <summary>Describes the worst failure of a sweep that asks for no decision and reports its best result.</summary>
+    private static IEnumerable<string> DescribeWorstCircumstance(MemoContext context)
+    {
+        var failed = context.Data.Cells.Where(cell => cell.Limits.Any(limit => limit.Verdict == Verdict.Fail));
+        if (context is { Data.Recommendation: null, Cells: [{ Passes: true } shown, ..] }
+            && failed.MinBy(cell => cell.Limits.Min(limit => limit.Margin)) is { } worst)
+        {
+            var settings = MemoContext.Shorten(context.DescribeDifferences(worst, shown), maxWords: 16);
+            yield return $"The worst configuration fails: {settings}. {context.DescribeTightestLimit(worst.Limits)}.";
         }
     }
 

@@ -15,7 +15,10 @@ public static class TimeStepText
     /// <summary>
     /// Returns the sentences that open a report if its results depend on the time step or could not be checked.
     /// </summary>
-    public static IEnumerable<string> GetWarnings(Campaign campaign, RunAssessment assessment)
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="assessment">The assessment of its run.</param>
+    /// <param name="other">The name of a checked configuration that is not the current one, or null.</param>
+    public static IEnumerable<string> GetWarnings(Campaign campaign, RunAssessment assessment, string? other = null)
     {
         if (assessment.TimeStep is not { } check)
         {
@@ -24,12 +27,12 @@ public static class TimeStepText
 
         if (check.Cases.FirstOrDefault(c => c.Error is not null) is { } failed)
         {
-            yield return $"The time step could not be checked in {DescribeCase(campaign, failed)}. "
+            yield return $"The time step could not be checked in {DescribeCase(campaign, failed, other)}. "
                 + $"{Prose.Capitalise(failed.Error!)}.";
         }
 
-        var verdicts = check.Cases.SelectMany(c => DescribeChangedVerdicts(campaign, c));
-        var means = check.Cases.SelectMany(c => DescribeChangedMeans(campaign, c));
+        var verdicts = check.Cases.SelectMany(c => DescribeChangedVerdicts(campaign, c, other));
+        var means = check.Cases.SelectMany(c => DescribeChangedMeans(campaign, c, other));
         if (verdicts.Concat(means).ToList() is [var first, .. var others])
         {
             var subject = others.Count == 0 ? "One result changes" : $"{others.Count + 1} results change";
@@ -109,7 +112,7 @@ public static class TimeStepText
         return HasError(FindingCode.TimeStepNotChecked) ? "the time step could not be checked" : null;
     }
 
-    private static IEnumerable<string> DescribeChangedVerdicts(Campaign campaign, CheckedCase result)
+    private static IEnumerable<string> DescribeChangedVerdicts(Campaign campaign, CheckedCase result, string? other)
     {
         foreach (var (limit, comparison) in campaign.Limits.Zip(result.Limits))
         {
@@ -124,17 +127,17 @@ public static class TimeStepText
                     Verdict.Fail => "fails",
                     _ => "is undecided",
                 };
-                yield return $"There, the limit {limit.Text} {verb} in {DescribeCase(campaign, result)}. "
+                yield return $"There, the limit {limit.Text} {verb} in {DescribeCase(campaign, result, other)}. "
                     + $"The value is about {fineValue} instead of {value}.";
             }
         }
     }
 
-    private static IEnumerable<string> DescribeChangedMeans(Campaign campaign, CheckedCase result) =>
+    private static IEnumerable<string> DescribeChangedMeans(Campaign campaign, CheckedCase result, string? other) =>
         result.Means.Where(mean => mean.IsMaterial).Select(mean =>
         {
             var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
-            return $"Mean {mean.Measure} is {fine} instead of {coarse} in {DescribeCase(campaign, result)}.";
+            return $"Mean {mean.Measure} is {fine} instead of {coarse} in {DescribeCase(campaign, result, other)}.";
         });
 
     /// <summary>Makes a sentence of each part of a diagnostic: the problem, its reason and the remedy.</summary>
@@ -144,8 +147,8 @@ public static class TimeStepText
         return string.Join(". ", parts.Skip(1).Select(Prose.Capitalise).Prepend(parts[0]));
     }
 
-    private static string DescribeCase(Campaign campaign, CheckedCase result) =>
-        (result.Cell == campaign.Current ? "the current configuration" : "the selected configuration")
+    private static string DescribeCase(Campaign campaign, CheckedCase result, string? other = null) =>
+        (result.Cell == campaign.Current ? "the current configuration" : other ?? "the selected configuration")
         + (result.StressCase is { } name ? $" under {Prose.Shorten(name, MaxCaseWords)}" : "");
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)

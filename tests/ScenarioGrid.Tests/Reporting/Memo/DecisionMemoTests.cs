@@ -114,7 +114,8 @@ public class DecisionMemoTests
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
-        Assert.Contains("no profitable attack among 70 tactics", notes["Attack"].Text, StringComparison.Ordinal);
+        Assert.Matches("no profitable tactic.*base case, it tried 70 tactics", notes["Attack"].Text);
+        Assert.Contains(memo.Warnings, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
         Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
@@ -137,6 +138,16 @@ public class DecisionMemoTests
         Assert.Equal(RunStatus.Pass, memo.Status);
         Assert.Contains("too few paths to confirm", memo.Verdict[0], StringComparison.Ordinal);
         Assert.Contains(", unconfirmed|", GetRow(memo.Failures), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_undecided_configuration_does_not_hide_the_stress_cases_that_it_fails()
+    {
+        var memo = CreateMemo(Create([1e6, 2e6, 7.99e6], stressFactor: 3, uncertainties: ""));
+
+        Assert.Equal(RunStatus.Undecided, memo.Status);
+        Assert.Contains("and fails", memo.Verdict[0], StringComparison.Ordinal);
+        Assert.EndsWith("|undecided, fails stress", GetRow(memo.Impact), StringComparison.Ordinal);
     }
 
     [Fact]
