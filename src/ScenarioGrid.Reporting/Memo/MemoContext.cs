@@ -137,13 +137,13 @@ internal sealed class MemoContext
     public bool IsLeftOutOfSearch(EvaluatedCell cell) => !HasTacticSearch(cell) && Cells.Any(HasTacticSearch);
 
     /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
+    /// <remarks>The share refers to the protocols that the move affects.</remarks>
     public string? FormatChangeCost(EvaluatedCell cell)
     {
         var costs = Data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
         var liquidatable = costs.Sum(cost => cost.Liquidatable);
-        var share = liquidatable > 0
-            ? $" ({Figures.Format(liquidatable / costs.Sum(cost => cost.Total), Fraction.Info)})"
-            : "";
+        var affected = costs.Where(cost => cost.Liquidatable > 0).Sum(cost => cost.Total);
+        var share = liquidatable > 0 ? $" ({Figures.Format(liquidatable / affected, Fraction.Info)})" : "";
         return costs.Count == 0 ? null : Figures.FormatDollars(liquidatable) + share;
     }
 

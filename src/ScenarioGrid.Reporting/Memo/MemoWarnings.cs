@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 

@@ -84,7 +84,9 @@ internal static class ParametersBlock
         if (context.FormatChangeCost(recommendation.Cell) is { } cost)
         {
             var change = recommendation.NextStepSettings is null ? "The change" : "In one step, the change";
-            yield return new MemoNote("Cost of change", $"{change} makes {cost} of positions liquidatable at once.");
+            var basis = HasSyntheticPositions(context, recommendation.Cell) ? " The positions are synthetic." : "";
+            var text = $"{change} makes {cost} of positions liquidatable at once.{basis}";
+            yield return new MemoNote("Cost of change", text);
         }
 
         if (recommendation.NextStepSettings is not null)
@@ -92,6 +94,14 @@ internal static class ParametersBlock
             var steps = $"The change takes {Prose.Count(recommendation.StepCount, "step")}.";
             yield return new MemoNote("Next step", $"{steps} {DescribeNextStep(context, recommendation.NextStep)}");
         }
+    }
+
+    /// <summary>Returns true if no protocol for which a change has a cost reads its accounts from a file.</summary>
+    private static bool HasSyntheticPositions(MemoContext context, EvaluatedCell cell)
+    {
+        var costs = context.Data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index);
+        var names = costs.Select(cost => cost.Instance).ToHashSet();
+        return context.Campaign.Instances.Where(i => names.Contains(i.Name)).All(i => i.Inputs.Count == 0);
     }
 
     private static string DescribeNextStep(MemoContext context, EvaluatedCell? step)

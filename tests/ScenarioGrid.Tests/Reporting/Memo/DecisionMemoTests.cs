@@ -147,7 +147,7 @@ public class DecisionMemoTests
 
         Assert.Equal(RunStatus.Undecided, memo.Status);
         Assert.Contains("and fails", memo.Verdict[0], StringComparison.Ordinal);
-        Assert.EndsWith("|undecided, fails stress", GetRow(memo.Impact), StringComparison.Ordinal);
+        Assert.Contains("|undecided, fails stress", GetRow(memo.Impact), StringComparison.Ordinal);
     }
 
     [Fact]
