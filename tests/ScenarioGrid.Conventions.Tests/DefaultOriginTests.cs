@@ -34,12 +34,18 @@ public partial class DefaultOriginTests
     public void Every_marked_source_is_named_in_a_comment_of_its_file()
     {
         var folder = Path.Combine(Repository.Root, "src", "ScenarioGrid.Models");
-        Violations.AssertNone(
-            from file in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
-            let lines = File.ReadAllLines(file).ToLookup(line => line.TrimStart().StartsWith('/'))
-            from mark in lines[false].SelectMany(line => FirstWordOfSource().Matches(line))
-            where !lines[true].Any(line => line.Contains(mark.Groups[1].Value, StringComparison.OrdinalIgnoreCase))
-            select $"{Path.GetFileName(file)}: no comment names the source {mark.Groups[1].Value}");
+        var files = Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories);
+        Violations.AssertNone(files.SelectMany(FindUnnamedSources));
+
+        static IEnumerable<string> FindUnnamedSources(string file)
+        {
+            var lines = File.ReadAllLines(file).ToLookup(line => line.TrimStart().StartsWith('/'));
+            var comments = string.Join('\n', lines[true]);
+            return lines[false].SelectMany(line => FirstWordOfSource().Matches(line))
+                .Select(mark => mark.Groups[1].Value)
+                .Where(source => !comments.Contains(source, StringComparison.OrdinalIgnoreCase))
+                .Select(source => $"{Path.GetFileName(file)}: no comment names the source {source}");
+        }
     }
 
     [Fact]

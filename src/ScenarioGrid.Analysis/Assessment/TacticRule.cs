@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assessment;
 

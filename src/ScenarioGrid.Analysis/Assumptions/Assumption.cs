@@ -32,11 +32,14 @@ internal sealed class Assumption
     public static Assumption[] FindAll(Campaign campaign) =>
     [
         .. new CampaignInputs(campaign).All
-            .Where(input => IsEligible(input) && !input.IsStressed && input.Parameter.Role != ParameterRole.Tactic)
+            .Where(IsScreened)
             .GroupBy(input => $"{input.Kind.Name}.{input.Parameter.Name}")
             .SelectMany(inputs => inputs.GroupBy(input => input.Value))
             .Select(inputs => new Assumption([.. inputs])),
     ];
+
+    private static bool IsScreened(CampaignInput input) =>
+        IsEligible(input) && !input.IsStressed && input.Parameter.Role != ParameterRole.Tactic;
 
     /// <summary>Returns the plausible values that satisfy the constraints between parameters in one case.</summary>
     public IEnumerable<Trial> GetTrials(ScenarioPlan plan, double[] settings)

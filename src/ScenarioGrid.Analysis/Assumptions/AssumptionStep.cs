@@ -102,15 +102,14 @@ internal sealed class AssumptionStep : IDecisionStep
     private static int CountInputs(IEnumerable<Assumption> assumptions) => assumptions.Sum(a => a.Inputs.Count);
 
     /// <summary>Returns the most important effect of each of the most important assumptions.</summary>
-    private static AssumptionEffect[] SelectEffects(List<MeasuredEffect> effects) =>
-    [
-        .. effects
+    private static AssumptionEffect[] SelectEffects(List<MeasuredEffect> effects)
+    {
+        var ranked = effects
             .OrderByDescending(measured => measured.Effect is { OverturnsVerdict: true, VerdictAfter: Verdict.Fail })
             .ThenByDescending(measured => measured.Effect.OverturnsVerdict)
             .ThenByDescending(measured => measured.Effect.WeakensPass)
-            .ThenByDescending(measured => measured.Size)
-            .DistinctBy(measured => measured.Trial.Assumption)
-            .Take(AssumptionScreening.MaxEffects)
-            .Select(measured => measured.Effect),
-    ];
+            .ThenByDescending(measured => measured.Size);
+        var leaders = ranked.DistinctBy(measured => measured.Trial.Assumption).Take(AssumptionScreening.MaxEffects);
+        return [.. leaders.Select(measured => measured.Effect)];
+    }
 }

@@ -100,12 +100,14 @@ internal sealed class EffectConfirmation(ScreenedCase screened, EffectScale scal
         var verdictBefore = screened.GetVerdict(screened.Criteria);
         var verdict = Judge(before, after, paths);
         double[] sizes = [.. before.Select((estimate, i) => scale.GetSize(i, estimate.Value, after[i].Value))];
+        var notPassing = verdict == Verdict.Pass ? before : after;
         var criterion = verdict is null || verdict == verdictBefore
             ? FindMovedCriterion(sizes)
-            : FindDecidingLimit(verdict == Verdict.Pass ? before : after);
+            : FindDecidingLimit(notPassing);
         var inputs = trial.Assumption.Inputs;
+        var first = inputs[0];
         var effect = new AssumptionEffect(
-            inputs[0].Owner, inputs[0].Parameter.Name, inputs[0].Value, trial.Value, screened.Cell.Index, criterion,
+            first.Owner, first.Parameter.Name, first.Value, trial.Value, screened.Cell.Index, criterion,
             before[criterion], after[criterion], verdict, Overturns(verdictBefore, verdict))
         {
             OtherOwners = [.. inputs.Skip(1).Select(input => input.Owner)],

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assumptions;
@@ -103,11 +102,13 @@ internal sealed class GroupSearch(ScreenedCase screened, EffectScale scale, Path
         var campaign = screened.Campaign;
         var results = budget.Run(Enumerable.Range(0, count).Select(i => CreateRequest([], FirstSeedOffset + (uint)i)));
         var sign = campaign.Objectives is [{ Maximise: true }, ..] ? 1 : -1;
+        double SumLosses(CellResult result) =>
+            scale.Read(result).Skip(screened.Criteria.Length).Where(double.IsFinite).Sum();
         var (index, worst) = results.Index()
             .Where(set => set.Item.Error is null)
             .OrderBy(set => screened.GetMargin(ScreenedCase.ReadCriteria(campaign, set.Item)))
             .ThenBy(set => sign * scale.Read(set.Item)[0])
-            .ThenByDescending(set => scale.Read(set.Item).Skip(screened.Criteria.Length).Where(double.IsFinite).Sum())
+            .ThenByDescending(set => SumLosses(set.Item))
             .FirstOrDefault();
         _seedOffset = FirstSeedOffset + (uint)index;
         _baseline = worst is null ? [] : scale.Read(worst);

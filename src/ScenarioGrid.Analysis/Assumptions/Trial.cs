@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Assumptions;

@@ -5,7 +5,6 @@ using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Deciding;

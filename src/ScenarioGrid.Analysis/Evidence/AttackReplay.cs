@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Evidence;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Evidence;
 

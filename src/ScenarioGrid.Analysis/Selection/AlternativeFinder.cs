@@ -16,9 +16,10 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
     {
         var choice = recommendation.Cell;
         var contenders = FindContenders(recommendation);
+        var current = recommendation.Current?.Index;
         var options = ListOptions(recommendation, contenders)
             .Where(option => option.Cell is { } cell && cell.Index != choice.Index)
-            .Where(option => option.Cell!.Index != recommendation.Current?.Index)
+            .Where(option => option.Cell!.Index != current)
             .DistinctBy(option => option.Cell!.Index)
             .Select(option => CreateOption(option.Cell!, option.Kind, choice));
         return recommendation with

@@ -51,7 +51,8 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     {
         var best = candidates.MinBy(rule.Goal.GetCost)!;
         int[] orderedAxes = [.. Enumerable.Range(0, rule.Axes.Count).Where(axis => rule.Axes[axis].Unit is not null)];
-        return candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell))
+        var equallyGood = candidates.Where(cell => !rule.Goal.IsClearlyBetter(best, cell));
+        return equallyGood
             .OrderBy(GetChangeSize)
             .ThenByDescending(cell => Neighbourhood.CountPassingNeighbours(cell, orderedAxes))
             .ThenBy(cell => cell.StressCases.Count(result => result.IsInconclusive))

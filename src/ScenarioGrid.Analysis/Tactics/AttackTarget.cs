@@ -46,9 +46,12 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
     public bool IsRequired => StressCase is null || Campaign.StressCases.IsUserDefined;
 
     /// <summary>The most paths for an undecided tactic. More than the sweep's help only if the sweep passed.</summary>
-    public int MaxPaths => IsRequired && SweptLimits.Any(limit => limit.Verdict != Verdict.Pass)
-        ? Paths
-        : Math.Max(PathGrowth * Paths, IsRequired ? Campaign.Paths : 0);
+    public int MaxPaths => IsRequired switch
+    {
+        true when SweptLimits.Any(limit => limit.Verdict != Verdict.Pass) => Paths,
+        true => Math.Max(PathGrowth * Paths, Campaign.Paths),
+        false => PathGrowth * Paths,
+    };
 
     /// <summary>The indices of the uncertainties that differ from the base case.</summary>
     public IEnumerable<int> ChangedUncertainties => Settings.Skip(Campaign.Sweep.Axes.Count).Index()

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Tactics;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
@@ -50,9 +49,11 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
 
         const int CellsTriedPerExtraCell = 8;
         var extraCells = _evidence.AttackCases.DistinctBy(result => result.Cell).Count() / CellsTriedPerExtraCell;
+        double GetDistance(EvaluatedCell other) =>
+            Math.Abs(other.Objectives.FirstOrDefault().Value - cell.Objectives.FirstOrDefault().Value);
         var transfers = state.Frontier.Cells.Where(other => other.Passes)
             .OrderBy(other => other.Index != cell.Index)
-            .ThenBy(other => Math.Abs(other.Objectives.FirstOrDefault().Value - cell.Objectives.FirstOrDefault().Value))
+            .ThenBy(GetDistance)
             .Select(other => GetTransfers(other, tactics))
             .Where(missing => missing.Count > 0)
             .Take(1 + extraCells);

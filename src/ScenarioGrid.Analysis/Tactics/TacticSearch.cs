@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;
@@ -60,13 +59,16 @@ internal static class TacticSearch
     /// Returns the trial with the worst verdict for the defender, among those that the attacker would carry out. Profit
     /// breaks ties. For a griefer, the breach does.
     /// </summary>
-    public static TacticTrial? FindBestResponse(IEnumerable<TacticTrial> trials) => trials
-        .Where(trial => trial.HasError || (trial.IsAttempted && trial.IsAcceptable))
-        .OrderByDescending(trial => trial.Verdict == Verdict.Fail)
-        .ThenByDescending(trial => trial.Verdict == Verdict.Undecided)
-        .ThenBy(trial => trial.Target.Space.MaxLoss > 0 ? trial.Margin : 0)
-        .ThenByDescending(trial => trial.Profit.Value)
-        .FirstOrDefault();
+    public static TacticTrial? FindBestResponse(IEnumerable<TacticTrial> trials)
+    {
+        var eligible = trials.Where(trial => trial.HasError || (trial.IsAttempted && trial.IsAcceptable));
+        return eligible
+            .OrderByDescending(trial => trial.Verdict == Verdict.Fail)
+            .ThenByDescending(trial => trial.Verdict == Verdict.Undecided)
+            .ThenBy(trial => trial.Target.Space.MaxLoss > 0 ? trial.Margin : 0)
+            .ThenByDescending(trial => trial.Profit.Value)
+            .FirstOrDefault();
+    }
 
     private static (TacticSearchResult, AttackCaseResult) Fail(TacticSearchResult summary, string error)
     {

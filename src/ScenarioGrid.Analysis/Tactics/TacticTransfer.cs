@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Tactics;

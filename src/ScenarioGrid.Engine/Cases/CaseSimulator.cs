@@ -94,7 +94,8 @@ public static class CaseSimulator
             var changed = instance.Kind.IndexOf(input.Name) switch
             {
                 >= 0 and var parameter => instance with { Values = Replace(instance.Values, parameter) },
-                _ when field >= 0 && instance.Time is { } time => instance with { Time = time.With(field, input.Value) },
+                _ when field >= 0 && instance.Time is { } time =>
+                    instance with { Time = time.With(field, input.Value) },
                 _ => throw Unknown(),
             };
             return campaign with { Instances = [.. campaign.Instances.Select(i => i == instance ? changed : i)] };

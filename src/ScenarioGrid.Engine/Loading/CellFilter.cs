@@ -111,7 +111,8 @@ public static class CellFilter
         return levels;
     }
 
-    private static string Label(Axis axis, int level) => axis.LevelLabels?[level] ?? axis.FormatValue(axis.Value(level));
+    private static string Label(Axis axis, int level) =>
+        axis.LevelLabels?[level] ?? axis.FormatValue(axis.Value(level));
 
     /// <summary>Formats a value so that it parses back to the same number, using its label if possible.</summary>
     public static string FormatExactly(Axis axis, double value)

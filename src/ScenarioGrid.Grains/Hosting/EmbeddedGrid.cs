@@ -8,7 +8,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
 

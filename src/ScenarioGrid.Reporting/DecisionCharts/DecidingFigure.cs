@@ -45,9 +45,10 @@ internal sealed class DecidingFigure
     {
         var campaign = data.Campaign;
         var subject = data.Recommendation?.Current ?? data.FindCell(campaign.Current ?? -1) ?? data.Reported!;
-        var ranked = Enumerable.Range(0, campaign.Limits.Count)
+        var byVerdict = Enumerable.Range(0, campaign.Limits.Count)
             .OrderByDescending(limit => subject.Limits[limit].Verdict == Verdict.Fail)
-            .ThenByDescending(limit => subject.Limits[limit].Verdict == Verdict.Undecided)
+            .ThenByDescending(limit => subject.Limits[limit].Verdict == Verdict.Undecided);
+        var ranked = byVerdict
             .ThenByDescending(limit => Misses(campaign, subject, limit))
             .ThenByDescending(limit => data.Cells.Count(cell => Misses(campaign, cell, limit)))
             .ThenBy(limit => subject.Limits[limit].Margin)

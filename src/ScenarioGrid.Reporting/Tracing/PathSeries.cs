@@ -110,8 +110,8 @@ public sealed class PathSeries
     {
         var campaign = folder.Campaign;
         var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
-        if (meanIndex < 0 || folder.IsLarge
-            || StoredDecision.GetState(folder).Results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
+        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
+        if (meanIndex < 0 || results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
         {
             return null;
         }

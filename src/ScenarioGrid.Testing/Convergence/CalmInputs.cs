@@ -50,8 +50,8 @@ internal sealed class CalmInputs(ComponentCatalog catalog)
         var sources = catalog.Components.Values.Where(source => ports.Any(port => HasPort(source, port)));
 
         // A feed can be attacked only through venues, and sources are given none.
-        return sources
-            .Where(source => !(kind.IsAttack && slots is ["target"] && source.Name == "push-feed"))
+        var usable = sources.Where(source => !(kind.IsAttack && slots is ["target"] && source.Name == "push-feed"));
+        return usable
             .OrderByDescending(source => ports.Count(port => HasPort(source, port)))
             .ThenByDescending(source => isOracle && source.Family == Family.Oracles)
             .ThenBy(source => (uint)Array.IndexOf(PreferredKinds, source.Name))

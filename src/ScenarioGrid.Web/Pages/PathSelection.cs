@@ -70,7 +70,8 @@ public sealed class PathSelection(string run, string page, TraceableCells config
             var settings = configurations.Grid.Settings(cell);
             if (settings.Length > 0)
             {
-                var labels = configurations.Grid.Axes.Select((axis, i) => $"{axis.Name} {axis.FormatValue(settings[i])}");
+                var labels = configurations.Grid.Axes
+                    .Select((axis, i) => $"{axis.Name} {axis.FormatValue(settings[i])}");
                 yield return string.Join(", ", labels);
             }
 

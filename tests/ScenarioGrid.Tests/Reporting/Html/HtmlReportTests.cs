@@ -56,10 +56,10 @@ public partial class HtmlReportTests
     [Fact]
     public void Every_parameter_has_an_origin()
     {
-        var rows = Parsed(Page(SampleOutcome.TwoAxes())).Descendants("table")
+        var tables = Parsed(Page(SampleOutcome.TwoAxes())).Descendants("table")
             .Where(table => table.Descendants("th").Take(3).Select(th => th.Value).SequenceEqual(
-                ["parameter", "value", "origin"]))
-            .SelectMany(table => table.Element("tbody")!.Elements())
+                ["parameter", "value", "origin"]));
+        var rows = tables.SelectMany(table => table.Element("tbody")!.Elements())
             .ToLookup(row => row.Elements().First().Value, row => row.Elements().ElementAt(2).Value);
         Assert.Equal(["your file"], rows["window"]);
         Assert.Equal(["assumed"], rows["keeperCapital"]);
