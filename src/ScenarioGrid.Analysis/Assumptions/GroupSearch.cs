@@ -104,8 +104,8 @@ internal sealed class GroupSearch(ScreenedCase screened, EffectScale scale, Path
         var sign = campaign.Objectives is [{ Maximise: true }, ..] ? 1 : -1;
         double SumLosses(CellResult result) =>
             scale.Read(result).Skip(screened.Criteria.Length).Where(double.IsFinite).Sum();
-        var (index, worst) = results.Index()
-            .Where(set => set.Item.Error is null)
+        var computed = results.Index().Where(set => set.Item.Error is null);
+        var (index, worst) = computed
             .OrderBy(set => screened.GetMargin(ScreenedCase.ReadCriteria(campaign, set.Item)))
             .ThenBy(set => sign * scale.Read(set.Item)[0])
             .ThenByDescending(set => SumLosses(set.Item))
