@@ -91,9 +91,10 @@ internal sealed class ChartContext
         {
             const string Note = "* Passes the base case, but breaches a limit in a stress case.";
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
+            var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : null;
             return cell.StressCases.Any(result => result.Fails)
                 ? new VerdictLabel(Verdict.Undecided) { Word = "fails stress", Footnote = Note }
-                : label with { Footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : null };
+                : label with { Footnote = footnote };
         }
 
         if (cell.Verdict == ofFigure)

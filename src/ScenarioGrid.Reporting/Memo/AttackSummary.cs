@@ -132,8 +132,9 @@ internal sealed class AttackSummary
     {
         var searches = _context.Data.Outcome.Evidence.TacticSearches
             .Where(search => search.Cell == cell.Index && search.Attack == attack.Name).ToList();
-        var best = cell.AttackCases.Where(tactic => tactic.Attack == attack.Name && tactic.Verdict != Verdict.Pass)
-            .Concat(searches.Select(search => search.Best).OfType<AttackCaseResult>())
+        var tactics = cell.AttackCases.Where(tactic => tactic.Attack == attack.Name && tactic.Verdict != Verdict.Pass)
+            .Concat(searches.Select(search => search.Best).OfType<AttackCaseResult>());
+        var best = tactics
             .Where(tactic => tactic.Criteria.Length > 0 && (tactic.Verdict != Verdict.Pass || tactic.Profit.Value > 0))
             .MinBy(tactic => (MemoContext.Rank(tactic.Verdict), tactic.StressCase is not null, -tactic.Profit.Value));
         return new Response(attack, cell, searches, best);
@@ -176,9 +177,9 @@ internal sealed class AttackSummary
     private static IEnumerable<string> Format(InstanceSpec attack, IReadOnlyList<InputOverride> tactic)
     {
         var isSized = tactic.Any(input => Format(attack, input) == "sizing most-profitable");
-        return tactic.Select(input => isSized && input.Name == "targetMultiple"
-            ? $"direction {(input.Value > 1 ? "up" : "down")}"
-            : Format(attack, input));
+        static string FormatDirection(InputOverride multiple) => multiple.Value > 1 ? "direction up" : "direction down";
+        return tactic.Select(input =>
+            isSized && input.Name == "targetMultiple" ? FormatDirection(input) : Format(attack, input));
     }
 
     /// <summary>Formats one input of a tactic. An input that is not a parameter is a time in the schedule.</summary>

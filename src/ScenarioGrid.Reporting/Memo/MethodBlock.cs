@@ -56,8 +56,9 @@ internal static class MethodBlock
         var current = context is { Limits.Count: > 0, Current: not null }
             ? "A passing current configuration is kept unless a single stress case breaks it. "
             : "";
+        var better = context.Primary is { IsHigherBetter: true } ? "higher" : "lower";
         var goal = context.Primary is { } primary
-            ? $"Primary objective: {primary.Label} ({(primary.IsHigherBetter ? "higher" : "lower")} is better)."
+            ? $"Primary objective: {primary.Label} ({better} is better)."
             : "Only limits decide.";
         return limits + current + goal + context.DescribePrices();
     }
