@@ -24,6 +24,12 @@ public sealed record TacticSearchResult(long Cell, string Attack, string? Stress
     /// </summary>
     public AttackCaseResult? CheapestGriefing { get; init; }
 
+    /// <summary>
+    /// The tactic that earned the most or came closest to paying, or null if all were harmless. It is used to compare
+    /// stress cases.
+    /// </summary>
+    public IReadOnlyList<TacticPosition>? MostPromising { get; init; }
+
     /// <summary>The number of tactics whose simulation ended with an error.</summary>
     public int TacticsFailed { get; init; }
 

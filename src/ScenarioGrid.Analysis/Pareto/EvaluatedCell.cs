@@ -133,6 +133,16 @@ public sealed record EvaluatedCell(
 
     /// <summary>The stress cases that clearly break the cell, as they are written or with a searched tactic.</summary>
     public IEnumerable<StressCaseResult> BrokenCases => StressCases.Where(result => result.Fails);
+
+    /// <summary>
+    /// The default stress cases that could not be simulated. They have no estimates, and are not among
+    /// <see cref="StressCases"/>.
+    /// </summary>
+    internal IReadOnlyList<StressCaseResult> SkippedCases { get; init; } = [];
+
+    /// <summary>The stress cases that ended in an error, as they are written or with a searched tactic.</summary>
+    internal IEnumerable<StressCaseResult> CasesWithErrors =>
+        SkippedCases.Concat(StressCases.Where(result => result is { Attack.Error: not null, Fails: false }));
 }
 
 /// <summary>The role of a stress case in the decision.</summary>

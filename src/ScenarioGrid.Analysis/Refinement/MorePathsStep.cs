@@ -170,7 +170,7 @@ internal sealed class MorePathsStep : IDecisionStep
             return test.Address.IsDefaultCase(campaign) ? result : outcome with { Cell = result.Cell };
         }
 
-        var widened = Widen(campaign, outcome, test.Limits);
+        var widened = RepeatedTest.Widen(campaign, outcome, test.Limits);
         if (index is null)
         {
             return widened with { Cell = result.Cell, StressCases = result.StressCases };
@@ -178,28 +178,6 @@ internal sealed class MorePathsStep : IDecisionStep
 
         var criteria = CaseAddress.GetBaseCriteria(campaign, widened);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
-    }
-
-    /// <summary>Widens the intervals of some limits, within the bounds of their measures.</summary>
-    private static CellResult Widen(Campaign campaign, CellResult result, int[] limits)
-    {
-        Estimate[] estimates = [.. result.Estimates];
-        var criteria = campaign.CriterionStatistics();
-        foreach (var limit in limits)
-        {
-            var (measure, statistic) = criteria[campaign.Objectives.Count + limit];
-            var position = measure * campaign.Statistics.Count + statistic;
-            var original = result.Estimates[position];
-            var widened = original.WidenForRepeatedTest();
-            var (lowest, highest) = campaign.Statistics[statistic] == "prob" ? (0, 1) : campaign.GetBounds(measure);
-            estimates[position] = widened with
-            {
-                Low = original.Low >= lowest ? Math.Max(widened.Low, lowest) : widened.Low,
-                High = original.High <= highest ? Math.Min(widened.High, highest) : widened.High,
-            };
-        }
-
-        return result with { Estimates = estimates };
     }
 
     /// <summary>Removes the combined worst case if the revised cases select other levels for it.</summary>

@@ -19,11 +19,14 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
         cell.BrokenCases.Count(result => result.Kind == StressCaseKind.OneFactor);
 
     /// <summary>
-    /// Returns a key that is lower for a more robust cell: the number of stress cases that clearly break it, first
-    /// without the combined default cases and then with them.
+    /// Returns a key that is lower for a more robust cell: the number of stress cases that clearly break it or end in
+    /// an error, first without the combined default cases and then with them.
     /// </summary>
-    public static (int Single, int All) GetFragility(EvaluatedCell cell) =>
-        (cell.BrokenCases.Count(result => result.Kind != StressCaseKind.Combined), cell.BrokenCases.Count());
+    public static (int Single, int All) GetFragility(EvaluatedCell cell)
+    {
+        var lost = cell.BrokenCases.Concat(cell.CasesWithErrors).ToList();
+        return (lost.Count(result => result.Kind != StressCaseKind.Combined), lost.Count);
+    }
 
     /// <summary>Returns the candidates that the fewest stress cases break.</summary>
     public static List<EvaluatedCell> GetMostRobust(IReadOnlyList<EvaluatedCell> candidates)
@@ -63,15 +66,23 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     }
 
     /// <summary>
-    /// Returns the cell that is closest to passing. Undecided cells precede failing ones. The violations in the base
-    /// case are compared next, then the stress cases, then the point estimates and finally the goal.
+    /// Returns the cell that is closest to passing. Undecided cells precede failing ones, and those that fail only a
+    /// stress case precede those that fail the base case. The violations in the base case are compared next, then the
+    /// stress cases, then the point estimates and finally the goal.
     /// </summary>
     public EvaluatedCell FindClosestToPassing()
     {
-        static double SumViolations(IEnumerable<LimitVerdict> limits) => limits.Sum(limit => limit.BoundViolation);
-        var groups = cells.GroupBy(cell => (
+        // One unbounded interval would make every sum infinite, and hide the differences in the other limits.
+        static double SumViolations(IEnumerable<LimitVerdict> limits) =>
+            limits.Sum(limit => double.IsFinite(limit.BoundViolation) ? limit.BoundViolation : limit.EstimateViolation);
+        static (bool, bool) GetFailure(EvaluatedCell cell) => (
             cell.Verdict == Verdict.Fail,
-            SumViolations(cell.Limits),
+            cell.AttackVerdict == Verdict.Fail || cell.Limits.Any(limit => limit.Verdict == Verdict.Fail));
+        static (double, int) GetViolation(EvaluatedCell cell) =>
+            (SumViolations(cell.Limits), cell.Limits.Count(limit => !double.IsFinite(limit.BoundViolation)));
+        var groups = cells.GroupBy(cell => (
+            GetFailure(cell),
+            GetViolation(cell),
             GetFragility(cell),
             cell.StressCases.Sum(result => result.IsAccepted ? 0 : SumViolations(result.Limits)),
             cell.Limits.Sum(limit => limit.EstimateViolation)));

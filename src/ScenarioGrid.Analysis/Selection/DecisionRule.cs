@@ -93,14 +93,17 @@ public sealed class DecisionRule(
 
     /// <summary>
     /// Returns true if a cell is broken by fewer single stress cases than the current configuration, and survives one
-    /// that breaks it. A case whose estimate breaches a limit is not survived, even if it is undecided.
+    /// that breaks it. A case whose estimate breaches a limit is not survived, even if it is undecided. A case
+    /// that ends in an error only in this cell counts as broken.
     /// </summary>
     internal static bool IsBetterSurvivor(EvaluatedCell cell, EvaluatedCell current)
     {
         bool Survives(StressCaseResult broken) => broken.Kind == StressCaseKind.OneFactor
             && cell.StressCases.Any(r => r.Name == broken.Name && r is { IsAccepted: true, IsInconclusive: false });
+        var newErrors = cell.CasesWithErrors.ExceptBy(current.CasesWithErrors.Select(r => r.Name), r => r.Name)
+            .Count(result => result.Kind == StressCaseKind.OneFactor);
         return cell.IsTested
-            && CellRanking.CountSingleBreaks(cell) < CellRanking.CountSingleBreaks(current)
+            && CellRanking.CountSingleBreaks(cell) + newErrors < CellRanking.CountSingleBreaks(current)
             && current.BrokenCases.Any(Survives);
     }
 

@@ -143,16 +143,23 @@ public sealed record Frontier(
         Estimate[] criteria = [.. campaign.CriterionStatistics()
             .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
         var cases = new List<StressCaseResult>();
-        foreach (var (index, estimates) in result.StressCases.Index().Where(stressCase => stressCase.Item.Length > 0))
+        var skipped = new List<StressCaseResult>();
+        foreach (var (stressCase, estimates) in campaign.StressCases.All.Zip(result.StressCases))
         {
-            var limits = StressCaseVerdict.Evaluate(campaign, estimates);
-            var stressCase = campaign.StressCases.All[index];
             var defaultKind = stressCase.IsCombined ? StressCaseKind.Combined : StressCaseKind.OneFactor;
+            var kind = campaign.StressCases.IsUserDefined ? StressCaseKind.UserDefined : defaultKind;
+            if (estimates.Length == 0)
+            {
+                skipped.Add(new StressCaseResult(stressCase.Name, [], [], IsAccepted: false) { Kind = kind });
+                continue;
+            }
+
+            var limits = StressCaseVerdict.Evaluate(campaign, estimates);
             cases.Add(new StressCaseResult(
                 stressCase.Name, estimates[..campaign.Objectives.Count], limits,
                 StressCaseVerdict.Passes(campaign.StressCases, limits))
             {
-                Kind = campaign.StressCases.IsUserDefined ? StressCaseKind.UserDefined : defaultKind,
+                Kind = kind,
             });
         }
 
@@ -164,6 +171,7 @@ public sealed record Frontier(
             Name = campaign.GetCellName(result.Cell),
             IsSwept = result.Cell < grid.SweptCount,
             StressCases = cases,
+            SkippedCases = skipped,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),
             Residuals = [.. result.Residuals.Take(objectives.Length)],
             PassesRequiredCases = !isUserDefined || cases.Count(c => !c.IsAccepted) <= campaign.StressCases.MaxFailures,

@@ -58,8 +58,37 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
         .Where(setting => setting.Item != Campaign.StressCases.BaseValues[setting.Index])
         .Select(setting => setting.Index);
 
+    /// <summary>True if the case changes the attack itself or an instance that the attack names.</summary>
+    public bool StressesAttack => ChangedUncertainties.Select(index => Campaign.StressCases.Axes[index].Owner)
+        .Any(owner => owner == Attack.Name || Attack.Slots.Values.Any(names => names.Contains(owner)));
+
     /// <summary>False if the attack has a severity of 0 in this case, so that it never begins.</summary>
     public bool IsActive => new ScenarioPlan(Campaign).GetSchedule(Settings).Of(Attack.Name).Severity > 0;
+
+    /// <summary>Returns the attack with each uncertainty in turn at each of its other levels.</summary>
+    /// <remarks>The cases are named after their changes, because trials are identified by the name.</remarks>
+    public IEnumerable<AttackTarget> GetNeighbours()
+    {
+        var cases = Campaign.StressCases;
+        var listed = cases.All.Where(stressCase => stressCase.Uncertainty >= 0).Select(stressCase =>
+            (Index: stressCase.Uncertainty, Item: stressCase.Settings![stressCase.Uncertainty]));
+        var levels = cases.BaseValues.Index().Concat(listed).Where(level => level.Item != GetLevel(level.Index));
+        foreach (var (uncertainty, level) in levels)
+        {
+            double[] settings = [.. Settings];
+            settings[Campaign.Sweep.Axes.Count + uncertainty] = level;
+            yield return new AttackTarget(Campaign, Cell, settings, AttackIndex, Paths)
+            {
+                StressCase = FormattableString.Invariant($"{StressCase}, {cases.Axes[uncertainty].Name} {level}"),
+            };
+        }
+    }
+
+    /// <summary>Returns true if this default case worsens every uncertainty at least as much as another.</summary>
+    public bool Covers(AttackTarget other) => other.ChangedUncertainties.All(index =>
+        other.GetLevel(index) > Campaign.StressCases.BaseValues[index]
+            ? GetLevel(index) >= other.GetLevel(index)
+            : GetLevel(index) <= other.GetLevel(index));
 
     /// <summary>Returns the attack against a cell in the base case.</summary>
     public static AttackTarget InBaseCase(DecisionState state, CellResult result, int attack) =>
@@ -96,4 +125,6 @@ internal sealed record AttackTarget(Campaign Campaign, long Cell, double[] Setti
             .ThenBy(target => target.SweptLimits.Min(limit => limit.Margin))
             .Where(target => target.IsActive);
     }
+
+    private double GetLevel(int uncertainty) => Settings[Campaign.Sweep.Axes.Count + uncertainty];
 }

@@ -17,8 +17,8 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         [.. state.Campaign.Instances.Index().Where(entry => entry.Item.Kind.IsAttack).Select(entry => entry.Index)];
 
     /// <summary>
-    /// Searches the base case and then, unless that breaks the cell, its most severe stress case. A cell that still
-    /// passes is also searched in every other case that it must pass.
+    /// Searches the base case and then, unless that breaks the cell, its most dangerous stress case. A cell that
+    /// still passes is also searched in every other case that it must pass.
     /// </summary>
     public DecisionEvidence? Search(EvaluatedCell cell) => SearchBaseCase(cell)
         ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell))
@@ -27,7 +27,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     /// <summary>Searches every attack in the base case.</summary>
     public DecisionEvidence? SearchBaseCase(EvaluatedCell cell)
     {
-        var targets = _attacks.Where(attack => !HasSearched(cell, attack, inStressCase: false))
+        var targets = _attacks.Where(attack => !HasSearchedBaseCase(cell, attack))
             .Select(attack => AttackTarget.InBaseCase(state, _results[cell.Index], attack))
             .Where(target => target.IsActive)
             .ToArray();
@@ -81,7 +81,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var missing =
             from cell in cells
             from attack in _attacks
-            where IsSearchable(attack) && !HasSearched(cell, attack, inStressCase: false)
+            where IsSearchable(attack) && !HasSearchedBaseCase(cell, attack)
             let transfer = TacticTransfer.CreateLongest(AttackTarget.InBaseCase(state, _results[cell.Index], attack))
             where transfer.Target.IsActive && !cell.AttackCases.Any(transfer.HasResult)
             select transfer;
@@ -90,23 +90,56 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
 
     private DecisionEvidence? SearchStressCase(EvaluatedCell cell)
     {
-        foreach (var attack in _attacks.Where(a => IsSearchable(a) && !HasSearched(cell, a, inStressCase: true)))
+        foreach (var attack in _attacks.Where(IsSearchable))
         {
-            var targets = GetStressTargets(cell, attack);
-            if (targets.FirstOrDefault() is not { } mostSevere)
+            var earlier = GetSearches(cell, attack).Where(search => search.StressCase is not null).ToList();
+            var targets = NeedsStressSearch(cell, earlier) ? GetStressTargets(cell, attack).ToList() : [];
+            if (targets.Count == 0)
             {
                 continue;
             }
 
-            var evidence = AddSearch(_evidence, mostSevere);
+            var probe = targets is [{ IsRequired: false }, _, ..] ? Probe(cell, targets) : null;
+            var chosen = probe?.FindMostDangerous(targets) ?? targets[0];
+            var evidence = AddSearch(_evidence, chosen, isBrief: earlier.Count > 0, probe?.PathsSimulated ?? 0);
             var deciding = evidence.AttackCases.Skip(_evidence.AttackCases.Count).Where(result => result.Error is null);
-            TacticTransfer[] others =
-                [.. deciding.SelectMany(tactic => targets.Skip(1).SelectMany(t => CarryOver(tactic, mostSevere, t)))];
-            var found = TacticTransfer.Run(others, runner).Select(r => r with { Origin = AttackCaseOrigin.Search });
+            if (deciding.Any(tactic => tactic.Verdict == Verdict.Fail))
+            {
+                targets.Remove(chosen);
+            }
+
+            var carried = deciding.SelectMany(tactic =>
+                targets.Where(target => target != chosen).SelectMany(target => CarryOver(tactic, chosen, target)));
+            TacticTransfer[] transfers = [.. carried, .. probe is null ? [] : targets.SelectMany(probe.GetSuspects)];
+            var found = TacticTransfer.Run(transfers, runner).Select(r => r with { Origin = AttackCaseOrigin.Search });
             return evidence with { AttackCases = [.. evidence.AttackCases, .. found] };
         }
 
         return null;
+    }
+
+    /// <summary>Returns true before the first search in a stress case, and while every default case broke.</summary>
+    /// <remarks>
+    /// A break in one case gives no assurance about the rest, which another tactic may break. Single cases decide the
+    /// action, so the budget applies only once one of them has been searched.
+    /// </remarks>
+    private bool NeedsStressSearch(EvaluatedCell cell, List<TacticSearchResult> earlier)
+    {
+        if (earlier.Count == 0)
+        {
+            return true;
+        }
+
+        var single = cell.StressCases.Where(result => result.Kind == StressCaseKind.OneFactor).Select(r => r.Name);
+        return !state.Campaign.StressCases.IsUserDefined
+            && earlier.TrueForAll(search => search.Best is { Verdict: Verdict.Fail })
+            && (!earlier.Exists(s => single.Contains(s.StressCase)) || new TacticBudget(state).AllowsOptionalSearch);
+    }
+
+    private CaseProbe Probe(EvaluatedCell cell, List<AttackTarget> targets)
+    {
+        var promising = GetSearches(cell, targets[0].AttackIndex).Select(search => search.MostPromising);
+        return new CaseProbe(targets, [.. promising.OfType<IReadOnlyList<TacticPosition>>().Take(2)], runner);
     }
 
     /// <summary>Searches the user-defined cases that have had no search, until one of them does not pass.</summary>
@@ -127,17 +160,54 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             evidence = AddSearch(evidence ?? _evidence, target, isBrief: true);
             if (evidence.TacticSearches[^1].Best is { Verdict: not Verdict.Pass })
             {
-                break;
+                return evidence;
             }
         }
 
-        return evidence;
+        return evidence is null
+            ? null
+            : _attacks.Where(IsSearchable).Aggregate(evidence, (sum, attack) => SearchWorstLevels(sum, cell, attack));
     }
 
-    /// <summary>Returns the tactics to try in another stress case after a search in the most severe one.</summary>
+    /// <summary>Searches the combined worst case again if the attacker prefers other levels than the sweep's.</summary>
+    private DecisionEvidence SearchWorstLevels(DecisionEvidence evidence, EvaluatedCell cell, int attack)
+    {
+        var name = state.Campaign.StressCases.All.FirstOrDefault(stressCase => stressCase.Settings is null)?.Name;
+        var targets = GetStressTargets(cell, attack).ToList();
+        if (targets.Find(target => target.StressCase == name) is not { } combined)
+        {
+            return evidence;
+        }
+
+        // One uncertainty changes at a time, because two changes that each help the attacker may not do so together.
+        var closest = combined;
+        var probePaths = 0L;
+        for (var round = 0; round < state.Campaign.StressCases.Axes.Count; round++)
+        {
+            var neighbours = closest.GetNeighbours().Where(target => target.Space.Error is null).ToList();
+            var probe = Probe(cell, [closest, .. neighbours]);
+            probePaths += probe.PathsSimulated;
+            if (probe.FindCloser(closest, neighbours) is not { } closer)
+            {
+                break;
+            }
+
+            closest = closer;
+        }
+
+        if (targets.Exists(target => target.Settings.SequenceEqual(closest.Settings)))
+        {
+            return evidence;
+        }
+
+        var worst = closest with { StressCase = name, SweptLimits = combined.SweptLimits };
+        return AddSearch(evidence, worst, isBrief: true, probePaths);
+    }
+
+    /// <summary>Returns the tactics to try in another stress case after a search in the most dangerous.</summary>
     /// <remarks>
-    /// A default case needs none if the cell survived a case that worsens all the same uncertainties. Otherwise the
-    /// search may have had nothing to aim for, so the most persistent tactic is tried as well.
+    /// A default case needs none if the cell survived a case that is at least as severe in every respect. Otherwise
+    /// the search may have had nothing to aim for, so the most persistent tactic is tried as well.
     /// </remarks>
     private static IEnumerable<TacticTransfer> CarryOver(AttackCaseResult tactic, AttackTarget from, AttackTarget to)
     {
@@ -146,7 +216,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             return [new(to, tactic.Positions)];
         }
 
-        if (!to.IsRequired && !to.ChangedUncertainties.Except(from.ChangedUncertainties).Any())
+        if (!to.IsRequired && from.Covers(to))
         {
             return [];
         }
@@ -186,7 +256,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         foreach (var tactic in tactics.Where(tactic => cell.Passes && tactic.Cell != cell.Index))
         {
             var attack = Array.Find(_attacks, index => state.Campaign.Instances[index].Name == tactic.Attack);
-            var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearched(cell, attack, inStressCase: false);
+            var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearchedBaseCase(cell, attack);
             if (isSuperseded || known.Exists(result => TacticTransfer.Matches(result, tactic)))
             {
                 continue;
@@ -209,16 +279,19 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     private bool IsSearchable(int attack) =>
         state.Campaign.Instances[attack].Kind.Tactics.Count > state.Campaign.Instances[attack].PinnedTactics.Count;
 
-    private bool HasSearched(EvaluatedCell cell, int attack, bool inStressCase) =>
-        _evidence.TacticSearches.Any(search => search.Cell == cell.Index
-            && search.Attack == state.Campaign.Instances[attack].Name
-            && (search.StressCase is not null) == inStressCase);
+    private IEnumerable<TacticSearchResult> GetSearches(EvaluatedCell cell, int attack) => _evidence.TacticSearches
+        .Where(search => search.Cell == cell.Index && search.Attack == state.Campaign.Instances[attack].Name);
 
-    private DecisionEvidence AddSearch(DecisionEvidence evidence, AttackTarget target, bool isBrief = false)
+    private bool HasSearchedBaseCase(EvaluatedCell cell, int attack) =>
+        GetSearches(cell, attack).Any(search => search.StressCase is null);
+
+    private DecisionEvidence AddSearch(
+        DecisionEvidence evidence, AttackTarget target, bool isBrief = false, long probePaths = 0)
     {
         var paths = _results[target.Cell].Paths;
         var size = isBrief ? TacticBudget.GetBriefSize(target, paths) : new TacticBudget(state).GetSize(target, paths);
         var (summary, deciding) = TacticSearch.Run(target, size, runner);
+        summary = summary with { PathsSimulated = summary.PathsSimulated + probePaths };
         return evidence with
         {
             TacticSearches = [.. evidence.TacticSearches, summary],

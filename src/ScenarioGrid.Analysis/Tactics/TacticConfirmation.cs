@@ -28,10 +28,13 @@ internal sealed class TacticConfirmation(TrialRunner runner)
         while (open.Count > 0)
         {
             decided.AddRange(open.Where(IsFinal));
-            var requests = open.Where(trial => !IsFinal(trial))
+            var earlier = open.Where(trial => !IsFinal(trial))
                 .Where(trial => !decided.Exists(other => other.ClearlyBreaks && other.Target == trial.Target))
-                .Select(t => new TrialRequest(t.Target, t.Tactic, GetPaths(t), TrialStage.Confirmation));
-            open = [.. runner.Run(requests).OfType<TacticTrial>()];
+                .ToList();
+            var requests =
+                earlier.Select(t => new TrialRequest(t.Target, t.Tactic, GetPaths(t), TrialStage.Confirmation));
+            var next = runner.Run(requests).Zip(earlier, (trial, previous) => trial?.AsRetestOf(previous));
+            open = [.. next.OfType<TacticTrial>()];
         }
 
         return decided;

@@ -41,8 +41,10 @@ internal static class TacticSearch
         var best = FindBestResponse([.. decided, .. trials.Concat(screened).Where(trial => trial.HasError)]);
         var griefing = confirmed.Where(trial => trial is { IsAttempted: true, IsAcceptable: false, Margin: < 0 })
             .MaxBy(trial => trial.Profit.Value);
+        var promising = goals[0].FindBest(trials.Where(trial => !trial.HasError));
         summary = summary with
         {
+            MostPromising = promising is null ? null : target.Space.Export(promising.Tactic),
             TacticsTried = trials.Count,
             TacticsFailed = trials.Count(trial => trial.HasError),
             PathsSimulated = runner.PathsSimulated,

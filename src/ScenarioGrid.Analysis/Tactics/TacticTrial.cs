@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -62,7 +63,8 @@ internal sealed class TacticTrial
     public bool IsAttempted => AttemptProbability > 0 || VictimLoss > 0;
 
     /// <summary>True if the attacker's loss does not significantly exceed the loss that it accepts.</summary>
-    public bool IsAcceptable => !(Profit.High < -Target.Space.MaxLoss);
+    public bool IsAcceptable =>
+        !((RetestedLimits.Count > 0 ? Profit.WidenForRepeatedTest() : Profit).High < -Target.Space.MaxLoss);
 
     /// <summary>True if the attacker's mean loss is within the loss that it accepts.</summary>
     public bool Pays => Profit.Value >= -Target.Space.MaxLoss;
@@ -103,10 +105,28 @@ internal sealed class TacticTrial
     /// </summary>
     public bool IsSuspected => IsAttempted && IsAcceptable && Margin < 0;
 
+    /// <summary>The indices of the limits that an earlier test of this tactic left undecided.</summary>
+    private IReadOnlyList<int> RetestedLimits { get; init; } = [];
+
     private IEnumerable<LimitVerdict> CountedLimits => Limits.Where((_, i) => !Target.IgnoredLimits.Contains(i));
 
     /// <summary>Returns true if the other trial has the same profit and the same limits.</summary>
     public bool HasSameOutcome(TacticTrial other) => Profit == other.Profit && Limits.SequenceEqual(other.Limits);
+
+    /// <summary>Returns the trial with wider intervals if an earlier one on fewer paths could have passed.</summary>
+    /// <remarks>Without them, each further test would be another chance of a false pass.</remarks>
+    public TacticTrial AsRetestOf(TacticTrial earlier)
+    {
+        if (HasError || earlier.LacksSplitting || earlier.Paths < Target.Paths)
+        {
+            return this;
+        }
+
+        var undecided = earlier.Limits.Index().Where(limit => limit.Item.Verdict == Verdict.Undecided);
+        int[] limits = [.. undecided.Select(limit => limit.Index).Union(earlier.RetestedLimits)];
+        var widened = RepeatedTest.Widen(Target.Campaign, _result, limits);
+        return new TacticTrial(Target, Tactic, _request, widened) { RetestedLimits = limits };
+    }
 
     /// <summary>Returns the trial in the form in which a run stores it.</summary>
     public AttackCaseResult ToResult(AttackCaseOrigin origin) =>

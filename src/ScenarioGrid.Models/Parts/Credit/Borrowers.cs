@@ -269,6 +269,30 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         ];
     }
 
+    /// <summary>Returns the initial debt of the synthetic borrowers with a collateral ratio below a value.</summary>
+    /// <remarks>It integrates the density that the cohorts sample, so it does not depend on their number.</remarks>
+    internal double GetSyntheticDebtBelow(double ratio)
+    {
+        const int Intervals = 1024;
+        var threshold = p.GetSyntheticThreshold(rules);
+        var lowest = p.MinInitialHealthFactor / threshold;
+        double Integrate(double highest)
+        {
+            var step = LaneMath.Log(highest / lowest) / Intervals;
+            var sum = 0.0;
+            for (var interval = 0; interval < Intervals; interval++)
+            {
+                sum += LaneMath.Exp(-p.RatioDecay * (LaneMath.Exp(step * (interval + 0.5)) - 1));
+            }
+
+            return sum * step;
+        }
+
+        var share = ratio > lowest ? Math.Min(1, Integrate(Math.Min(ratio, p.RatioHigh)) / Integrate(p.RatioHigh)) : 0;
+        double whaleDebt = p.Whales > 0 ? p.Debt * p.WhaleShare : 0;
+        return (p.Debt - whaleDebt) * share + (p.WhaleHealth / threshold < ratio ? whaleDebt : 0);
+    }
+
     public void Start(in Tick tick, Vec price, int i)
     {
         BorrowersDebt[i] = p.Debt;

@@ -148,7 +148,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
     }
 
-    /// <summary>Applies these rules to the initial cohorts of another configuration.</summary>
+    /// <summary>Applies these rules to the initial borrowers of another configuration.</summary>
     /// <param name="current">The loans of that configuration.</param>
     /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
     /// <param name="currentRecoveryRatio">The same ratio under the rules of <paramref name="current"/>.</param>
@@ -157,6 +157,15 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Loans current, Vec recoveryRatio = default, Vec currentRecoveryRatio = default)
     {
         var price = GetPriceInMarketOf(current);
+        if (!current.Borrowers.HasBook)
+        {
+            var ratio = Math.Max(1 / _rules.Threshold, recoveryRatio[0]) * (current.Price(0) / price)[0];
+            var currentRatio = Math.Max(1 / current._rules.Threshold, currentRecoveryRatio[0]);
+            var added = current.Borrowers.GetSyntheticDebtBelow(ratio)
+                - current.Borrowers.GetSyntheticDebtBelow(currentRatio);
+            return (Math.Max(0, added), current.Debt[0][0]);
+        }
+
         var liquidatable = Vec.Zero;
         for (var row = 0; row < current.Borrowers.Rows; row++)
         {

@@ -34,9 +34,9 @@ public sealed class ChangeCostStepTests : IDisposable
     public void Synthetic_borrowers_of_today_bear_the_cost_whether_or_not_they_adapt(
         string kind, string parameter, double from, double to, double threshold, double newThreshold)
     {
-        // The cohorts have geometrically spaced collateral ratios and exponentially decaying debts.
+        // A very large number of cohorts, with geometrically spaced collateral ratios and exponentially decaying debts.
         var lowest = 1.02 / threshold;
-        double[] ratios = [.. Enumerable.Range(0, 64).Select(row => lowest * Math.Pow(6 / lowest, row / 63.0))];
+        double[] ratios = [.. Enumerable.Range(0, 100_000).Select(row => lowest * Math.Pow(6 / lowest, row / 1e5))];
         double SumWeights(IEnumerable<double> some) => some.Sum(ratio => Math.Exp(1 - ratio / lowest));
         var expected = 100e6 * SumWeights(ratios.Where(ratio => ratio * newThreshold < 1)) / SumWeights(ratios);
         Assert.InRange(expected, 10e6, 90e6);
@@ -46,9 +46,28 @@ public sealed class ChangeCostStepTests : IDisposable
             var instance = $"kind: {kind}, {Pair}, debt: 100M USD, borrowersAdapt: {adapts}, "
                 + "ratioDecay: 1, ratioHigh: 6, minInitialHealthFactor: 1.02";
             var cost = GetCost(instance, parameter, from, to);
-            Assert.Equal(expected, cost.Liquidatable, tolerance: 1);
+            Assert.Equal(expected, cost.Liquidatable, tolerance: 5e3);
             Assert.Equal(100e6, cost.Total, tolerance: 1);
         }
+    }
+
+    [Fact]
+    public void The_cost_grows_with_the_cut_and_does_not_depend_on_the_number_of_cohorts()
+    {
+        double GetDebt(int cohorts, double to) =>
+            GetCost($"kind: cdp-lending, {Pair}, cohorts: {cohorts}", "liquidationThreshold", 0.83, to).Liquidatable;
+
+        Assert.InRange(GetDebt(16, 0.8), 1, GetDebt(16, 0.75) / 4);
+        Assert.Equal(GetDebt(128, 0.75), GetDebt(16, 0.75));
+    }
+
+    [Fact]
+    public void A_whale_counts_in_full_once_its_own_ratio_is_crossed()
+    {
+        const string Lender = $"kind: cdp-lending, {Pair}, whales: 1, whaleShare: 20 %, whaleHealth: 1.01";
+
+        Assert.Equal(0, GetCost(Lender, "liquidationThreshold", 0.8, 0.795).Liquidatable);
+        Assert.Equal(20e6, GetCost(Lender, "liquidationThreshold", 0.8, 0.79).Liquidatable, tolerance: 1);
     }
 
     [Fact]
@@ -58,12 +77,15 @@ public sealed class ChangeCostStepTests : IDisposable
     [Fact]
     public void A_critical_ratio_that_starts_recovery_mode_costs_what_the_simulation_finds_liquidatable()
     {
-        var campaign = Load($"kind: liquity-lending, {Pair}", "criticalRatio", 1.5, 4);
+        var campaign = Load($"kind: liquity-lending, {Pair}, cohorts: 128", "criticalRatio", 1.5, 4);
         var simulated = CellRunner.Run(new ScenarioPlan(campaign), [1])[0]
             .At(campaign.IndexOfMeasure("subject.liquidatableAtStart"), 0, campaign.Statistics.Count).Value;
 
         Assert.True(simulated > 0);
-        Assert.Equal(simulated, ChangeCostStep.Compute(campaign, 0, [1]).Single().Liquidatable, tolerance: 1);
+
+        // The simulation counts whole cohorts, and the largest holds about 2 % of the debt.
+        var cost = ChangeCostStep.Compute(campaign, 0, [1]).Single();
+        Assert.Equal(simulated, cost.Liquidatable, tolerance: 0.02 * cost.Total);
     }
 
     [Theory]

@@ -138,6 +138,23 @@ public class DecisionRuleTests
         Assert.Empty(advice.Changes);
     }
 
+    [Theory]
+    [InlineData(Passing, 24)]
+    [InlineData(Failing, 23)]
+    public void An_unbounded_interval_does_not_hide_which_configuration_is_closest(double stressRisk, long closest)
+    {
+        var unbounded = LimitVerdict.Evaluate("tail < 10", Estimate.Unbounded(1, 8), Comparison.Less, 10);
+        EvaluatedCell[] cells = [.. CreateGrid((x, y) => 100 + x + y, (x, y) => x == 4 && y > 2 ? Passing : Failing)
+            .Select(cell => cell with { Limits = [.. cell.Limits, unbounded] })];
+        cells[23] = AddCase(cells[23], StressCaseKind.UserDefined, Failing) with { FailsRequiredCases = true };
+        cells[24] = AddCase(cells[24], StressCaseKind.UserDefined, 2 * stressRisk - 5) with
+        {
+            FailsRequiredCases = stressRisk == Failing,
+        };
+
+        Assert.Equal(closest, Decide([0, 0], cells).Cell.Index);
+    }
+
     [Fact]
     public void No_action_is_recommended_if_the_current_configuration_has_no_result_or_was_not_attacked()
     {

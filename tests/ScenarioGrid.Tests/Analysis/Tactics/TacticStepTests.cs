@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Tactics;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -17,6 +18,8 @@ public sealed class TacticStepTests
     private const string Depths = "sweep={pool.liquidity: [2M USD, 3M USD, 20B USD]}";
     private const string CheapestPool = "objectives={cost: minimise pool.depth.mean}";
     private const string DeepPool = "pool.liquidity=20B USD";
+
+    private static readonly string WithDefaultCases = Market.Replace("uncertainties: {}", "", StringComparison.Ordinal);
 
     private static readonly JsonSerializerOptions Json =
         new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
@@ -210,7 +213,7 @@ public sealed class TacticStepTests
     [Fact]
     public void A_tactic_in_a_default_stress_case_fails_that_case_but_not_the_configuration()
     {
-        var campaign = ReadText(Market.Replace("uncertainties: {}", "", StringComparison.Ordinal));
+        var campaign = ReadText(WithDefaultCases);
         var runner = new ProxyRunner(CreateRunner(campaign), request => request.Settings.Length > 0
             ? request
             : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
@@ -219,6 +222,88 @@ public sealed class TacticStepTests
 
         Assert.True(cell.Passes);
         Assert.True(cell.StressCases.Count(result => result is { Fails: true, Attack: not null }) > 1);
+    }
+
+    [Fact]
+    public void The_search_takes_the_default_case_in_which_the_attack_is_closest_to_paying()
+    {
+        const string Shocks = """
+              stress:
+                - {name: first, at: 1m, shock: volatility, market: token, multiple: 1.1, for: 1m}
+                - {name: second, at: 3m, shock: volatility, market: token, multiple: 1.1, for: 1m}
+                - {name: third, at: 5m, shock: volatility, market: token, multiple: 1.1, for: 1m}
+            """;
+        var text = WithDefaultCases.Replace("  stress:", Shocks, StringComparison.Ordinal);
+        var swept = Sweep(ReadText(text, "pool.liquidity=200M USD", "pump.budget=5B USD", "paths=8"));
+        var cases = swept.Campaign.StressCases.All;
+        var single = swept.Results[0].StressCases.Select((estimates, i) => cases[i].IsCombined ? [] : estimates);
+        var state = new DecisionState(
+            swept.Campaign, [swept.Results[0] with { StressCases = [.. single] }], DecisionEvidence.None);
+
+        var searches = RunSearches(state, CreateRunner(swept.Campaign)).Evidence.TacticSearches;
+
+        Assert.Equal([null, "thinner pools"], searches.Take(2).Select(search => search.StressCase));
+    }
+
+    [Fact]
+    public void A_break_in_a_combined_case_is_followed_by_a_search_in_another_case()
+    {
+        var campaign = ReadText(WithDefaultCases, "paths=8");
+        var severe = campaign.StressCases.All[^1];
+        var runner = new ProxyRunner(CreateRunner(campaign), request => request.Settings.SequenceEqual(severe.Settings!)
+            ? request
+            : request with { Overrides = [.. request.Overrides, new InputOverride("pump", "budget", 1)] });
+
+        var state = RunSearches(Sweep(campaign), runner);
+
+        Assert.Equal(severe.Name, Assert.Single(state.Frontier.Cells[0].BrokenCases).Name);
+        Assert.Equal(3, state.Evidence.TacticSearches.Count);
+    }
+
+    [Fact]
+    public void The_combined_case_is_also_searched_at_the_levels_that_the_attacker_prefers()
+    {
+        const string Levels = "uncertainties={pool.liquidity: [2M USD], pump.budget: [20M USD]}";
+        var swept = Sweep(Read(DeepPool, "pump.budget=1k USD", Levels, "paths=8"));
+
+        // The written tactic appears to do slightly better with the thin pool, so the sweep combines the deep one.
+        var result = swept.Results[0];
+        Estimate[] thinPool = [result.StressCases[0][0], Estimate.Exact(-1, 8)];
+        result = result with { StressCases = [thinPool, result.StressCases[1], result.StressCases[1]] };
+        var state = new DecisionState(swept.Campaign, [result], DecisionEvidence.None);
+
+        var cell = RunSearches(state, CreateRunner(swept.Campaign)).Frontier.Cells[0];
+
+        Assert.Equal(cell.StressCases[^1], Assert.Single(cell.BrokenCases));
+    }
+
+    [Fact]
+    public void A_default_case_that_ends_in_an_error_ranks_as_broken()
+    {
+        var swept = Sweep(ReadText(WithDefaultCases, Depths, CheapestPool, "paths=8"));
+        var first = swept.Results[0] with { StressCases = [[], .. swept.Results[0].StressCases.Skip(1)] };
+
+        var frontier = Frontier.Recommend(swept.Campaign, swept.Grid, [first, .. swept.Results.Skip(1)]);
+
+        Assert.Equal(0, swept.Frontier.Recommendation!.Cell.Index);
+        Assert.Equal(1, frontier.Recommendation!.Cell.Index);
+        Assert.True(frontier.Cells[0].Passes);
+    }
+
+    [Theory]
+    [InlineData(90e3, Verdict.Pass)]
+    [InlineData(98e3, Verdict.Undecided)]
+    public void A_tactic_that_is_tested_again_must_pass_with_a_wider_interval(double upperBound, Verdict verdict)
+    {
+        var campaign = Read("paths=8");
+        var attack = campaign.Instances.Index().Single(instance => instance.Item.Kind.IsAttack).Index;
+        var target = new AttackTarget(campaign, 0, [], attack, Paths: 8);
+        var confirmation = new TacticConfirmation(new TrialRunner(new FixedRunner(campaign, upperBound)));
+
+        var trial = Assert.Single(confirmation.Decide(confirmation.Screen([(target, target.Space.Written)])));
+
+        Assert.Equal(32, trial.Paths);
+        Assert.Equal(verdict, trial.Verdict);
     }
 
     [Fact]
@@ -292,6 +377,19 @@ public sealed class TacticStepTests
             Evidence = state.Evidence,
         };
         return RunAssessor.Assess(context, isFinished: true, disputedCells: 0, omitted);
+    }
+
+    /// <summary>Estimates every measure as 80,000. The given upper bound applies above 8 paths.</summary>
+    private sealed class FixedRunner(Campaign campaign, double upperBound) : ICaseRunner
+    {
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => [.. requests.Select(Create)];
+
+        private CellResult Create(CaseRequest request)
+        {
+            var estimate = new Estimate(80e3, 70e3, request.Paths > 8 ? upperBound : 120e3, 5e3, request.Paths);
+            var count = campaign.Measures.Count * campaign.Statistics.Count;
+            return new CellResult(0, [.. Enumerable.Repeat(estimate, count)], Error: null);
+        }
     }
 
     /// <summary>Changes each request before it is simulated. A request that becomes null gives an error.</summary>
