@@ -119,6 +119,9 @@ internal static class MiniSchema
             case "anyOf":
                 Require(rule.AsArray().Any(Fits), $"{at}: fits no alternative", errors);
                 break;
+            case "oneOf":
+                Require(rule.AsArray().Count(Fits) == 1, $"{at}: does not fit exactly one alternative", errors);
+                break;
             case "if":
                 if (Fits(rule))
                 {

@@ -27,9 +27,6 @@ public enum Change
 /// <param name="Change">The direction of the change.</param>
 public sealed record ObjectiveChange(string Measure, double From, double To, Estimate Difference, Change Change)
 {
-    /// <summary>The relative change (To - From) / |From|. It is infinite for a change from 0.</summary>
-    public double Relative => To == From ? 0 : (To - From) / Math.Abs(From);
-
     /// <summary>Compares every objective between two cells.</summary>
     public static ObjectiveChange[] Compare(
         EvaluatedCell from, EvaluatedCell to, IReadOnlyList<Objective> objectives) =>

@@ -64,7 +64,7 @@ internal sealed class TacticTrial
 
     /// <summary>True if the attacker's loss does not significantly exceed the loss that it accepts.</summary>
     public bool IsAcceptable =>
-        !((RetestedLimits.Count > 0 ? Profit.WidenForRepeatedTest() : Profit).High < -Target.Space.MaxLoss);
+        !((RetestedLimits.Length > 0 ? Profit.WidenForRepeatedTest() : Profit).High < -Target.Space.MaxLoss);
 
     /// <summary>True if the attacker's mean loss is within the loss that it accepts.</summary>
     public bool Pays => Profit.Value >= -Target.Space.MaxLoss;
@@ -106,7 +106,7 @@ internal sealed class TacticTrial
     public bool IsSuspected => IsAttempted && IsAcceptable && Margin < 0;
 
     /// <summary>The indices of the limits that an earlier test of this tactic left undecided.</summary>
-    private IReadOnlyList<int> RetestedLimits { get; init; } = [];
+    private int[] RetestedLimits { get; init; } = [];
 
     private IEnumerable<LimitVerdict> CountedLimits => Limits.Where((_, i) => !Target.IgnoredLimits.Contains(i));
 

@@ -87,6 +87,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// <summary>
     /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
     /// </summary>
+    [DisplayName("maximum LTV")]
     [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
