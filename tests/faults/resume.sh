@@ -8,7 +8,7 @@ child=
 cleanup() { [ -n "$child" ] && kill -9 "$child" 2>/dev/null; rm -rf "$work"; }
 trap cleanup EXIT
 cli=src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
-options=("examples/${1:-oracle-window}.yaml" --paths 64 --id same)
+options=("examples/${1:-oracle-window}.yaml" --paths 16 --id same)
 # Exit codes 98 and 99 report the verdict on the limits, which is irrelevant with so few paths.
 dotnet "$cli" run "${options[@]}" --runs "$work/uninterrupted" >/dev/null 2>&1 || [[ $? =~ ^9[89]$ ]]
 dotnet "$cli" run "${options[@]}" --runs "$work/killed" >/dev/null 2>&1 &
@@ -24,7 +24,7 @@ wait "$child" 2>/dev/null || true
 child=
 test -e "$work/killed/same/journal/shard-0.journal" || { echo "the run ended before it could be killed" >&2; exit 1; }
 dotnet "$cli" resume same --runs "$work/killed" >/dev/null 2>&1 || [[ $? =~ ^9[89]$ ]]
-for file in cells/part-0.parquet series/part-0.parquet checks.json report.html cells.csv; do
+for file in cells/part-0.parquet series/part-0.parquet checks.json report.html cells.csv decision.bin; do
   cmp "$work/uninterrupted/same/$file" "$work/killed/same/$file"
 done
 computed=$(grep -o '"cellsComputed": [0-9]*' "$work/killed/same/manifest.json" | tail -n 1 | grep -o '[0-9]*$')

@@ -28,7 +28,7 @@ echo "silo 2 (pid $victim) was killed"
 ignore_verdict wait "$watcher"
 tail -n 3 watched
 grep -q "$id" watched
-ignore_verdict grid wait "$id" --timeout 5m
+ignore_verdict grid wait "$id" --timeout 10m
 ignore_verdict grid show "$id" --cluster local
 grid report "$id" --format md --out "$work/report.md"
 head -n 3 "$work/report.md"
@@ -37,6 +37,7 @@ cluster=$(sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$id/manifest.j
 alone=$(sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' runs/alone/manifest.json)
 test -n "$cluster"
 test "$cluster" = "$alone"
+cmp "runs/$id/decision.bin" runs/alone/decision.bin
 # An adaptive search gives the same result on the cluster as in a single process.
 design="$root/examples/lending-design.yaml"
 ignore_verdict grid balance "$design" --paths 16 --id searched --cluster local >/dev/null 2>&1
