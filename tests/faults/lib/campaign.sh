@@ -68,9 +68,11 @@ await_end() {
 }
 
 # stall_ms [FROM [TO]]: prints the longest time without a completed cell, starting from the first one.
+# The audit does not count, because it has no cells to complete. It runs the simulations after the sweep.
 stall_ms() {
   awk -v from="${1:-0}" -v to="${2:-9e15}" '
     $2 > 0 && !started { started = 1; last = $1; cells = $2 }
+    $3 == "auditing" { last = $1 }
     started && $1 >= from && $1 <= to {
       start = last < from ? from : last
       if ($1 - start > max) max = $1 - start
