@@ -279,7 +279,7 @@ public sealed record ObjectiveSpec(string Axis, int Measure, string Statistic, b
     /// </summary>
     public double? Worth { get; init; }
 
-    /// <summary>The worth as written in the campaign file, such as "40k USD per point", or null.</summary>
+    /// <summary>The text of the price in the campaign file, such as "40k USD per point", or null.</summary>
     public string? WorthText { get; init; }
 
     /// <summary>The verb of the objective: "minimise", "maximise" or "report".</summary>

@@ -22,7 +22,7 @@ internal static class AttackChecks
             if (FindMissingDeclarations(attack.Kind).ToList() is [_, ..] missing)
             {
                 problems.Warn(location, "ATTACK_KIND", $"{attack.Name}: the tactics of {attack.Kind.Name} cannot be "
-                    + "searched in full, so a pass may hold only for the attack as written. In its class, "
+                    + "searched in full, so a pass may hold only for the tactic in the file. In its class, "
                     + $"{string.Join("; ", missing)} (see docs/adding-a-component.md)");
             }
         }

@@ -14,7 +14,7 @@ internal static class DifferenceReader
     /// <summary>Returns the difference in base units, or null after reporting an error.</summary>
     /// <param name="values">The reader of quantities.</param>
     /// <param name="at">The location of the text.</param>
-    /// <param name="text">The difference as written.</param>
+    /// <param name="text">The text of the difference.</param>
     /// <param name="key">The name of the difference in messages.</param>
     /// <param name="unit">The unit of the two quantities.</param>
     public static double? Read(ValueReader values, SpecScalar at, string text, string key, UnitInfo unit)
