@@ -5,8 +5,8 @@ description: >-
   Must a lending market change its liquidation threshold or bonus to keep bad debt below 2 % of its debt on a day like
   Black Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
   Their sales lower the pool's price, which makes the next liquidations less profitable. The borrowers are
-  synthetic. The losses rest on the assumption that the pool takes a minute to refill: they almost vanish if it
-  refills in every block.
+  synthetic. The pass rests on the assumption that the pool takes a minute to refill. If it takes five minutes, the
+  current configuration fails.
 seed: 20200312
 paths: 384
 scenario:
