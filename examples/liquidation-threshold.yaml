@@ -5,8 +5,7 @@ description: >-
   Must a lending market change its liquidation threshold or bonus to keep bad debt below 2 % of its debt on a day like
   Black Thursday 2020? ETH crashes, gas prices rise and liquidity leaves the pool in which liquidators sell collateral.
   Their sales lower the pool's price, which makes the next liquidations less profitable. The borrowers are
-  synthetic. The pass rests on the assumption that the pool takes a minute to refill. If it takes five minutes, the
-  current configuration fails.
+  synthetic, and the time that the pool takes to refill is a guess.
 seed: 20200312
 paths: 384
 scenario:
@@ -33,6 +32,8 @@ current: {lending.liquidationThreshold: 80 %, lending.liquidationBonus: 5 %}
 uncertainties:
   pool.liquidity: [40M USD]
   price-path.severity: [1.2]
+assumptions:
+  pool.refillTime: [5m]
 objectives:  # the first one decides, and others count through their price
   loss: minimise lending.badDebt.es99
   ltv: {maximise: lending.capitalEfficiency.mean, worth: 40k USD per point}  # an assumed price

@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 
-/// <summary>One default and all inputs that take their value from it.</summary>
+/// <summary>One input that the campaign lists as an assumption, or one default and all inputs that have it.</summary>
 /// <remarks>
 /// Instances of one kind share a default. If it is wrong, it is wrong for all of them, so they are varied together.
 /// </remarks>
@@ -22,17 +22,31 @@ internal sealed class Assumption
     /// <summary>The parameter.</summary>
     public ParameterInfo Parameter => Inputs[0].Parameter;
 
-    /// <summary>The default in base units.</summary>
+    /// <summary>The value that the run uses, in base units.</summary>
     public double Value => Inputs[0].Value;
 
+    /// <summary>Returns the values that a campaign lists under <c>assumptions</c>.</summary>
+    public static Trial[] GetListedTrials(Campaign campaign)
+    {
+        var inputs = new CampaignInputs(campaign);
+        var trials =
+            from axis in campaign.Assumptions
+            let input = inputs.Find(axis.Owner, axis.Field)!
+            let assumption = new Assumption([input])
+            from value in Enumerable.Range(0, axis.Levels).Select(axis.Value)
+            where !Axis.IsSame(value, input.Value)
+            select new Trial(assumption, value);
+        return [.. trials];
+    }
+
     /// <summary>
-    /// Returns the assumed defaults and sourced estimates of a campaign. Tactics have their own search, and an input
-    /// under <c>uncertainties</c> has already been tested over the range that the user finds plausible.
+    /// Returns the assumed defaults and sourced estimates of a campaign. Tactics have their own search, and for an
+    /// input under <c>uncertainties</c> or <c>assumptions</c> the user has stated which values are plausible.
     /// </summary>
     public static Assumption[] FindAll(Campaign campaign) =>
     [
         .. new CampaignInputs(campaign).All
-            .Where(IsScreened)
+            .Where(input => IsScreened(input) && campaign.Assumptions.All(axis => axis.Name != input.Key))
             .GroupBy(input => $"{input.Kind.Name}.{input.Parameter.Name}")
             .SelectMany(inputs => inputs.GroupBy(input => input.Value))
             .Select(inputs => new Assumption([.. inputs])),
@@ -49,7 +63,7 @@ internal sealed class Assumption
             var value = end;
             for (var halving = 0; halving <= MaxHalvings && !Axis.IsSame(value, Value); halving++)
             {
-                if (Inputs.All(input => IsValid(input, value, plan, settings)))
+                if (Accepts(value, plan, settings))
                 {
                     yield return new Trial(this, value);
                     break;
@@ -59,6 +73,10 @@ internal sealed class Assumption
             }
         }
     }
+
+    /// <summary>Returns true if a value satisfies the constraints between parameters in one case.</summary>
+    public bool Accepts(double value, ScenarioPlan plan, double[] settings) =>
+        Inputs.All(input => IsValid(input, value, plan, settings));
 
     private static bool IsEligible(CampaignInput input) => input.Origin == InputOrigin.AssumedDefault
         || (input.Origin == InputOrigin.SourcedDefault && input.Parameter.Sourced is { IsEstimate: true } sourced

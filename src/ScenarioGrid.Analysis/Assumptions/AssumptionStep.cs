@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 
-/// <summary>The screening of the defaults on which the verdicts of the current and the recommended cell rest.</summary>
+/// <summary>The screening of the assumptions behind the verdicts of the current and the recommended cell.</summary>
 /// <remarks>
 /// For each cell, a <see cref="GroupSearch"/> finds candidates and an <see cref="EffectConfirmation"/> measures them.
 /// The screening describes the decision and never changes it.
@@ -65,13 +65,27 @@ internal sealed class AssumptionStep : IDecisionStep
 
         unresolved.ExceptWith(effects.Select(measured => measured.Trial.Assumption));
         var resolved = cells.Count == 0 ? [] : varied.Except(unresolved);
-        return new AssumptionScreening(CountInputs(resolved), SelectEffects(effects))
+
+        // The values that the campaign lists are simulated whatever the budget.
+        var listed = Assumption.GetListedTrials(campaign);
+        MeasuredEffect[] listedEffects = [.. cases.SelectMany(screened => MeasureListed(screened, listed, budget))];
+        var listedResolved = listed.GroupBy(trial => trial.Assumption).Count(trials =>
+            listedEffects.Count(measured => measured.Trial.Assumption == trials.Key) == trials.Count() * cases.Length);
+        effects.AddRange(listedEffects);
+        return new AssumptionScreening(CountInputs(resolved) + listedResolved, SelectEffects(effects))
         {
-            InputsEligible = CountInputs(assumptions),
+            InputsEligible = CountInputs(assumptions) + campaign.Assumptions.Count,
             InputsWithoutRange = CountInputs(assumptions) - CountInputs(varied),
             Cells = cells,
             Paths = budget.Spent,
         };
+    }
+
+    private static List<MeasuredEffect> MeasureListed(ScreenedCase screened, Trial[] trials, PathBudget budget)
+    {
+        var plan = new ScenarioPlan(screened.Campaign);
+        var valid = Array.FindAll(trials, trial => trial.Assumption.Accepts(trial.Value, plan, screened.Settings));
+        return new EffectConfirmation(screened, new EffectScale(screened), budget).MeasureInFull(valid);
     }
 
     /// <summary>Returns the paths for the first of the remaining cases. A pass gets twice as many as a failure.

@@ -48,13 +48,16 @@ internal sealed class EffectConfirmation(ScreenedCase screened, EffectScale scal
         var affordable = Math.Max(
             (end - budget.Spent) / screened.Paths, mayExceed && screened.Paths <= maxExcess ? 1 : 0);
         var unsettled = effects.Where(IsUnsettled).OrderByDescending(measured => measured.Approach);
-        var settled = Measure([.. unsettled.Take((int)affordable).Select(measured => measured.Trial)], screened.Paths);
+        var settled = MeasureInFull([.. unsettled.Take((int)affordable).Select(measured => measured.Trial)]);
         return
         [
             .. settled.Concat(effects).DistinctBy(measured => measured.Trial)
                 .Where(measured => measured.Size >= EffectScale.Negligible || measured.Effect.OverturnsVerdict),
         ];
     }
+
+    /// <summary>Measures trials on all of the run's paths. A trial whose simulation fails is left out.</summary>
+    public List<MeasuredEffect> MeasureInFull(Trial[] trials) => Measure(trials, screened.Paths);
 
     private static double[] GetValues(Estimate[] criteria) => [.. criteria.Select(estimate => estimate.Value)];
 

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Evidence;
 
-/// <summary>The effect of the inputs that a campaign leaves at their defaults.</summary>
+/// <summary>The effect of the inputs that a campaign leaves at their defaults or lists as assumptions.</summary>
 /// <param name="InputsScreened">The number of inputs that were varied, alone or in a group, with a conclusion.</param>
 /// <param name="Effects">Up to five inputs with the largest effect. Those that overturn a verdict come first.</param>
 public sealed record AssumptionScreening(int InputsScreened, IReadOnlyList<AssumptionEffect> Effects)
@@ -11,8 +11,8 @@ public sealed record AssumptionScreening(int InputsScreened, IReadOnlyList<Assum
     public const int MaxEffects = 5;
 
     /// <summary>
-    /// The number of inputs that deserve screening: assumed defaults and sourced estimates. Nothing is known about the
-    /// effect of those that were not screened.
+    /// The number of inputs that deserve screening: assumed defaults, sourced estimates and listed assumptions. Nothing
+    /// is known about the effect of those that were not screened.
     /// </summary>
     public int InputsEligible { get; init; }
 

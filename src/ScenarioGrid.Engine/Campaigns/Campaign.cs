@@ -42,6 +42,9 @@ public sealed record Campaign
     /// </summary>
     public long? ExtraPaths { get; init; }
 
+    /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
+    public IReadOnlyList<Axis> Assumptions { get; init; } = [];
+
     /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
     public string PathsText => string.Create(CultureInfo.InvariantCulture,
         $"{(InitialPaths < Paths ? $"{InitialPaths:N0} to " : "")}{Paths:N0}");

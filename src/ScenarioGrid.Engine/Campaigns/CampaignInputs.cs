@@ -11,6 +11,7 @@ public sealed class CampaignInputs
 {
     private readonly HashSet<string> _sweptKeys;
     private readonly HashSet<string> _stressedKeys;
+    private readonly HashSet<string> _assumedKeys;
     private readonly Dictionary<string, CampaignInput> _byKey;
 
     /// <summary>Finds the inputs of a campaign.</summary>
@@ -19,6 +20,7 @@ public sealed class CampaignInputs
         _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign, axis))];
         var uncertainties = campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [];
         _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign, axis))];
+        _assumedKeys = [.. campaign.Assumptions.Select(axis => axis.Name)];
         var instances = campaign.Instances
             .Select(i => new Owner(i.Name, i.Kind, i.Values, i.WrittenParameters, i.Crisis));
         var shocks = campaign.Shocks.Select(s => new Owner(s.Name, s.Kind, s.Values, s.WrittenParameters, s.Crisis));
@@ -55,7 +57,8 @@ public sealed class CampaignInputs
         foreach (var (index, parameter) in owner.Kind.Parameters.Index())
         {
             var (origin, source) = FindOrigin(owner, parameter);
-            if (parameter.ExclusionReason is null && (origin == InputOrigin.File || !parameter.IsNumericalSetting))
+            var isChosen = origin == InputOrigin.File || _assumedKeys.Contains($"{owner.Name}.{parameter.Name}");
+            if (parameter.ExclusionReason is null && (isChosen || !parameter.IsNumericalSetting))
             {
                 yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source)
                 {

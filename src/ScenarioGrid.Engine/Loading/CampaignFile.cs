@@ -23,7 +23,7 @@ public static class CampaignFile
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
-        IncludedFiles.Key,
+        AssumptionBinder.Key, IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -105,6 +105,7 @@ public static class CampaignFile
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0);
         var description = keys.OptionalText(map, "description") ?? "";
+        var assumptions = new AssumptionBinder(system, keys, values).Read(map, sweep, stressCases);
         if (problems.HasErrors)
         {
             return null;
@@ -126,6 +127,7 @@ public static class CampaignFile
             Correlations = system.Correlations,
             Sweep = sweep,
             StressCases = rareEvent is null ? stressCases : stressCases with { GroupSize = RareEventSpec.GroupSize },
+            Assumptions = assumptions,
             RareEvent = rareEvent,
             Current = current,
             Objectives = objectives,

@@ -78,7 +78,7 @@ internal static partial class CampaignUpgrade
         var settingStart = parts switch
         {
             ["scenario", "instances", ..] or ["presets", _, ..] => 2,
-            ["sweep" or Uncertainties or "current" or "change" or "labels", ..] => 1,
+            ["sweep" or Uncertainties or "current" or "change" or "labels" or AssumptionBinder.Key, ..] => 1,
             _ => 0,
         };
         var setting = string.Join('.', parts[settingStart..]);
@@ -181,6 +181,7 @@ internal static partial class CampaignUpgrade
         [
             GetChild(root, "sweep"), GetChild(root, "current"), uncertainties, .. listedCases,
             .. GetChildren(GetChild(root, "presets")), GetChild(root, "change"), GetChild(root, "labels"),
+            GetChild(root, AssumptionBinder.Key),
         ];
         foreach (var map in settingMaps.OfType<SpecMap>())
         {

@@ -64,6 +64,8 @@ public sealed partial class CampaignSchema
             ("sweep", Sweep()),
             ("presets", Presets()),
             ("uncertainties", Uncertainties()),
+            (AssumptionBinder.Key, Levels("Other plausible values of inputs that are guesses. The run reports "
+                + "whether one of them would change the verdict.")),
             ("current", Current()),
             ("change", StepLimits()),
             ("labels", Labels()),

@@ -33,6 +33,8 @@ public static class CampaignKeywords
             "careful: {twap.window: 2h}"),
         new("uncertainties", "Parameters that you cannot control. Their values define the stress cases.",
             "eth.volatility: [60 %/yr, 120 %/yr]"),
+        new("assumptions", "Other plausible values of inputs that are guesses. The run reports whether one of them "
+            + "would change the verdict, but does not require the limits to hold for it.", "pool.refillTime: [5m]"),
         new("current", "The configuration that is deployed now, used as the baseline.", "current: {twap.window: 30m}"),
         new("change", "The largest change of a setting in one proposal. A larger change is split into a next step and "
             + "a target.", "vaults.liquidationThreshold: {step: 3 points}"),

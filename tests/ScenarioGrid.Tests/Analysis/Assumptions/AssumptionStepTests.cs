@@ -64,6 +64,48 @@ public class AssumptionStepTests
         Assert.Equal((FindingCode.AssumptionOverturnsPass, FindingSeverity.Warning), (finding.Code, finding.Severity));
     }
 
+    [Theory]
+    [InlineData(8)]
+    [InlineData(128)]
+    public void A_value_in_the_file_is_screened_only_if_it_is_listed_as_an_assumption(int paths)
+    {
+        const string Pool = "    guess: {kind: constant-product-venue, market: eth, liquidity: 100M USD}";
+        var limit = DepthAbove(0.75).Replace("pool.", "guess.", StringComparison.Ordinal);
+        Assert.Empty(GetFindings(Screen(CreateCampaign(limit, paths, Pool))));
+
+        var state = Screen(CreateCampaign(limit, paths, Pool + "\nassumptions: {guess.liquidity: [90M USD, 60M USD]}"));
+        var effect = state.Evidence.Assumptions!.Effects[0];
+        Assert.Equal(("guess", 60e6, paths), (effect.Owner, effect.TriedValue, effect.Paths));
+        Assert.Equal(0.6, effect.After.Value / effect.Before.Value, 0.01);
+        Assert.Equal(FindingCode.AssumptionOverturnsPass, Assert.Single(GetFindings(state)).Code);
+    }
+
+    [Fact]
+    public void Listed_values_replace_the_usual_ones_of_a_default()
+    {
+        var state = Screen(CreateCampaign(DepthAbove(0.75), more: "assumptions: {pool.liquidity: [90M USD]}"));
+        var effect = Assert.Single(state.Evidence.Assumptions!.Effects, e => e.Parameter == "liquidity");
+        Assert.Equal(("pool", 90e6, Verdict.Pass), (effect.Owner, effect.TriedValue, effect.VerdictAfter));
+    }
+
+    [Fact]
+    public void A_listed_value_that_cannot_be_simulated_counts_as_not_tested()
+    {
+        var campaign = CreateCampaign(DepthAbove(0.75), paths: 8, "assumptions: {pool.fee: [1 %], feed.latency: [1m]}");
+        var screening = Screen(campaign, new FailingRunner(campaign, "pool.fee")).Evidence.Assumptions!;
+        Assert.Equal(1, screening.InputsScreened);
+    }
+
+    [Theory]
+    [InlineData("assumptions: {pool.liquidity: [100M USD]}")]
+    [InlineData("assumptions: {pool.fee: [1 %]}\nuncertainties: {pool.fee: [2 %]}")]
+    public void An_assumption_without_an_effect_gets_a_warning(string section)
+    {
+        var campaign = CreateCampaign(DepthAbove(0.75), more: section);
+        Assert.Empty(campaign.Assumptions);
+        Assert.Contains(campaign.Warnings, warning => warning.Code == "NO_EFFECT");
+    }
+
     [Fact]
     public void A_pass_with_enough_headroom_stands_and_every_input_with_a_range_is_screened()
     {

@@ -1,0 +1,64 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The binder of the section <c>assumptions</c>, which lists other plausible values of inputs.</summary>
+internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, ValueReader values)
+{
+    /// <summary>The name of the section.</summary>
+    public const string Key = "assumptions";
+
+    /// <summary>The largest number of values in the section. Each costs a simulation with all paths.</summary>
+    private const int MaxValues = 100;
+
+    /// <summary>Returns one axis per input, with the values to try as its levels.</summary>
+    /// <param name="root">The campaign's tree.</param>
+    /// <param name="sweep">The sweep, including the settings that only presets change.</param>
+    /// <param name="stressCases">The stress cases.</param>
+    public List<Axis> Read(SpecMap root, Sweep sweep, StressCaseSet stressCases)
+    {
+        if (keys.OptionalMap(root, Key) is not { } map)
+        {
+            return [];
+        }
+
+        var axes = new SweepBinder(system, keys, values).ReadAxes(map, []);
+        if (axes.Sum(axis => (long)axis.Levels) > MaxValues)
+        {
+            keys.Problems.Add(map, "RANGE", $"assumptions has more than {MaxValues} values; list fewer");
+            return [];
+        }
+
+        var varied = sweep.Axes.Concat(stressCases.IsUserDefined ? stressCases.Axes : []).Select(axis => axis.Name);
+        return axes.FindAll(axis => IsUsable(map.Entries.First(entry => entry.Key == axis.Name).Value, axis, varied));
+    }
+
+    private bool IsUsable(SpecNode node, Axis axis, IEnumerable<string> varied)
+    {
+        if (axis.Target is not (AxisTarget.Instance or AxisTarget.Shock))
+        {
+            keys.Problems.Add(node, "CHOICE", $"{axis.Name} is not a parameter that an instance, attack or shock "
+                + "has under its own name; move it under uncertainties");
+            return false;
+        }
+
+        // These are not errors, so that a command can vary or set the input without editing the section.
+        if (varied.Contains(axis.Name))
+        {
+            keys.Problems.Warn(node, "NO_EFFECT", $"{axis.Name} is already varied by the sweep, the presets or the "
+                + "uncertainties, so this entry has no effect; remove it");
+            return false;
+        }
+
+        var value = system.GetBaseValue(axis);
+        if (Enumerable.Range(0, axis.Levels).All(level => Axis.IsSame(axis.Value(level), value)))
+        {
+            keys.Problems.Warn(node, "NO_EFFECT",
+                $"{axis.Name} already has this value, so this entry has no effect; list another value");
+            return false;
+        }
+
+        return true;
+    }
+}
