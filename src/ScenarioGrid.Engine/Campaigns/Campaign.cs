@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
@@ -44,6 +45,9 @@ public sealed record Campaign
 
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
+
+    /// <summary>The labels that the campaign gives to its uncertainties and assumptions, by key.</summary>
+    public IReadOnlyDictionary<string, string> InputLabels { get; init; } = FrozenDictionary<string, string>.Empty;
 
     /// <summary>The number of paths for display, such as "4,096" or "512 to 32,768".</summary>
     public string PathsText => string.Create(CultureInfo.InvariantCulture,

@@ -2,19 +2,61 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
-/// <summary>The default labels of settings, such as "Liquidation threshold" and "TWAP window".</summary>
-internal static class SettingLabels
+/// <summary>The labels of settings and other inputs, such as "Liquidation threshold" and "TWAP window".</summary>
+public static class SettingLabels
 {
-    private static readonly string[] Acronyms =
+    /// <summary>The longest name, in words, that reads well after its owner.</summary>
+    private const int MaxWordsAfterOwner = 3;
+
+    private static readonly string[] FixedSpellings =
     [
-        "ADL", "AMM", "BTC", "CDP", "CEX", "DAI", "DAO", "DEX", "ETH", "L1", "L2", "LP", "LST", "LTV", "MEV", "PSM",
-        "TWAP", "USD", "USDC", "USDT", "WBTC", "WETH",
+        "ADL", "AMM", "Bitcoin", "BTC", "CDP", "CEX", "DAI", "DAO", "DEX", "ETH", "Ethereum", "L1", "L2", "LP", "LST",
+        "LTV", "MEV", "PSM", "SOL", "stETH", "TWAP", "USD", "USDC", "USDT", "WBTC", "WETH", "wstETH",
     ];
 
-    /// <summary>Returns the label of a setting. A name of one word is ambiguous, so its owner precedes it.</summary>
-    public static string GetDefault(Axis axis)
+    /// <summary>Returns the label of an input with its owners, such as "Pool liquidity".</summary>
+    /// <param name="campaign">The campaign, whose own labels take precedence.</param>
+    /// <param name="owners">The instances or shocks that share the input.</param>
+    /// <param name="field">The key of the input without its owner.</param>
+    /// <param name="parameter">The parameter, or null if the input is not one.</param>
+    public static string Get(Campaign campaign, IReadOnlyList<string> owners, string field, ParameterInfo? parameter)
     {
-        var name = DisplayNames.FromIdentifier(axis.Field);
+        var name = GetName(field, parameter);
+        if (owners is not [var owner])
+        {
+            var shared = owners is [var first, var second] ? $"{first} and {second}" : $"{owners.Count} instances";
+            return $"{ToSentenceCase(name)} ({shared})";
+        }
+
+        // The length or multiple of a shock means nothing unless its name shows what kind of shock it is.
+        var kind = campaign.Shocks.FirstOrDefault(shock => shock.Name == owner)?.Kind.Name ?? owner;
+        var needsKind = field is "for" or "multiple" && !kind.Contains(owner, StringComparison.Ordinal);
+        return campaign.InputLabels.GetValueOrDefault($"{owner}.{field}")
+            ?? Qualify(owner, needsKind ? $"({SplitName(kind)})" : "", name);
+    }
+
+    /// <summary>Returns a name from a campaign file as a label, such as "ETH depth" for "eth-depth".</summary>
+    public static string FromName(string name) => ToSentenceCase(SplitName(name));
+
+    /// <summary>Returns a label for use within a sentence. Acronyms and proper names keep their capitals.</summary>
+    public static string ToLowerCase(string label)
+    {
+        var first = label.Split(' ', '\'')[0];
+        var isOrdinaryWord = first is [_, .. var rest] && !rest.Any(char.IsUpper) && !FixedSpellings.Contains(first);
+        return isOrdinaryWord ? char.ToLowerInvariant(label[0]) + label[1..] : label;
+    }
+
+    /// <summary>Returns the name of an input in words, such as "refill time".</summary>
+    /// <remarks>A declared name does not apply to a key with a prefix, because it would lose that prefix.</remarks>
+    public static string GetName(string field, ParameterInfo? parameter) =>
+        parameter?.Display is { } display && field.Equals(parameter.Property.Name, StringComparison.OrdinalIgnoreCase)
+            ? display.Text
+            : DisplayNames.FromIdentifier(field);
+
+    /// <summary>Returns the label of a setting. A name of one word is ambiguous, so its owner precedes it.</summary>
+    internal static string GetDefault(Axis axis)
+    {
+        var name = GetName(axis.Field, axis.Setting);
         return axis.Target switch
         {
             AxisTarget.Correlation => $"Correlation of {axis.Field.Replace(".", " and ", StringComparison.Ordinal)}",
@@ -24,16 +66,18 @@ internal static class SettingLabels
     }
 
     /// <summary>Returns the label of a setting with its owner, such as "Perps initial margin".</summary>
-    public static string GetQualified(Axis axis)
-    {
-        var owner = axis.Owner.Replace('.', ' ').Replace('-', ' ').Replace('_', ' ');
-        return ToSentenceCase($"{owner} {DisplayNames.FromIdentifier(axis.Field)}");
-    }
+    internal static string GetQualified(Axis axis) => Qualify(axis.Owner, "", GetName(axis.Field, axis.Setting));
+
+    private static string Qualify(string owner, string kind, string name) => name.Split(' ').Length > MaxWordsAfterOwner
+        ? $"{ToSentenceCase(name)} ({owner})"
+        : ToSentenceCase($"{SplitName(owner)} {kind} {name}");
+
+    private static string SplitName(string name) => name.Replace('.', ' ').Replace('-', ' ').Replace('_', ' ');
 
     private static string ToSentenceCase(string text)
     {
         static string Spell(string word) =>
-            Array.Find(Acronyms, acronym => acronym.Equals(word, StringComparison.OrdinalIgnoreCase)) ?? word;
+            Array.Find(FixedSpellings, known => known.Equals(word, StringComparison.OrdinalIgnoreCase)) ?? word;
         string[] words = [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Spell)];
 
         // A name in mixed case, such as wstETH, keeps its spelling.

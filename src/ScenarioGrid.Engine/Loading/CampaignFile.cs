@@ -104,6 +104,7 @@ public static class CampaignFile
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0);
+        var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var description = keys.OptionalText(map, "description") ?? "";
         var assumptions = new AssumptionBinder(system, keys, values).Read(map, sweep, stressCases);
         if (problems.HasErrors)
@@ -120,6 +121,7 @@ public static class CampaignFile
             Paths = paths,
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
+            InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
             Shocks = system.Shocks,

@@ -30,9 +30,10 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
                 "a step is measured from the current configuration; add 'current' or remove 'change'");
         }
 
-        Annotate(axes, change, (axis, entry) => axis with { MaxStep = ReadStep(axis, entry) });
+        Annotate(axes, change, [], (axis, entry) => axis with { MaxStep = ReadStep(axis, entry) });
         var labels = keys.OptionalMap(root, "labels");
-        Annotate(axes, labels, (axis, entry) => axis with { Label = ReadLabel(entry) ?? axis.Label });
+        var inputs = ListInputKeys(root);
+        Annotate(axes, labels, inputs, (axis, entry) => axis with { Label = ReadLabel(entry) ?? axis.Label });
         foreach (var group in axes.GroupBy(axis => axis.Label).Where(g => labels is not null && g.Count() > 1))
         {
             keys.Problems.Add(labels!, "DUPLICATE_NAME", $"{string.Join(" and ", group.Select(axis => axis.Name))} "
@@ -40,6 +41,26 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
         }
 
         return sweep with { Axes = axes };
+    }
+
+    /// <summary>Returns the labels of the inputs under <c>uncertainties</c> and <c>assumptions</c>, by key.</summary>
+    public Dictionary<string, string> ReadInputLabels(SpecMap root)
+    {
+        var inputs = ListInputKeys(root);
+        var entries = keys.Problems.HasErrors ? [] : keys.OptionalMap(root, "labels")?.Entries ?? [];
+        return entries.Where(entry => inputs.Contains(entry.Key))
+            .ToDictionary(entry => entry.Key, entry => ReadLabel(entry) ?? entry.Key, StringComparer.Ordinal);
+    }
+
+    /// <summary>Lists the keys of parameters, which have an owner, unlike options and substitutions.</summary>
+    private static HashSet<string> ListInputKeys(SpecMap root)
+    {
+        var sections = root.Entries.Where(entry => entry.Key is "uncertainties" or "assumptions")
+            .Select(entry => entry.Value).OfType<SpecMap>().ToList();
+        var cases = sections.SelectMany(section => section.Entries).Where(entry => entry.Key == "cases")
+            .Select(entry => entry.Value).OfType<SpecList>().SelectMany(list => list.Items).OfType<SpecMap>();
+        var all = sections.Concat(cases).SelectMany(map => map.Entries).Select(entry => entry.Key);
+        return [.. all.Where(key => key.Contains('.', StringComparison.Ordinal))];
     }
 
     /// <summary>Adds the owner to default labels that would otherwise be equal.</summary>
@@ -50,7 +71,7 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
             : axis),
     ];
 
-    private void Annotate(Axis[] axes, SpecMap? map, Func<Axis, SpecEntry, Axis> annotate)
+    private void Annotate(Axis[] axes, SpecMap? map, HashSet<string> otherKeys, Func<Axis, SpecEntry, Axis> annotate)
     {
         foreach (var entry in map?.Entries ?? [])
         {
@@ -59,7 +80,8 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
             {
                 axes[index] = annotate(axes[index], entry);
             }
-            else if (new SettingFinder(system, keys.Problems).Find(map!, entry) is { } constant)
+            else if (!otherKeys.Contains(entry.Key)
+                && new SettingFinder(system, keys.Problems).Find(map!, entry) is { } constant)
             {
                 // This is not an error, so that a command can remove the sweep from a campaign.
                 annotate(constant, entry);

@@ -36,6 +36,9 @@ public sealed record ParameterInfo(
     /// <summary>The source of the declared default, or null if that default is assumed.</summary>
     public SourcedAttribute? Sourced => Property?.GetCustomAttribute<SourcedAttribute>();
 
+    /// <summary>The declared display name, or null if the words of the name are used.</summary>
+    public DisplayNameAttribute? Display => Property?.GetCustomAttribute<DisplayNameAttribute>();
+
     /// <summary>The declared range of plausible values, or null if it follows from the unit.</summary>
     public PlausibleAttribute? Plausible => Property?.GetCustomAttribute<PlausibleAttribute>();
 

@@ -61,6 +61,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         public Quantity<Second> FreezeTime { get; init; } = new(Quantity.None);
 
         /// <summary>Share of the proceeds paid for laundering (assumed, not calibrated).</summary>
+        [DisplayName("cost of laundering")]
         [Bounds(0, 1), AttackFact] public Quantity<Fraction> Laundering { get; init; } = new(0.1);
     }
 

@@ -85,6 +85,7 @@ public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
         /// Loss of value of the attacker's tokens that are not slashed, once the attack is public (assumed, not
         /// calibrated).
         /// </summary>
+        [DisplayName("price fall after the attack")]
         [Bounds(0, 1), AttackFact] public Quantity<Fraction> Fall { get; init; } = new(0.1);
 
         /// <summary>

@@ -67,6 +67,7 @@ public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
         [Bounds(0, 10), Tactic] public Quantity<Fraction> Margin { get; init; } = new(0.1);
 
         /// <summary>Fall in the token price once the attack is public (Compound: 6 %).</summary>
+        [DisplayName("price fall after the attack")]
         [Sourced("Compound, July 2024", IsEstimate = true)]
         [Bounds(0, 0.99), AttackFact] public Quantity<Fraction> Fall { get; init; } = new(0.06);
 

@@ -70,10 +70,12 @@ public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Ma
         [Bounds(0, 5)] public Quantity<Volatility> YieldVolatility { get; init; } = new(0.1);
 
         /// <summary>Expected jumps of the yield per year.</summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 1000), Uncertain("more jumps of the yield", AdverseDirection.Higher)]
         public Quantity<PerYear> JumpIntensity { get; init; } = new(2);
 
         /// <summary>Mean jump of the yield.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-1, 2)] public Quantity<PerYear> JumpMean { get; init; } = new(0.08);
 
         /// <summary>Standard deviation of a jump.</summary>

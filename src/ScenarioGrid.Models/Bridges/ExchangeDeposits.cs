@@ -96,6 +96,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
 
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>
+        [DisplayName("cost of capital")]
         [Bounds(0, 10)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.1);
     }
 

@@ -73,6 +73,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         [Bounds(0, 31_536_000)] public Quantity<Second> PauseTime { get; init; } = new(259_200);
 
         /// <summary>Annual cost of capital for the pool and for waiting transfers (assumed, not calibrated).</summary>
+        [DisplayName("cost of capital")]
         [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
     }
 

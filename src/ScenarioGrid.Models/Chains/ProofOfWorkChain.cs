@@ -98,6 +98,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// Hash power that an attacker could rent or redirect, relative to the initial honest hash power. A large
         /// Bitcoin pool has 0.4, and on small chains more than 1 can be rented (assumed, not calibrated).
         /// </summary>
+        [DisplayName("rentable hash power")]
         [Bounds(0, 100), Uncertain("a stronger attacker", AdverseDirection.Higher)]
         public Quantity<Number> RentableHash { get; init; } = new(0.1);
 
@@ -108,6 +109,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         /// Percentage fall in hash power when the block reward falls by one percent (assumed; both fell by about 40 %
         /// for Bitcoin in November 2018).
         /// </summary>
+        [DisplayName("price elasticity of hash power")]
         [Bounds(0, 3)] public Quantity<Number> HashElasticity { get; init; } = new(0.8);
 
         /// <summary>

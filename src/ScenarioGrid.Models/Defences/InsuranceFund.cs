@@ -62,6 +62,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> TokenShare { get; init; } = new(0);
 
         /// <summary>Return required on capital provided in dollars (assumed, not calibrated).</summary>
+        [DisplayName("cost of capital")]
         [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.12);
 
         /// <summary>

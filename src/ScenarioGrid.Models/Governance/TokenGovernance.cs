@@ -104,6 +104,7 @@ public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
         [Bounds(0, 3)] public Quantity<Number> DelegateSkew { get; init; } = new(0.9);
 
         /// <summary>Mean time from a proposal until a delegate votes. With 0, all delegates vote in time.</summary>
+        [DisplayName("mean voting time", Zero = "always in time")]
         [Bounds(0, 31_536_000), Uncertain("slower delegates", AdverseDirection.Higher)]
         public Quantity<Second> MeanVotingTime { get; init; } = new(0);
 

@@ -199,6 +199,7 @@ public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, I
         /// Probability that a cohort with isolated margin responds to margin calls, drawn once per path (assumed).
         /// With a file of positions, it applies to every row and the default is 0.
         /// </summary>
+        [DisplayName("share of traders who react")]
         [Plausible(0, 0.6)]
         [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 

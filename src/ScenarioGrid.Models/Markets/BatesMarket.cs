@@ -36,12 +36,15 @@ public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market,
         public VarianceParameters Variance { get; init; } = new();
 
         /// <summary>Expected number of asset-specific jumps per year.</summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
 
         /// <summary>Mean log size of an asset-specific jump.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
 
         /// <summary>Standard deviation of the log size of an asset-specific jump.</summary>
+        [DisplayName("spread of jump sizes")]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
     }
 

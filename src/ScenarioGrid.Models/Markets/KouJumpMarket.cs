@@ -52,20 +52,24 @@ public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Mar
         /// <summary>
         /// Expected number of asset-specific jumps per year. A value of 0 gives geometric Brownian motion.
         /// </summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(15);
 
         /// <summary>Probability that a jump is upward.</summary>
+        [DisplayName("share of upward jumps")]
         [Bounds(0, 1)] public Quantity<Fraction> UpShare { get; init; } = new(0.40);
 
         /// <summary>
         /// Reciprocal of the mean log size of an upward jump. It must be above 1 for the expected price to be finite.
         /// </summary>
+        [DisplayName("inverse size of upward jumps")]
         [Bounds(1.1, 10_000)] public Quantity<Number> UpRate { get; init; } = new(20);
 
         /// <summary>
         /// Reciprocal of the mean log size of a downward jump. A value of 15 gives a mean fall of 6.7 % in the log
         /// price.
         /// </summary>
+        [DisplayName("inverse size of downward jumps")]
         [Bounds(0.5, 10_000)] public Quantity<Number> DownRate { get; init; } = new(15);
     }
 

@@ -52,12 +52,14 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
         /// Expected number of asset-specific jumps per year. A value of 0 gives geometric Brownian motion. The default
         /// is fitted to daily ETH returns, 2020-2023.
         /// </summary>
+        [DisplayName("jump frequency")]
         [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(46.4);
 
         /// <summary>
         /// Mean log size of an asset-specific jump. The default is fitted to daily ETH returns, 2020-2023.
         /// </summary>
+        [DisplayName("mean jump size")]
         [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.00556);
 
@@ -65,6 +67,7 @@ public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new
         /// Standard deviation of the log size of an asset-specific jump. The default is fitted to daily ETH returns,
         /// 2020-2023.
         /// </summary>
+        [DisplayName("spread of jump sizes")]
         [Sourced("ETH/USD, daily, 2020 to 2023", IsEstimate = true)]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }

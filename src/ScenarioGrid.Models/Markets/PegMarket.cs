@@ -84,12 +84,15 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         [Bounds(0, 10)] public Quantity<Volatility> PegVolatility { get; init; } = new(0.02);
 
         /// <summary>Expected number of asset-specific jumps per year.</summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(0);
 
         /// <summary>Mean log size of an asset-specific jump.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.02);
 
         /// <summary>Standard deviation of the log size of an asset-specific jump.</summary>
+        [DisplayName("spread of jump sizes")]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.01);
 
         /// <summary>Tokens outstanding at the start. Default: USDC in March 2023.</summary>

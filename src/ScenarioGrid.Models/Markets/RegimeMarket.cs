@@ -127,9 +127,11 @@ public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Marke
         [Bounds(0, 10_000)] public Quantity<PerYear> TurbulentJumpIntensity { get; init; } = new(0);
 
         /// <summary>Mean log size of an asset-specific jump.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
 
         /// <summary>Standard deviation of the log size of an asset-specific jump.</summary>
+        [DisplayName("spread of jump sizes")]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
 
         /// <summary>Multiplier on venue liquidity in the calm regime.</summary>

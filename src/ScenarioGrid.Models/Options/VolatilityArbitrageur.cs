@@ -70,6 +70,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         [Bounds(0, 10e6)] public Quantity<Gas> TradeGas { get; init; } = new(300_000);
 
         /// <summary>Long-run annual variance of the market, excluding jumps.</summary>
+        [DisplayName("long-run variance")]
         [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
 
         /// <summary>Speed at which the variance reverts to its long-run level.</summary>
@@ -82,12 +83,15 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         [Bounds(-0.99, 0.99)] public Quantity<Number> Leverage { get; init; } = new(-0.3);
 
         /// <summary>Expected number of jumps per year, or 0 for a market without jumps.</summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(6);
 
         /// <summary>Mean of the log of a jump.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.05);
 
         /// <summary>Standard deviation of the log of a jump.</summary>
+        [DisplayName("spread of jump sizes")]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.08);
 
         internal NormalJumps Jumps => new(JumpMean, JumpVolatility);

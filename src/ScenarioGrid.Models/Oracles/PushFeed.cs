@@ -176,6 +176,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         /// Delay of an Oracle Security Module, which reads the feed at every multiple of this interval and publishes
         /// that price one interval later. Maker uses 3600 s. Use 0 for no module.
         /// </summary>
+        [DisplayName("oracle security module delay", Zero = "none")]
         [Bounds(0, 86_400)] public Quantity<Second> OsmDelay { get; init; } = new(0);
 
         /// <summary>

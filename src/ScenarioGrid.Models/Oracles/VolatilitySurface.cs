@@ -54,6 +54,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         /// Variance risk premium: the share by which implied variance exceeds expected variance (assumed, not
         /// calibrated). With quotes, which include it, the default is 0.
         /// </summary>
+        [DisplayName("variance risk premium")]
         [Bounds(-0.9, 5)] public Quantity<Fraction> Premium { get; init; } = new(0.1);
 
         /// <summary>Time between two publications.</summary>

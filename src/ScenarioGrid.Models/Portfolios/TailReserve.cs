@@ -53,12 +53,15 @@ public sealed class TailReserve(TailReserve.Parameters p) : Component
         [Bounds(0.01, 10)] public Quantity<Volatility> Volatility { get; init; } = new(0.69);
 
         /// <summary>Expected jumps per year.</summary>
+        [DisplayName("jump frequency")]
         [Bounds(0, 10_000)] public Quantity<PerYear> JumpIntensity { get; init; } = new(46.4);
 
         /// <summary>Mean of the log of a jump.</summary>
+        [DisplayName("mean jump size")]
         [Bounds(-5, 2)] public Quantity<Number> JumpMean { get; init; } = new(-0.00556);
 
         /// <summary>Standard deviation of the log of a jump.</summary>
+        [DisplayName("spread of jump sizes")]
         [Bounds(0, 1)] public Quantity<Number> JumpVolatility { get; init; } = new(0.0975);
     }
 

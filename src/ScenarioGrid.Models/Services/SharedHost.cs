@@ -51,6 +51,7 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
         /// Log error of the prices that a compromised host reports (assumed, not calibrated). A positive error makes
         /// lending markets lend too much.
         /// </summary>
+        [DisplayName("log error of false prices")]
         [Bounds(-10, 10)] public Quantity<Number> PriceError { get; init; } = new(1);
 
         /// <summary>

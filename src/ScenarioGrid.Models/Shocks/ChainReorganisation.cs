@@ -19,6 +19,7 @@ public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shoc
     public sealed record Parameters
     {
         /// <summary>Depth of the reorganisation at severity 1.</summary>
+        [DisplayName("depth")]
         [Sourced("BIP 50", IsEstimate = true)]
         [Bounds(1, 100_000)] public Quantity<Block> Blocks { get; init; } = new(24);
     }

@@ -28,6 +28,7 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         [Bounds(-0.999, 100)] public Quantity<Fraction> Size { get; init; } = new(-0.16);
 
         /// <summary>Time from the onset to the extreme of the move. 0 means an instantaneous jump.</summary>
+        [DisplayName("time to the extreme", Zero = "instant")]
         [Sourced("ETH, 10 October 2025", IsEstimate = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> Fall { get; init; } = new(2400);
 

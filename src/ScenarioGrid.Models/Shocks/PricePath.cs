@@ -43,6 +43,7 @@ public sealed class PricePath(PricePath.Parameters p) : Shock
         /// <summary>
         /// Half-life with which the log price shift decays after the historical path ends. 0 makes the shift permanent.
         /// </summary>
+        [DisplayName("half-life of the recovery", Zero = "no recovery")]
         [Bounds(0, 315_360_000)] public Quantity<Second> ReleaseHalfLife { get; init; } = new(0);
 
         public IEnumerable<(string Parameter, string Message)> Check()

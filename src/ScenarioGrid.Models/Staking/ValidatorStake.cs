@@ -144,6 +144,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0, 1000)] public Quantity<PerYear> FaultRate { get; init; } = new(0.1);
 
         /// <summary>Share of all stake affected by a correlated fault (assumed, not calibrated).</summary>
+        [DisplayName("share of stake in a correlated fault")]
         [Bounds(0, 1)] public Quantity<Fraction> FaultShare { get; init; } = new(0.15);
 
         /// <summary>

@@ -93,6 +93,7 @@ public sealed class AggregatorVenue : Venue
         [Bounds(0, 2)] public Quantity<Number> TailPower { get; init; } = new(0.2);
 
         /// <summary>Multiplier on the depth at every distance, with or without a table.</summary>
+        [DisplayName("depth multiplier")]
         [Bounds(0.001, 1000), Uncertain("thinner pools", AdverseDirection.Lower)]
         public Quantity<Number> DepthScale { get; init; } = new(1);
 

@@ -94,6 +94,7 @@ public sealed class StableswapVenue : Venue
         /// Price of the base coin in quote coins when the pool is balanced. Use 0 for the ratio of the initial market
         /// prices.
         /// </summary>
+        [DisplayName("peg", Zero = "initial price")]
         [Bounds(0, 1e6)] public Quantity<Number> Peg { get; init; } = new(0);
 
         /// <summary>

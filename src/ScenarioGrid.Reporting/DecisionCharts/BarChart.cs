@@ -1,11 +1,13 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
 
-/// <summary>Horizontal bars on a linear axis that includes zero, with their intervals and the limit.</summary>
+/// <summary>Horizontal bars with their intervals and the limit.</summary>
+/// <remarks>The axis is linear and includes zero. Only for the probability of a rare event is it logarithmic.</remarks>
 internal sealed class BarChart
 {
     private const int Size = Picture.TextSize;
@@ -17,6 +19,9 @@ internal sealed class BarChart
 
     /// <summary>The length of the axis relative to the bars, beyond which intervals are cut off.</summary>
     private const double MaxStretch = 1.5;
+
+    /// <summary>The ratio of the limit to the start of a logarithmic axis.</summary>
+    private const double LogRange = 1e4;
 
     private readonly Picture _picture;
     private readonly DecidingFigure _figure;
@@ -46,7 +51,14 @@ internal sealed class BarChart
         _low = Math.Max(bounds.Min(), MaxStretch * values.Min());
         _high = Math.Min(bounds.Max(), MaxStretch * values.Max());
         _high = _high > _low ? _high : Math.Max(bounds.Max(), 1);
+        if (IsLogarithmic)
+        {
+            _low = Limit!.Value / LogRange;
+            _high = MaxStretch * bounds.Max();
+        }
     }
+
+    private bool IsLogarithmic => Limit is { } limit && DisplayUnit.IsTinyShare(limit, _figure.Unit);
 
     private double? Limit => _figure.Limit?.Limit;
 
@@ -80,8 +92,15 @@ internal sealed class BarChart
         _picture.Bottom += Limit is null ? Gap : LineHeight + Gap;
         var top = _picture.Bottom;
         var height = _groups.Sum(GetHeight);
-        var unit = DisplayUnit.Choose(_figure.Unit, [_low, _high]);
-        AddAxis(unit, top, height);
+        if (IsLogarithmic)
+        {
+            AddLogarithmicAxis(top, height);
+        }
+        else
+        {
+            AddAxis(DisplayUnit.Choose(_figure.Unit, [_low, _high]), top, height);
+        }
+
         foreach (var group in _groups)
         {
             AddGroup(group);
@@ -112,6 +131,21 @@ internal sealed class BarChart
         }
 
         _picture.Add(new Caption(unit.Name, _valueRight, baseline, Size, Paint.Muted) { Anchor = TextAnchor.End });
+    }
+
+    private void AddLogarithmicAxis(int top, int height)
+    {
+        const double Step = 100;
+        var baseline = top + height + LineHeight;
+        for (var value = _low; value <= _high; value *= Step)
+        {
+            var x = GetPosition(value);
+            var text = Figures.Format(QuantityFormat.Rounded(value, 3), _figure.Unit);
+            _picture.Add(new Box(x - 0.5, top, 1, height, Paint.Grid));
+            _picture.Add(new Caption(text, x, baseline, Size, Paint.Muted) { Anchor = TextAnchor.Middle });
+        }
+
+        _picture.Add(new Caption("log scale", _valueRight, baseline, Size, Paint.Muted) { Anchor = TextAnchor.End });
     }
 
     private void AddLimit(double x, int top, int height)
@@ -197,8 +231,14 @@ internal sealed class BarChart
         return new Box(left, middle - height / 2, width, height, Paint.Ink);
     }
 
-    private double GetPosition(double value) =>
-        _left + (_right - _left) * ((Math.Clamp(value, _low, _high) - _low) / (_high - _low));
+    private double GetPosition(double value)
+    {
+        var shown = Math.Clamp(value, _low, _high);
+        var share = IsLogarithmic
+            ? LaneMath.Log(shown / _low) / LaneMath.Log(_high / _low)
+            : (shown - _low) / (_high - _low);
+        return _left + (_right - _left) * share;
+    }
 
     private string FormatValue(Bar bar) => bar.Estimate is { } estimate ? _figure.Format(estimate.Value) : "not run";
 }

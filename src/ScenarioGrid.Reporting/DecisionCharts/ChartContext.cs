@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
@@ -8,6 +9,12 @@ namespace ScenarioGrid.Reporting.DecisionCharts;
 /// <summary>The figure and the configurations that a <see cref="DecisionChart"/> shows.</summary>
 internal sealed class ChartContext
 {
+    private static readonly VerdictLabel FailsStress = new(Verdict.Undecided)
+    {
+        Word = "fails stress",
+        Footnote = "* Breaches a limit in a stress case that it is not required to pass.",
+    };
+
     private readonly MemoContext _memo;
 
     public ChartContext(ReportData data, bool prefersLimit = false)
@@ -16,6 +23,7 @@ internal sealed class ChartContext
         _memo = new MemoContext(data, runFolder: null);
         Marked = [.. ListMarked(_memo).DistinctBy(marked => marked.Cell.Index)];
         Figure = DecidingFigure.Choose(data, prefersLimit);
+        ShowsWorstCase = Figure.LimitIndex is not null && Slice.Any(IsDecidedOutsideBaseCase);
     }
 
     public ReportData Data { get; }
@@ -34,6 +42,28 @@ internal sealed class ChartContext
 
     /// <summary>False if a marked cell also differs in a setting that only presets change.</summary>
     public bool AreMarkedCellsInSlice => Slice.Count > 0 && Marked.All(marked => IsInSlice(marked.Cell));
+
+    /// <summary>True if the base case would not explain the verdicts, because stress cases or tactics decide.</summary>
+    public bool ShowsWorstCase { get; }
+
+    /// <summary>The case to which <see cref="GetEstimate(EvaluatedCell)"/> refers, as a sentence.</summary>
+    public string Basis => ShowsWorstCase
+        ? "Figures are for the worst case, including stress."
+        : "Figures are for the base case.";
+
+    /// <summary>Returns the one figure of a cell, which is that of the base case or of the worst case.</summary>
+    public Estimate GetEstimate(EvaluatedCell cell) => ShowsWorstCase
+        ? ListCases(cell).MinBy(result => result.Limits[Figure.LimitIndex!.Value].Margin)!.Estimate
+        : Figure.GetEstimate(cell);
+
+    /// <summary>Returns the figure of a cell in a stress case, under the tactic that decides that case.</summary>
+    public Estimate GetEstimate(EvaluatedCell cell, StressCaseResult result)
+    {
+        var index = Data.Campaign.StressCases.All.TakeWhile(stressCase => stressCase.Name != result.Name).Count();
+        return Figure.GetEstimate(result.Attack is { Criteria.Length: > 0 } tactic
+            ? tactic.Criteria
+            : Data.Results[cell.Index].StressCases.ElementAtOrDefault(index) ?? []);
+    }
 
     /// <summary>Returns the role of a cell, such as "current", or an empty string.</summary>
     public string GetRole(EvaluatedCell cell) =>
@@ -64,6 +94,10 @@ internal sealed class ChartContext
         return [.. spaced.Concat(marked).Order()];
     }
 
+    /// <summary>Returns true if a value is a level of the sweep, unlike that of a preset or a next step.</summary>
+    public bool IsSweptValue(int axis, double value) =>
+        Axis.IsSame(Data.Axes[axis].Value(Data.Axes[axis].Nearest(value)), value);
+
     public string GetAxisName(int axis) => Data.Axes[axis].Label;
 
     public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
@@ -76,7 +110,41 @@ internal sealed class ChartContext
             return Data.Campaign.Limits.Count == 0 ? null : AddFootnote(cell, Verdict.Pass);
         }
 
-        return AddFootnote(cell, cell.Limits[limit].Verdict);
+        if (!ShowsWorstCase)
+        {
+            return AddFootnote(cell, cell.Limits[limit].Verdict);
+        }
+
+        var verdicts = ListRequiredCases(cell).Select(result => result.Limits[limit].Verdict);
+        var label = AddFootnote(cell, verdicts.MinBy(MemoContext.Rank));
+        var isUnstressed = cell.StressCases.Count == 0 && Data.Campaign.StressCases.All.Count > 0;
+        return cell.Verdict switch
+        {
+            Verdict.Fail when isUnstressed => label with { Word = "fail (base)" },
+            _ when isUnstressed => label with { Footnote = label.Footnote ?? "# Base case only." },
+            Verdict.Undecided when cell.BrokenCases.Any() => FailsStress,
+            _ => label,
+        };
+    }
+
+    private IEnumerable<CaseFigure> ListRequiredCases(EvaluatedCell cell) =>
+        ListCases(cell).Where(result => result.IsRequired);
+
+    /// <summary>Lists the base case, a tactic that breaches a limit in it, and the stress cases.</summary>
+    private IEnumerable<CaseFigure> ListCases(EvaluatedCell cell)
+    {
+        yield return new CaseFigure(Figure.GetEstimate(cell), cell.Limits);
+        if (AttackConstraints.FindWorst(cell.AttackCases, null) is { Criteria: { Length: > 0 } criteria })
+        {
+            var limits = StressCaseVerdict.Evaluate(Data.Campaign, criteria);
+            yield return new CaseFigure(Figure.GetEstimate(criteria), limits);
+        }
+
+        foreach (var result in cell.StressCases)
+        {
+            var isRequired = result.Kind == StressCaseKind.UserDefined;
+            yield return new CaseFigure(GetEstimate(cell, result), result.Limits, isRequired);
+        }
     }
 
     private VerdictLabel AddFootnote(EvaluatedCell cell, Verdict ofFigure)
@@ -89,12 +157,9 @@ internal sealed class ChartContext
 
         if (cell.Passes)
         {
-            const string Note = "* Passes the base case, but breaches a limit in a stress case.";
             const string Unsearched = "\u00b6 Attackers' tactics were not searched against this configuration.";
             var footnote = _memo.IsLeftOutOfSearch(cell) ? Unsearched : null;
-            return cell.StressCases.Any(result => result.Fails)
-                ? new VerdictLabel(Verdict.Undecided) { Word = "fails stress", Footnote = Note }
-                : label with { Footnote = footnote };
+            return cell.BrokenCases.Any() ? FailsStress : label with { Footnote = footnote };
         }
 
         if (cell.Verdict == ofFigure)
@@ -102,7 +167,8 @@ internal sealed class ChartContext
             return label;
         }
 
-        if (Array.Exists(cell.Limits, limit => limit.Verdict == cell.Verdict))
+        var limits = ShowsWorstCase ? ListRequiredCases(cell).SelectMany(result => result.Limits) : cell.Limits;
+        if (limits.Any(limit => limit.Verdict == cell.Verdict))
         {
             return label with { Footnote = VerdictLabel.OtherLimit };
         }
@@ -132,6 +198,16 @@ internal sealed class ChartContext
         }
     }
 
+    private bool IsDecidedOutsideBaseCase(EvaluatedCell cell)
+    {
+        bool Explains(LimitVerdict[] limits) => Array.Exists(limits, limit => limit.Verdict == cell.Verdict);
+        return cell.Passes
+            ? cell.BrokenCases.Any()
+            : !Explains(cell.Limits) && ListRequiredCases(cell).Any(result => Explains(result.Limits));
+    }
+
     private bool IsInSlice(EvaluatedCell cell) => Enumerable.Range(0, Data.Axes.Count)
         .All(axis => Data.Axes[axis].IsSwept || cell.Settings[axis].Equals(Data.Axes[axis].Value(0)));
+
+    private sealed record CaseFigure(Estimate Estimate, LimitVerdict[] Limits, bool IsRequired = true);
 }

@@ -22,9 +22,7 @@ internal static class GridChart
     {
         var figure = context.Figure;
         var picture = new Picture(figure.LimitText is { } limit ? $"{figure.Label} ({limit})" : figure.Label);
-        picture.AddNote(context.Data.Campaign.Limits.Count > 0
-            ? "Figures are for the base case. Each verdict covers all limits."
-            : "Figures are for the base case.");
+        picture.AddNote(context.Basis + (context.Data.Campaign.Limits.Count > 1 ? " Verdicts cover all limits." : ""));
 
         // The setting with more values runs across, which keeps the chart low.
         var across = context.Data.Axes[0].Levels > context.Data.Axes[1].Levels ? 0 : 1;
@@ -42,7 +40,11 @@ internal static class GridChart
                 var cell = across == 0 ? context.FindCell(column, row) : context.FindCell(row, column);
                 var left = Left + index * columnWidth;
                 var square = new Box(left, picture.Bottom, columnWidth - Gap, RowHeight - Gap, Paint.Grid);
-                AddSquare(picture, context, cell, square);
+                if (cell is not null || (context.IsSweptValue(across, column) && context.IsSweptValue(1 - across, row)))
+                {
+                    AddSquare(picture, context, cell, square);
+                }
+
                 cells.Add(cell);
             }
 
@@ -102,7 +104,7 @@ internal static class GridChart
 
         var verdict = context.GetVerdict(cell);
         var role = context.GetRole(cell);
-        var value = context.Figure.Format(context.Figure.GetEstimate(cell).Value);
+        var value = context.Figure.Format(context.GetEstimate(cell).Value);
         picture.Add(box with { Paint = verdict?.AreaPaint ?? Paint.Grid });
         if (role.Length > 0)
         {

@@ -10,12 +10,12 @@ internal static class SettingChart
     public static Picture Create(ChartContext context)
     {
         var picture = new Picture(context.Figure.Label);
-        picture.AddNote($"Rows: {context.GetAxisName(0)}. Base case, with 95 % confidence intervals."
-            + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits." : ""));
+        picture.AddNote($"Rows: {context.GetAxisName(0)}. {context.Basis} Lines are 95 % intervals."
+            + (context.Data.Campaign.Limits.Count > 1 ? " Verdicts cover all limits." : ""));
         BarGroup CreateGroup(double value)
         {
             var cell = context.FindCell(value)!;
-            var bar = new Bar(context.GetRole(cell), context.Figure.GetEstimate(cell), context.GetVerdict(cell));
+            var bar = new Bar(context.GetRole(cell), context.GetEstimate(cell), context.GetVerdict(cell));
             return new BarGroup(context.FormatSetting(0, value), [bar]);
         }
 

@@ -2,7 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Drawing;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.DecisionCharts;
 
@@ -18,18 +18,18 @@ internal static class StressCaseChart
         picture.AddNote("With 95 % confidence intervals."
             + (context.Data.Campaign.Limits.Count > 1 ? " Each verdict covers all limits in its case." : ""));
         BarGroup CreateGroup(string label, Func<EvaluatedCell, Bar> createBar) => new(
-            Prose.Capitalise(label),
+            label,
             [.. context.Compared.Select(entry => createBar(entry.Cell) with { Role = entry.Role })]);
 
-        List<BarGroup> groups = [CreateGroup("base case", cell => CreateBaseBar(context, cell))];
+        List<BarGroup> groups = [CreateGroup("Base case", cell => CreateBaseBar(context, cell))];
         if (context.Compared.Any(entry => FindTactic(entry.Cell) is not null))
         {
-            groups.Add(CreateGroup("base case, attacker's best tactic", cell => CreateTacticBar(context, cell)));
+            groups.Add(CreateGroup("Base case, attacker's best tactic", cell => CreateTacticBar(context, cell)));
         }
 
         var count = MaxBars / context.Compared.Count - groups.Count;
-        groups.AddRange(
-            names.Take(count).Select(name => CreateGroup(name, cell => CreateStressBar(context, cell, name))));
+        groups.AddRange(names.Take(count).Select(name => CreateGroup(
+            StressCaseText.GetLabel(context.Data.Campaign, name), cell => CreateStressBar(context, cell, name))));
         BarChart.Add(picture, context.Figure, groups);
         if (names.Count > count)
         {
@@ -88,8 +88,14 @@ internal static class StressCaseChart
         var ofLimits = Judge(context, StressCaseVerdict.Evaluate(context.Data.Campaign, tactic.Criteria));
         const string Deterred = "\u00a7 The attacker would lose more than the accepted loss.";
         var isDeterred = tactic.Verdict == Verdict.Pass && ofLimits?.Verdict == Verdict.Fail;
-        label = isDeterred ? label with { Footnote = Deterred } : label;
         var estimate = context.Figure.GetEstimate(tactic.Criteria);
+        if (isDeterred && (tactic.Profit.Value >= 0 || Judge(context, cell.Limits)?.Verdict == Verdict.Fail))
+        {
+            // The tactic's own verdict ignores a limit that fails without the attack too, but the chart must not.
+            return new Bar("", estimate, ofLimits);
+        }
+
+        label = isDeterred ? label with { Footnote = Deterred } : label;
         return new Bar("", estimate, ofLimits is null || ofLimits.Verdict == tactic.Verdict ? ofLimits : label);
     }
 
@@ -100,10 +106,6 @@ internal static class StressCaseChart
             return new Bar("", null, null);
         }
 
-        var index = context.Data.Campaign.StressCases.All.TakeWhile(stressCase => stressCase.Name != name).Count();
-        var criteria = result.Attack is { Criteria.Length: > 0 } tactic
-            ? tactic.Criteria
-            : context.Data.Results[cell.Index].StressCases.ElementAtOrDefault(index) ?? [];
         var label = Judge(context, result.Limits);
         if (result.IsInconclusive && label?.Verdict != Verdict.Undecided)
         {
@@ -115,7 +117,7 @@ internal static class StressCaseChart
             label = new VerdictLabel(Verdict.Pass) { Word = "no breach", Footnote = Unproven };
         }
 
-        return new Bar("", context.Figure.GetEstimate(criteria), label);
+        return new Bar("", context.GetEstimate(cell, result), label);
     }
 
     private static VerdictLabel? Judge(ChartContext context, LimitVerdict[] limits)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
@@ -11,6 +12,11 @@ internal static class Figures
     private const int Digits = 3;
     private const int MaxDigits = 17;
     private const double Cent = 0.01;
+    private const double SecondsPerDay = 86_400;
+    private const double DaysPerYear = 365;
+
+    /// <summary>The smallest probability that is written as "1 in N".</summary>
+    private const double MinRareShare = 1e-11;
 
     /// <summary>The probability below which a value is written as "1 in N" if its limit is.</summary>
     private const double RareShare = 0.01;
@@ -31,6 +37,11 @@ internal static class Figures
 
         double[] bounds = IsShare(unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
         var isRare = value < RareShare && limits.Any(limit => DisplayUnit.IsTinyShare(limit, unit));
+        if (isRare && value is > 0 and < MinRareShare && limits.All(limit => limit >= MinRareShare))
+        {
+            return $"< {FormatExact(MinRareShare, unit)}";
+        }
+
         return FormatUntil(value, unit, isRare, shown => bounds.All(
             limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
     }
@@ -39,6 +50,21 @@ internal static class Figures
     public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
         ? FormatUntil(value, unit, isRare: false, shown => Axis.IsSame(shown, value))
         : DisplayUnit.Format(value, unit);
+
+    /// <summary>Formats the value of a parameter for a reader, with rates per day or year as suits their size.</summary>
+    public static string FormatInput(ParameterInfo parameter, double value) => parameter switch
+    {
+        { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
+        { Unit: null } => value != 0 ? "on" : "off",
+        { Display.Zero: { } text } when value == 0 => text,
+        _ when value is Quantity.None => Quantity.NoneText,
+        { Unit.Symbol: "USD/s" } => $"{FormatDollars(value * SecondsPerDay)}/d",
+        _ when parameter.Unit == PerYear.Info && value >= 2 * DaysPerYear =>
+            $"{Format(value / DaysPerYear, Number.Info)} /d",
+        _ when parameter.Unit == PerYear.Info && value >= 2 => $"{Format(value, Number.Info)} /yr",
+        _ when parameter.Unit.Symbol == "s" || IsShare(parameter.Unit) => Format(value, parameter.Unit),
+        _ => DisplayUnit.Format(value, parameter.Unit),
+    };
 
     /// <summary>Formats an amount of money.</summary>
     public static string FormatDollars(double value) => Format(value, Usd.Info);
@@ -65,6 +91,18 @@ internal static class Figures
         var points = FormatNumber(QuantityFormat.Rounded(100 * size, Digits));
         var pointsText = $"{points} point{(points == "1" ? "" : "s")}";
         return (difference < 0 ? "-" : "+") + (IsShare(unit) ? pointsText : Format(size, unit));
+    }
+
+    /// <summary>Formats the change between two values. That between two rare probabilities is a factor.</summary>
+    public static string FormatChange(double from, double to, UnitInfo unit)
+    {
+        if (from == to || !DisplayUnit.IsTinyShare(from, unit) || !DisplayUnit.IsTinyShare(to, unit))
+        {
+            return FormatChange(to - from, unit);
+        }
+
+        var factor = Format(Math.Max(from, to) / Math.Min(from, to), Number.Info, 1);
+        return $"{factor} times {(to < from ? "lower" : "higher")}";
     }
 
     /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
@@ -110,7 +148,7 @@ internal static class Figures
     /// <summary>Returns the text of a rounded value and the value in base units that the text denotes.</summary>
     private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits, bool isRare = false)
     {
-        if ((isRare || DisplayUnit.IsTinyShare(value, unit)) && value >= 1e-11)
+        if ((isRare || DisplayUnit.IsTinyShare(value, unit)) && value >= MinRareShare)
         {
             var (text, shown) = Round(1 / value, Count.Info, digits);
             return ($"1 in {text}", 1 / shown);

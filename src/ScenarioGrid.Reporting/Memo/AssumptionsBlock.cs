@@ -1,35 +1,38 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>The origins of a campaign's inputs, and the defaults that move its results most.</summary>
-internal static class AssumptionsBlock
+internal static partial class AssumptionsBlock
 {
-    private const double SecondsPerDay = 86_400;
+    private const int MaxDefinitionWords = 23;
 
     public static MemoBlock Create(MemoContext context)
     {
         var inputs = new CampaignInputs(context.Campaign);
         var screening = context.Data.Outcome.Evidence.Assumptions;
         var table = new TableBuilder<AssumptionEffect>(screening?.Effects ?? []);
-        table.AddText("Assumption", Name);
+        table.AddText("Assumption", effect => GetLabel(context, inputs, effect));
         table.AddText("Origin", effect => DescribeOrigin(inputs, effect), isOptional: true);
         table.AddFigures("Value", effect => FormatInput(inputs, effect, effect.Value));
         table.AddFigures("Tried", effect => FormatInput(inputs, effect, effect.TriedValue));
         table.AddText("Case", effect => DescribePlace(context, effect));
         table.AddText("Measure", effect => GetCriterion(context, effect).Label);
         table.AddFigures("Effect", effect => FormatEffect(context, effect));
-        table.Add(new MemoColumn("Verdict"), effect => FormatVerdict(context, effect));
+        table.Add(new MemoColumn("Verdict"), FormatVerdict);
 
         List<MemoNote> notes = [new("Inputs", $"{DescribeOrigins(inputs)} {DescribeScreening(screening)}")];
         notes.AddRange(DescribeEffects(context, screening?.Effects ?? []));
         var behaviour = FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.UncalibratedBehaviour));
         notes.AddRange(behaviour.Select(sentence => new MemoNote("Behaviour", sentence)));
+        notes.AddRange((screening?.Effects ?? []).Select(effect => Define(inputs, effect)));
         return new MemoBlock("assumptions", "Assumptions", table.Build(), notes);
     }
 
@@ -46,10 +49,11 @@ internal static class AssumptionsBlock
         }
 
         var inputs = new CampaignInputs(context.Campaign);
-        var change = $"{Name(first)} at {FormatInput(inputs, first, first.TriedValue)} "
+        var label = SettingLabels.ToLowerCase(GetLabel(context, inputs, first));
+        var change = $"{label} at {FormatInput(inputs, first, first.TriedValue)} "
             + $"instead of {FormatInput(inputs, first, first.Value)}";
         var subject = context.Data.FindCell(first.Cell) is { } cell ? context.Name(cell) : "the configuration";
-        var place = first.StressCase is null ? "" : $" in {MemoContext.NameCase(first.StressCase)}";
+        var place = first.StressCase is null ? "" : $" in {context.NameCase(first.StressCase)}";
         var claim = context.RecommendsChange && first.Cell == context.Proposed!.Index ? "recommendation" : "pass";
         var others = effects.Count switch
         {
@@ -67,26 +71,39 @@ internal static class AssumptionsBlock
         yield return $"One plausible value {effectOnClaim}: {change}. Then {subject} {outcome}{place}.{others}";
     }
 
-    /// <summary>Names an input. One that several instances share is not attributed to the first of them.</summary>
-    private static string Name(AssumptionEffect effect) => effect.OtherOwners switch
+    private static string GetLabel(MemoContext context, CampaignInputs inputs, AssumptionEffect effect) =>
+        SettingLabels.Get(
+            context.Campaign, [effect.Owner, .. effect.OtherOwners], effect.Parameter,
+            inputs.Find(effect.Owner, effect.Parameter)?.Parameter);
+
+    /// <summary>Returns the key by which a file sets an input, and the first sentence of its documentation.</summary>
+    private static MemoNote Define(CampaignInputs inputs, AssumptionEffect effect)
     {
-        [] => $"{effect.Owner}.{effect.Parameter}",
-        [var other] => $"{effect.Parameter} of {effect.Owner} and {other}",
-        var others => $"{effect.Parameter} of {others.Count + 1} instances",
-    };
+        var property = inputs.Find(effect.Owner, effect.Parameter)?.Parameter.Property;
+        var summary = Parenthesis().Replace(property is null ? "" : XmlDocs.Summary(property), "");
+        var sentence = summary.Split(". ")[0].TrimEnd('.');
+        var meaning = sentence.Length == 0 ? "" : $" {Prose.Shorten($"{sentence}.", MaxDefinitionWords)}";
+        return new MemoNote("Definition", $"{effect.Owner}.{effect.Parameter}:{meaning}".TrimEnd(':'));
+    }
 
     /// <summary>States where the effects were measured, because their figures differ from the other tables.</summary>
     private static IEnumerable<MemoNote> DescribeEffects(MemoContext context, IReadOnlyList<AssumptionEffect> effects)
     {
         var cases = effects.Where(effect => effect.StressCase is not null).DistinctBy(effect => effect.Cell).ToList();
         string Describe(AssumptionEffect effect) => context.Data.FindCell(effect.Cell) is { } cell
-            ? $" For {context.Name(cell)}, it uses {MemoContext.NameCase(effect.StressCase)}."
+            ? $" For {context.Name(cell)}, it uses {context.NameCase(effect.StressCase)}."
             : "";
         var places = cases.DistinctBy(effect => effect.StressCase).ToList() is [var only]
-            ? $" It uses {MemoContext.NameCase(only.StressCase)}."
+            ? $" It uses {context.NameCase(only.StressCase)}."
             : string.Concat(cases.Select(Describe));
-        const string Basis = "The screening has its own sample, so its figures can differ from those above.";
-        return effects.Count == 0 ? [] : [new MemoNote("Effects", Basis + places)];
+        var fewest = effects.Select(effect => effect.Paths).DefaultIfEmpty().Min();
+        var basis = fewest > 0 && fewest < context.Campaign.Paths
+            ? $"The screening uses as few as {fewest} paths, so its figures can differ from those above."
+            : "The screening changes one input at a time.";
+        var gaps = context.Limits.Count > 0 && effects.Any(effect => effect.VerdictAfter is null)
+            ? " No verdict is shown where its paths are too few to give one."
+            : "";
+        return effects.Count == 0 ? [] : [new MemoNote("Effects", basis + gaps + places)];
     }
 
     private static Criterion GetCriterion(MemoContext context, AssumptionEffect effect) =>
@@ -103,12 +120,9 @@ internal static class AssumptionsBlock
         inputs.Find(effect.Owner, effect.Parameter)?.Origin == InputOrigin.SourcedDefault ? "sourced" : "assumed";
 
     private static string FormatInput(CampaignInputs inputs, AssumptionEffect effect, double value) =>
-        inputs.Find(effect.Owner, effect.Parameter)?.Parameter switch
-        {
-            null => QuantityFormat.Number(value),
-            { Unit.Symbol: "USD/s" } when double.IsFinite(value) => $"{Figures.FormatDollars(value * SecondsPerDay)}/d",
-            var parameter => ReportData.ParameterText(parameter, value),
-        };
+        inputs.Find(effect.Owner, effect.Parameter) is { } input
+            ? Figures.FormatInput(input.Parameter, value)
+            : QuantityFormat.Number(value);
 
     private static string FormatEffect(MemoContext context, AssumptionEffect effect)
     {
@@ -116,9 +130,9 @@ internal static class AssumptionsBlock
         return Figures.Join(criterion.Format(effect.Before.Value), "\u2192", criterion.Format(effect.After.Value));
     }
 
-    private static MemoValue FormatVerdict(MemoContext context, AssumptionEffect effect) => effect.VerdictAfter switch
+    private static MemoValue FormatVerdict(AssumptionEffect effect) => effect.VerdictAfter switch
     {
-        null => new MemoValue(context.Limits.Count == 0 ? "" : "unknown"),
+        null => new MemoValue(""),
         Verdict.Fail when effect.VerdictBefore == Verdict.Fail => new MemoValue("still fails"),
         { } verdict => MemoContext.FormatVerdict(verdict),
     };
@@ -143,7 +157,11 @@ internal static class AssumptionsBlock
         }
 
         var result = screening.Effects.Count == 0 ? ", with no clear effect" : "";
-        var rest = screening.InputsEligible - screened;
-        return $"Uncertain defaults: {screened} varied{result}{(rest > 0 ? $"; {rest} not tested" : "")}.";
+        var eligible = Math.Max(screening.InputsEligible, screened);
+        return $"The screening varied {screened} of {Prose.Count(eligible, "uncertain input")}{result}.";
     }
+
+    /// <summary>Matches a remark in parentheses, which usually gives the source of a default.</summary>
+    [GeneratedRegex(@" \([^()]*\)(?=[.,]|$)")]
+    private static partial Regex Parenthesis();
 }

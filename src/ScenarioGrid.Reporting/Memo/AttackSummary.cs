@@ -14,7 +14,7 @@ namespace ScenarioGrid.Reporting.Memo;
 internal sealed class AttackSummary
 {
     /// <summary>The number of a tactic's inputs in one sentence.</summary>
-    private const int MaxListedInputs = 5;
+    private const int MaxListedInputs = 4;
 
     private readonly MemoContext _context;
     private readonly List<Response> _responses;
@@ -37,7 +37,7 @@ internal sealed class AttackSummary
         var table = new TableBuilder<Response>(Successful);
         table.AddText("Best attack", response => response.Attack.Name);
         table.AddText("Against", response => _context.GetRole(response.Cell).ToLowerInvariant());
-        table.AddText("Case", response => response.Best!.StressCase ?? "base");
+        table.AddText("Case", response => DescribeCase(response.Best!.StressCase));
         table.AddFigures("Capital", response => Figures.FormatDollars(response.Best!.Capital));
         table.AddFigures("Profit", response => Figures.FormatDollars(response.Best!.Profit.Value));
         table.AddFigures("Victim's loss", response => Figures.FormatDollars(response.Best!.VictimLoss));
@@ -53,11 +53,8 @@ internal sealed class AttackSummary
         foreach (var response in unprofitable)
         {
             var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
-            var searches = response.Searches.Where(search => search.TacticsTried > 0).GroupBy(s => s.StressCase)
-                .Select(group => $" In {MemoContext.NameCase(group.Key)}, it tried "
-                    + $"{Prose.Count(group.Sum(search => search.TacticsTried), "tactic")}.");
             var text = $"The search found no profitable tactic of {response.Attack.Name}{against}.";
-            yield return new MemoNote("Attack", text + string.Concat(searches) + DescribeBudget(response.Attack));
+            yield return new MemoNote("Attack", text + DescribeSearches(response) + DescribeBudget(response.Attack));
         }
 
         foreach (var response in _responses)
@@ -74,7 +71,7 @@ internal sealed class AttackSummary
     {
         var chunks = Format(response.Attack, response.Best!.Tactic).Chunk(MaxListedInputs);
         var settings = string.Join(". Also: ", chunks.Select(chunk => string.Join(", ", chunk)));
-        var text = $"{response.Attack.Name} against {_context.Name(response.Cell)}: "
+        var text = $"Attack by {response.Attack.Name} on {_context.Name(response.Cell)}: "
             + $"{(settings.Length > 0 ? settings : "as in the file")}.{DescribeBudget(response.Attack)} "
             + "Its figures are means over separate paths.";
         return new MemoNote("Tactic", text)
@@ -90,7 +87,7 @@ internal sealed class AttackSummary
         if (passing.Select(r => r.CheapestGriefing).OfType<AttackCaseResult>().MaxBy(t => t.Profit.Value) is { } tactic)
         {
             yield return $"An attacker who accepts a loss of {Figures.FormatDollars(-tactic.Profit.Value)} can break "
-                + $"{_context.Name(_context.Cells[^1])} in {MemoContext.NameCase(tactic.StressCase)}.";
+                + $"{_context.Name(_context.Cells[^1])} in {_context.NameCase(tactic.StressCase)}.";
         }
 
         var scripted = passing.Where(response => response.TacticsTried == 0).ToList();
@@ -158,20 +155,49 @@ internal sealed class AttackSummary
     {
         var loss = -tactic.Profit.Value;
         var factor = Figures.Format(tactic.VictimLoss / loss, Number.Info);
-        var text = $"{response.Attack.Name} can break {_context.Name(response.Cell)} in "
-            + $"{MemoContext.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
+        var text = $"An attack by {response.Attack.Name} can break {_context.Name(response.Cell)} in "
+            + $"{_context.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
             + $"and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
         return new MemoNote("Griefing", text) { Command = GetReplayCommand(tactic) };
+    }
+
+    private string DescribeCase(string? stressCase) =>
+        stressCase is null ? "base" : StressCaseText.GetPhrase(_context.Campaign, stressCase);
+
+    /// <summary>States where tactics were searched, because a search finds nothing about the other cases.</summary>
+    private string DescribeSearches(Response response)
+    {
+        var searches = response.Searches.Where(search => search.TacticsTried > 0).ToList();
+        List<string> places = searches.Exists(search => search.StressCase is null) ? [_context.NameCase(null)] : [];
+        var cases = searches.Select(search => search.StressCase).OfType<string>().Distinct().ToList();
+        if (cases.Count > 0)
+        {
+            places.Add(cases is [var only] ? _context.NameCase(only) : Prose.Count(cases.Count, "stress case"));
+        }
+
+        var scope = cases.Count == 0 && response.Cell.StressCases.Count > 0 ? " only" : "";
+        return $" It made {Prose.Count(response.TacticsTried, "trial")} in {Prose.List(places)}{scope}.";
     }
 
     private string GetReplayCommand(AttackCaseResult tactic) =>
         _context.GetRunCommand(AttackReplay.GetArguments(_context.Campaign, tactic));
 
     /// <summary>Returns the verdict of a tactic, which ignores the limits that fail without the attack too.</summary>
-    private MemoValue FormatVerdict(AttackCaseResult tactic) => tactic.Verdict == Verdict.Pass
-        && StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria).Any(limit => limit.Verdict == Verdict.Fail)
-            ? new MemoValue("fails anyway", Verdict.Fail)
-            : MemoContext.FormatVerdict(tactic.Verdict);
+    private MemoValue FormatVerdict(AttackCaseResult tactic)
+    {
+        if (tactic.Verdict != Verdict.Pass)
+        {
+            return MemoContext.FormatVerdict(tactic.Verdict);
+        }
+
+        var limits = StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria);
+        return limits.Select(limit => limit.Verdict).DefaultIfEmpty(Verdict.Pass).MinBy(MemoContext.Rank) switch
+        {
+            Verdict.Fail => new MemoValue("fails anyway", Verdict.Fail),
+            Verdict.Undecided => new MemoValue("no clear breach", Verdict.Undecided),
+            _ => new MemoValue(limits.Length == 0 ? "" : "within limits", Verdict.Pass),
+        };
+    }
 
     /// <summary>Formats the inputs of a tactic. If it is sized per path, its multiple is only a direction.</summary>
     private static IEnumerable<string> Format(InstanceSpec attack, IReadOnlyList<InputOverride> tactic)
@@ -185,10 +211,12 @@ internal sealed class AttackSummary
     /// <summary>Formats one input of a tactic. An input that is not a parameter is a time in the schedule.</summary>
     private static string Format(InstanceSpec attack, InputOverride input)
     {
-        var value = attack.Kind.IndexOf(input.Name) is >= 0 and var parameter
-            ? ReportData.ParameterText(attack.Kind.Parameters[parameter], input.Value)
-            : Figures.Format(input.Value, Second.Info);
-        return $"{(input.Name == WellKnownNames.Onset ? "onset" : input.Name)} {value}";
+        var parameter = attack.Kind.IndexOf(input.Name) is >= 0 and var index ? attack.Kind.Parameters[index] : null;
+        var value = parameter is null
+            ? Figures.Format(input.Value, Second.Info)
+            : Figures.FormatInput(parameter, input.Value);
+        var name = input.Name == WellKnownNames.Onset ? "onset" : SettingLabels.GetName(input.Name, parameter);
+        return $"{name} {value}";
     }
 
     /// <param name="Attack">The attack.</param>

@@ -40,7 +40,10 @@ internal sealed class FailuresBlock(MemoContext context)
     private IReadOnlyList<MemoTable> CreateTable(List<StressCaseResult> cases)
     {
         var table = new TableBuilder<StressCaseResult>(cases.Take(MaxStressCases));
-        table.AddText("Stress case", result => result.Name);
+        var campaign = context.Campaign;
+        table.AddText("Stress case", result => StressCaseText.GetLabel(campaign, result.Name));
+        table.AddFigures("Base value", r => StressCaseText.FormatBaseValue(campaign, r.Name), isOptional: true);
+        table.AddText("Inputs changed", r => StressCaseText.ListChanges(campaign, r.Name), isOptional: true);
         table.AddText("Measure", result => GetLimit(result).Label);
         foreach (var cell in context.Cells)
         {

@@ -66,17 +66,23 @@ internal sealed class ImpactBlock(MemoContext context)
     private IEnumerable<MemoNote> GetIntervals()
     {
         var limits = context.Limits.DistinctBy(limit => limit.Label).Where(_ => context.Cells.Count > 1)
-            .OrderByDescending(limit => context.Cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided);
+            .OrderByDescending(limit => context.Cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided)
+            .ThenBy(limit => Rank(new Row(limit, false)));
         foreach (var limit in limits)
         {
             var intervals = context.Cells.Select(cell =>
-                $"{context.GetRole(cell)}: {limit.FormatInterval(context.GetEstimate(cell, limit))}.");
+                $"{context.GetRole(cell)}: {FormatInterval(limit, context.GetEstimate(cell, limit))}.");
             var isOpen = context.GetEstimate(context.Cells[^1], limit) is { HasData: true } estimate
                 && double.IsInfinity(limit.IsHigherBetter ? estimate.Low : estimate.High);
             var reason = isOpen ? " The paths are too few to bound it." : "";
             yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
         }
     }
+
+    private static string FormatInterval(Criterion limit, Estimate estimate) =>
+        estimate is { HasData: true } && estimate.Low == estimate.High && double.IsFinite(estimate.Low)
+            ? $"{limit.Format(estimate.Value)}, with no variation"
+            : limit.FormatInterval(estimate);
 
     /// <summary>Notes the estimates that rest on only some of the paths, or on importance splitting.</summary>
     private IEnumerable<MemoNote> GetNotes()
@@ -133,7 +139,7 @@ internal sealed class ImpactBlock(MemoContext context)
         context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
         {
             [{ } only] => row.Criterion.FormatInterval(only),
-            [{ } from, { } to] => Figures.FormatChange(to.Value - from.Value, row.Criterion.Unit),
+            [{ } from, { } to] => Figures.FormatChange(from.Value, to.Value, row.Criterion.Unit),
             _ => "",
         };
 

@@ -21,7 +21,7 @@ public static class MemoAppendix
         .. TimeStepText.DescribeGrid(data.Campaign),
         .. TimeStepText.GetNotes(data.Campaign, data.Assessment)
             .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment)),
-        .. data.Reported is { } cell && !data.IsOnFrontier(cell.Index) ? [Dominance] : Array.Empty<string>(),
+        .. IsReportedDominated(data) ? [Dominance] : Array.Empty<string>(),
     ];
 
     /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>
@@ -34,6 +34,9 @@ public static class MemoAppendix
             [CreateFrontier(new MemoContext(data, null)), .. PassiveBorrowerText.GetTables(data), feedback];
         return tables.Where(table => table.Rows.Count > 0);
     }
+
+    private static bool IsReportedDominated(ReportData data) => data.Reported is { } reported
+        && !data.IsOnFrontier(reported.Index) && data.Cells.Any(cell => data.IsOnFrontier(cell.Index));
 
     /// <summary>Lists the frontier, and the memo's configurations and presets even if they are dominated.</summary>
     private static FormattedTable CreateFrontier(MemoContext context)

@@ -78,8 +78,8 @@ internal sealed class MemoContext
         : "the scenario";
 
     /// <summary>Names a case within a sentence. Null is the base case.</summary>
-    public static string NameCase(string? stressCase) =>
-        stressCase is null ? "the base case" : $"stress case \"{Shorten(stressCase)}\"";
+    public string NameCase(string? stressCase) =>
+        stressCase is null ? "the base case" : $"stress case \"{StressCaseText.GetPhrase(Campaign, stressCase)}\"";
 
     /// <summary>Shortens a text from the campaign file, so that the sentence that contains it stays short.</summary>
     public static string Shorten(string text, int maxWords = MaxNameWords) => Prose.Shorten(text, maxWords);
@@ -88,12 +88,7 @@ internal sealed class MemoContext
     public string GetLabel(int axis) => Data.Axes[axis].Label;
 
     /// <summary>Returns the label of a parameter for use within a sentence. Acronyms keep their capitals.</summary>
-    public string NameParameter(int axis)
-    {
-        var label = GetLabel(axis);
-        var isOrdinaryWord = label.Split(' ')[0] is [_, .. var rest] && !rest.Any(char.IsUpper);
-        return isOrdinaryWord ? char.ToLowerInvariant(label[0]) + label[1..] : label;
-    }
+    public string NameParameter(int axis) => SettingLabels.ToLowerCase(GetLabel(axis));
 
     /// <summary>Formats the value of a parameter.</summary>
     public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
@@ -146,6 +141,10 @@ internal sealed class MemoContext
         var share = liquidatable > 0 ? $" ({Figures.Format(liquidatable / affected, Fraction.Info)})" : "";
         return costs.Count == 0 ? null : Figures.FormatDollars(liquidatable) + share;
     }
+
+    /// <summary>Returns true if a move to a configuration makes any position liquidatable.</summary>
+    public bool HasChangeCost(EvaluatedCell cell) =>
+        Data.Outcome.Evidence.ChangeCosts.Any(cost => cost.Cell == cell.Index && cost.Liquidatable > 0);
 
     /// <summary>Returns the command that runs the stored campaign again with further arguments.</summary>
     public string GetRunCommand(params IEnumerable<string> arguments)

@@ -14,7 +14,7 @@ internal sealed class MemoVerdict(MemoContext context)
     private const int MaxErrorWords = 20;
 
     /// <summary>The length up to which the title names the new values of several parameters.</summary>
-    private const int MaxTitleLength = 80;
+    private const int MaxTitleLength = 88;
 
     private CellCounts Counts => context.Data.Assessment.Counts;
 
@@ -97,7 +97,9 @@ internal sealed class MemoVerdict(MemoContext context)
         if (changed is not [var axis])
         {
             var title = $"Change {ListValues(proposed, changed)}{steps}";
-            return title.Length <= MaxTitleLength ? title : $"Change {changed.Count} parameters{steps}";
+            string[] titles = [title, $"Change {Prose.List(changed.Select(NameParameter))}{steps}"];
+            return titles.FirstOrDefault(
+                text => text.Length <= MaxTitleLength, $"Change {changed.Count} parameters{steps}");
         }
 
         var from = context.FormatSetting(axis, current.Settings[axis]);
@@ -132,8 +134,12 @@ internal sealed class MemoVerdict(MemoContext context)
             _ when breached == cell.Limits.Length => $"{subject} breaches {AllLimits} in the base case.",
             _ when breached > 0 => $"{subject} breaches {breached} of {cell.Limits.Length} limits in the base case.",
             { AttackVerdict: Verdict.Fail } => $"An attack breaks {context.Name(cell)} in the base case.",
+            { FailsRequiredCases: true } when PassesBaseCase(cell) =>
+                $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
             { FailsRequiredCases: true } => $"{subject} fails {failures}.",
             { Passes: false } when failedCases > 0 => $"{subject} is undecided overall, and fails {failures}.",
+            { Passes: false } when PassesBaseCase(cell) && cell.StressCases.Any(result => result.IsInconclusive) =>
+                $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
             _ when failedCases > 0 => $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
@@ -141,6 +147,9 @@ internal sealed class MemoVerdict(MemoContext context)
             _ => $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
         };
     }
+
+    private static bool PassesBaseCase(EvaluatedCell cell) =>
+        cell.AttackVerdict == Verdict.Pass && cell.IsTested && cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>Describes stress cases of which none fails. Only a confirmed result is called a pass.</summary>
     private static string DescribeSurvival(EvaluatedCell cell)
@@ -181,11 +190,15 @@ internal sealed class MemoVerdict(MemoContext context)
         var passesBaseCase = cell.Limits.All(limit => limit.Verdict == Verdict.Pass);
         var worst = cell.StressCases
             .Where(result => result.Fails || (!result.IsAccepted && passesBaseCase && !cell.Passes))
-            .MinBy(result => (!result.Fails, result.Kind == StressCaseKind.Combined, result.Limits.Min(l => l.Margin)));
+            .MinBy(result => (!result.Fails, IsCombined(result), result.Limits.Min(l => l.Margin)));
         return worst is null || failsBaseCase
             ? $"{context.DescribeTightestLimit(cell.Limits)}."
-            : $"{context.DescribeTightestLimit(worst.Limits)} in {MemoContext.NameCase(worst.Name)}.";
+            : $"{context.DescribeTightestLimit(worst.Limits)} in {context.NameCase(worst.Name)}.";
     }
+
+    /// <summary>Returns true if a case worsens everything at once, so that it does not show the cause.</summary>
+    private bool IsCombined(StressCaseResult result) => result.Kind == StressCaseKind.Combined
+        || (result.Fails && context.Campaign.StressCases.All.Any(c => c.Name == result.Name && c.Settings is null));
 
     private string? DescribeConsequence()
     {

@@ -52,7 +52,7 @@ internal static class MemoWarnings
         var failed = cell.StressCases.Where(result => result.Fails && result.Kind != StressCaseKind.Combined);
         if (failed.MinBy(result => result.Limits.Min(limit => limit.Margin)) is { } worst)
         {
-            yield return $"{Prose.Capitalise(context.Name(cell))} fails {MemoContext.NameCase(worst.Name)}. "
+            yield return $"{Prose.Capitalise(context.Name(cell))} fails {context.NameCase(worst.Name)}. "
                 + $"{context.DescribeTightestLimit(worst.Limits)}.";
         }
     }

@@ -59,7 +59,7 @@ internal static class MethodBlock
         var better = context.Primary is { IsHigherBetter: true } ? "higher" : "lower";
         var goal = context.Primary is { } primary
             ? $"Primary objective: {primary.Label} ({better} is better)."
-            : "Only limits decide.";
+            : "There is no objective, so the smallest change that passes is preferred.";
         return limits + current + goal + context.DescribePrices();
     }
 
@@ -86,6 +86,7 @@ internal static class MethodBlock
         var stress = set switch
         {
             { All.Count: 0 } => "There are no stress cases.",
+            { IsUserDefined: true, MaxFailures: 0, All.Count: 1 } => "It must also pass in the file's stress case.",
             { IsUserDefined: true, MaxFailures: 0 } => $"It must also pass in the file's {cases}.",
             { IsUserDefined: true } => $"Of the file's {cases}, {set.MaxFailures} may fail.",
             _ => $"The file sets no stress cases, so the defaults apply, on {set.GetPathCount(campaign.Paths)} paths "

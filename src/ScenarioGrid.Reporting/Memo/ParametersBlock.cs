@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -66,7 +67,7 @@ internal static class ParametersBlock
         {
             { Reverted: null } => "not tested",
             { Reverted.Passes: false } => MemoContext.FormatVerdict(change.Reverted).Text,
-            { StressCase: { } name } => $"fails \"{MemoContext.Shorten(name)}\"",
+            { StressCase: { } name } => $"fails \"{StressCaseText.GetPhrase(context.Campaign, name)}\"",
             { Reason: ChangeReason.Undecided } => "undecided",
             _ when context.Primary is { } primary =>
                 $"{primary.Label}: {primary.Format(context.GetEstimate(change.Reverted, primary).Value)}",
@@ -85,7 +86,9 @@ internal static class ParametersBlock
         {
             var change = recommendation.NextStepSettings is null ? "The change" : "In one step, the change";
             var basis = HasSyntheticPositions(context, recommendation.Cell) ? " The positions are synthetic." : "";
-            var text = $"{change} makes {cost} of positions liquidatable at once.{basis}";
+            var text = context.HasChangeCost(recommendation.Cell)
+                ? $"{change} makes {cost} of positions liquidatable at once.{basis}"
+                : $"{change} makes no position liquidatable.{basis}";
             yield return new MemoNote("Cost of change", text);
         }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -18,7 +19,7 @@ public sealed record TextSpan(string Text, TextEmphasis Emphasis = TextEmphasis.
 
 /// <summary>The layout of paragraphs and tables in lines of a fixed width. Text is wrapped and never cut.</summary>
 /// <param name="width">The maximum number of characters in a line.</param>
-internal sealed class TextLayout(int width)
+internal sealed partial class TextLayout(int width)
 {
     private const int ColumnGap = 2;
 
@@ -101,7 +102,8 @@ internal sealed class TextLayout(int width)
     private static List<string> Wrap(string text, int width)
     {
         List<string> lines = [];
-        var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        var spaced = string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var words = BreakPoint().Split(spaced).SelectMany(part => part.Length <= width ? [part] : part.Split(' '));
         foreach (var word in words.SelectMany(word => word.Chunk(width)).Select(part => new string(part)))
         {
             if (lines.Count > 0 && lines[^1].Length + 1 + word.Length <= width)
@@ -116,6 +118,10 @@ internal sealed class TextLayout(int width)
 
         return lines;
     }
+
+    /// <summary>Matches a space, unless it is between a figure and its unit, comparison sign or statistic.</summary>
+    [GeneratedRegex(@"(?<![<>]=?|\bVaR|\bES) (?![%/]|(?:USD|bps|points?|min|[dhs]|days?|hours?|minutes?)\b)")]
+    private static partial Regex BreakPoint();
 
     private sealed class Column(MemoColumn definition, int index, int valueWidth)
     {

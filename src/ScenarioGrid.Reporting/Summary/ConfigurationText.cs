@@ -37,18 +37,6 @@ public static class ConfigurationText
             : $"{prefix}with {differences}";
     }
 
-    /// <summary>Describes a stress case by the value that it changes, or else by its name.</summary>
-    public static string DescribeStressCase(ReportData data, string name)
-    {
-        ArgumentNullException.ThrowIfNull(data);
-        var cases = data.Campaign.StressCases;
-        return cases.IsUserDefined
-            && cases.All.FirstOrDefault(c => c.Name == name) is { Uncertainty: >= 0, Settings: { } settings } stressCase
-            && cases.Axes[stressCase.Uncertainty] is { Target: not AxisTarget.Substitute } axis
-            ? $"{DescribeAxis(axis)} at {FormatValue(axis, settings[stressCase.Uncertainty])}"
-            : name;
-    }
-
     /// <summary>Returns, for example, "2 of 6 stress cases, with 1 more undecided".</summary>
     public static string DescribePassedCases(EvaluatedCell cell)
     {

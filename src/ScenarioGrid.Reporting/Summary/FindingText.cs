@@ -79,7 +79,7 @@ internal static class FindingText
     {
         var sum = campaign.Measures[campaign.IndexOfMeasure(terms[0].Parent!)];
         var named = terms.Take(MaxTermsNamed)
-            .Select(term => $"{term.Subject} adds {FormatMean(term, sum.Port.Unit)}.")
+            .Select(term => $"{GetTermLabel(campaign, term.Subject!)}: {FormatMean(term, sum.Port.Unit)}.")
             .ToList();
         if (terms.Count > MaxTermsNamed || sum.PricedParameters.Count > 0 || sum.Offset != 0)
         {
@@ -88,6 +88,11 @@ internal static class FindingText
 
         return $"Breakdown of average {sum.Port.DisplayName} in the base case. {string.Join(' ', named)}";
     }
+
+    private static string GetTermLabel(Campaign campaign, string key) =>
+        campaign.IndexOfMeasure(key) is >= 0 and var measure
+            ? Prose.Capitalise(MeasureLabels.Get(campaign, measure))
+            : key;
 
     private static string FormatMean(Finding finding, UnitInfo unit)
     {
@@ -111,7 +116,7 @@ internal static class FindingText
         + "bad debt of accounts that were not liquidated in time. Also run the campaign with recovery: 0s.";
 
     private static string DescribeRefill(IReadOnlyList<Finding> findings) =>
-        $"The pass assumes that the liquidity of {FormatNames([.. findings.Select(finding => finding.Subject!)])} "
+        $"The result assumes that the liquidity of {FormatNames([.. findings.Select(finding => finding.Subject!)])} "
         + "recovers in one block, which is optimistic. Set refillTime, or list "
         + $"{findings[0].Subject}.refillTime: [1m, 5m] under 'uncertainties'.";
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -15,7 +16,7 @@ public static class PassiveBorrowerText
         .Where(comparison => comparison.Passive is not null)
         .Select(comparison => new FormattedTable(
             $"With passive borrowers: {Name(data, comparison.Assumed.Index)}, base case",
-            ["objective or limit", "assumed behaviour", "passive borrowers"],
+            ["Objective or limit", "Assumed behaviour", "Passive borrowers"],
             [.. GetObjectiveRows(data, comparison), .. GetLimitRows(data, comparison)]))
         .Where(table => table.Rows.Count > 0);
 
@@ -51,19 +52,23 @@ public static class PassiveBorrowerText
     {
         if (finding.Code == FindingCode.StressCaseReliesOnBehaviour)
         {
-            return $"the stress case {Prose.Shorten(finding.Subject!, maxWords: 7)}";
+            return $"stress case \"{StressCaseText.GetPhrase(data.Campaign, finding.Subject!)}\"";
         }
 
         var limit = data.Campaign.Limits.First(limit => limit.Text == finding.Subject);
         var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
         var value = Figures.Format(finding.GetFigure("value") ?? double.NaN, unit, limit.Limit);
-        return $"the limit {limit.Text} ({value})";
+        return $"the limit \"{Describe(data.Campaign, limit)}\" ({value})";
     }
+
+    private static string Describe(Campaign campaign, LimitSpec limit) =>
+        $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} {limit.Sign} "
+        + Figures.FormatExact(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
 
     private static IEnumerable<string[]> GetObjectiveRows(ReportData data, PassiveComparison comparison) =>
         data.Campaign.Objectives.Select((objective, i) => new[]
         {
-            objective.Text(data.Campaign),
+            Prose.Capitalise(MeasureLabels.Get(data.Campaign, objective.Measure, objective.Statistic)),
             data.ObjectiveText(i, comparison.Assumed.Objectives[i].Value),
             data.ObjectiveText(i, comparison.Passive!.Objectives[i].Value),
         });
@@ -79,7 +84,8 @@ public static class PassiveBorrowerText
 
             var assumed = data.GetEstimate(comparison.Assumed.Index, limit.Measure, limit.Statistic)!.Value;
             var passive = comparison.GetEstimate(data.Campaign, limit);
-            yield return [limit.Text, Format(assumed, comparison.Assumed), Format(passive, comparison.Passive!)];
+            var label = Prose.Capitalise(Describe(data.Campaign, limit));
+            yield return [label, Format(assumed, comparison.Assumed), Format(passive, comparison.Passive!)];
         }
     }
 }

@@ -149,7 +149,9 @@ public static class TimeStepText
 
     private static string DescribeCase(Campaign campaign, CheckedCase result, string? other = null) =>
         (result.Cell == campaign.Current ? "the current configuration" : other ?? "the selected configuration")
-        + (result.StressCase is { } name ? $" under {Prose.Shorten(name, MaxCaseWords)}" : "");
+        + (result.StressCase is { } name
+            ? $" under {Prose.Shorten(StressCaseText.GetPhrase(campaign, name), MaxCaseWords)}"
+            : "");
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)
     {

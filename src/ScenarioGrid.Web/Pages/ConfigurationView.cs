@@ -52,7 +52,7 @@ public sealed class ConfigurationView
 
             var summary = $"It passes {ConfigurationText.DescribePassedCases(_cell)}";
             return _cell.StressCases.FirstOrDefault(result => result.Fails) is { } failure
-                ? $"{summary}, and fails with {ConfigurationText.DescribeStressCase(_data, failure.Name)}."
+                ? $"{summary}, and fails with {StressCaseText.GetPhrase(_data.Campaign, failure.Name)}."
                 : $"{summary}.";
         }
     }

@@ -129,7 +129,7 @@ internal sealed class ExplorerData(ExplorerModel model)
         }
 
         var verdicts = string.Concat(results.Select(EncodeVerdict));
-        return new StressCaseColumns(number, ConfigurationText.DescribeStressCase(_data, name), verdicts);
+        return new StressCaseColumns(number, StressCaseText.GetLabel(_data.Campaign, name), verdicts);
     }
 
     /// <summary>The values of one setting or statistic.</summary>

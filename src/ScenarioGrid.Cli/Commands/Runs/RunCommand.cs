@@ -7,6 +7,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -62,7 +63,7 @@ internal static class RunCommand
         var progress = new LocalProgress(terminal, initialCells, folder.Campaign.Ticks);
         var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} cells already done") : "";
         terminal.WriteMessage(FormattableString.Invariant(
-            $"{folder.Id}: {folder.Grid.Count} cells x {folder.Campaign.PathsText} paths x ")
+            $"{folder.Id}: {Prose.Count(folder.Grid.Count, "cell")} x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
         try
         {
@@ -70,7 +71,7 @@ internal static class RunCommand
             terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, outcome, output, terminal, stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
-            var summary = FormattableString.Invariant($"{folder.Count - initialCells} cells in {duration}");
+            var summary = $"{Prose.Count(folder.Count - initialCells, "cell")} in {duration}";
             RunCompletion.PrintNextSteps(folder, summary, terminal);
             return exit;
         }

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 public sealed record WithdrawalParameters : PartParameters
 {
     /// <summary>Value locked at the start.</summary>
+    [DisplayName("value locked")]
     [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(2_000_000_000);
 
     /// <summary>
@@ -20,6 +21,7 @@ public sealed record WithdrawalParameters : PartParameters
     [Bounds(1, 1e9)] public Quantity<UsdPerSecond> ExitCapacity { get; init; } = new(8300);
 
     /// <summary>Annual cost of capital for waiting withdrawals. Typically 4 to 8 % (unverified).</summary>
+    [DisplayName("cost of capital")]
     [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
 
     /// <summary>Share of withdrawals that a liquidity provider pays out immediately (unverified).</summary>

@@ -35,6 +35,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Probability that all watchers are offline together when a fraudulent claim is made (unverified).
     /// </summary>
+    [DisplayName("probability that all watchers are offline")]
     [Bounds(0, 1)] public Quantity<Fraction> CommonCause { get; init; } = new(0.001);
 
     /// <summary>
@@ -76,6 +77,7 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
     /// Exponent of the logit decision to commit fraud. At 0, half of the possible claims are made regardless of profit.
     /// At 32, almost only the profitable ones are made.
     /// </summary>
+    [DisplayName("sensitivity of attackers to profit")]
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 
     /// <summary>Share of the total value that a fraudulent claim would steal.</summary>

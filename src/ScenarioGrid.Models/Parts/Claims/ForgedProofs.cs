@@ -20,6 +20,7 @@ public sealed record ForgeryParameters : PartParameters
     /// Exponent of the logit decision to forge a proof. At 0, half of the possible attempts are made regardless of
     /// profit. At 32, almost only the profitable ones are made.
     /// </summary>
+    [DisplayName("sensitivity of attackers to profit")]
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 }
 

@@ -88,10 +88,12 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Initial health factor of the weakest cohort. Collateral ratios range from this value divided by the
         /// liquidation threshold up to ratioHigh.
         /// </summary>
+        [DisplayName("lowest initial health factor")]
         [Plausible(1.005, 1.1)]
         [Bounds(1.001, 2)] public Quantity<Number> MinInitialHealthFactor { get; init; } = new(1.02);
 
         /// <summary>Initial collateral ratio of the strongest cohort.</summary>
+        [DisplayName("highest collateral ratio")]
         [Plausible(2, 12)]
         [Bounds(1.01, 1000)] public Quantity<Number> RatioHigh { get; init; } = new(6);
 
@@ -99,6 +101,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// Rate at which debt decays with the collateral ratio. A cohort has the weight exp(-ratioDecay * (ratio /
         /// lowest ratio - 1)). A value of 1 gives a mean ratio of about 2.
         /// </summary>
+        [DisplayName("concentration of debt near liquidation")]
         [Plausible(0.5, 4)]
         [Bounds(0, 20)] public Quantity<Number> RatioDecay { get; init; } = new(1);
 
@@ -123,6 +126,7 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
         /// <summary>
         /// Probability that a cohort monitors its positions and responds, drawn once per path and cohort (assumed).
         /// </summary>
+        [DisplayName("share of borrowers who react")]
         [Plausible(0, 0.6)]
         [Bounds(0, 1)] public Quantity<Fraction> ResponsiveShare { get; init; } = new(0.3);
 

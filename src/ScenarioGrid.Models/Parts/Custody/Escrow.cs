@@ -31,9 +31,11 @@ public sealed record EscrowParameters : PartParameters
     /// Share of outgoing value in transfers so large that the daily limiter (governor) holds them for 24 h
     /// (unverified).
     /// </summary>
+    [DisplayName("share of large transfers")]
     [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
 
     /// <summary>Value locked at the start, fully minted on the other chain.</summary>
+    [DisplayName("value locked")]
     [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(300_000_000);
 
     /// <summary>Mean value deposited per second (unverified).</summary>
@@ -60,6 +62,7 @@ public sealed record EscrowParameters : PartParameters
     public ConfirmationParameters Confirmations { get; init; } = new();
 
     /// <summary>Annual cost of capital for value waiting in transfers (unverified).</summary>
+    [DisplayName("cost of capital")]
     [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
 }
 

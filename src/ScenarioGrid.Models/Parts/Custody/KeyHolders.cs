@@ -23,9 +23,11 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     /// Probability that a breach of an organisation also compromises each further key that it holds. Typically 0.1 to
     /// 0.3 (unverified).
     /// </summary>
+    [DisplayName("correlation of key compromises")]
     [Bounds(0, 1)] public Quantity<Fraction> Correlation { get; init; } = new(0.2);
 
     /// <summary>Breaches per year of each organisation (unverified).</summary>
+    [DisplayName("key compromise rate")]
     [Bounds(0, 1000), Uncertain("weaker keys", AdverseDirection.Higher)]
     public Quantity<PerYear> KeyCompromise { get; init; } = new(0.1);
 
@@ -40,6 +42,7 @@ public sealed record KeyParameters : PartParameters, IConstrainedParameters
     /// Common-cause failures per year that compromise all keys at once, such as a verifier bug, a shared build system
     /// or a shared custodian (unverified).
     /// </summary>
+    [DisplayName("rate of common-cause failures")]
     [Bounds(0, 1000)] public Quantity<PerYear> CommonCause { get; init; } = new(0.01);
 
     /// <summary>

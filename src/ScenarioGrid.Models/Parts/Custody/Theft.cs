@@ -18,6 +18,7 @@ public sealed record TheftParameters : PartParameters
     /// Exponent of the logit decision to steal. At 0, thefts start at half the launch rate regardless of profit. At
     /// high values, only profitable thefts start.
     /// </summary>
+    [DisplayName("sensitivity of attackers to profit")]
     [Bounds(0, 32)] public Quantity<Number> Rationality { get; init; } = new(4);
 
     /// <summary>Mean time until a theft is noticed (unverified; six days at Ronin).</summary>

@@ -40,6 +40,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// <summary>
     /// Expected number of systemic jumps per year. Markets with the same value jump in the same ticks.
     /// </summary>
+    [DisplayName("frequency of systemic jumps")]
     [Bounds(0, 1000)] public Quantity<PerYear> SystemicIntensity { get; init; } = new(0);
 
     /// <summary>
@@ -48,9 +49,11 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     [Bounds(-3, 3)] public Quantity<Number> SystemicLoading { get; init; } = new(1);
 
     /// <summary>Mean of the log of a systemic jump.</summary>
+    [DisplayName("mean size of systemic jumps")]
     [Bounds(-5, 2)] public Quantity<Number> SystemicMean { get; init; } = new(-0.05);
 
     /// <summary>Standard deviation of the log of a systemic jump.</summary>
+    [DisplayName("spread of systemic jump sizes")]
     [Bounds(0, 1)] public Quantity<Number> SystemicVolatility { get; init; } = new(0.08);
 
     /// <summary>Half-life of the weight of past returns in the realised volatility.</summary>
@@ -67,6 +70,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// Share of price discovery that happens on chain. Use 0 for an infinitely liquid external market, 0.25 for major
     /// tokens under stress, and 1 for a long-tail token.
     /// </summary>
+    [DisplayName("share of price discovery on chain")]
     [Bounds(0, 1)] public Quantity<Fraction> Feedback { get; init; } = new(0);
 
     /// <summary>
@@ -74,6 +78,7 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// fourth root of the number of days needed to turn over the whole supply (estimated for equities by Almgren et
     /// al., 2005). The default corresponds to 24 days, as for ETH.
     /// </summary>
+    [DisplayName("permanent price impact")]
     [Sourced("Almgren et al., 2005", IsEstimate = true)]
     [Bounds(0, 100)] public Quantity<Number> Impact { get; init; } = new(0.695);
 

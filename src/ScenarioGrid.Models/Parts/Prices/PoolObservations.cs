@@ -37,6 +37,7 @@ public sealed record PoolObservationParameters : PartParameters
     /// Mean time between touches, which are transactions that update the pool's oracle. Use 0 for a touch in every
     /// block.
     /// </summary>
+    [DisplayName("time between oracle updates", Zero = "one block")]
     [Bounds(0, 86_400)] public Quantity<Second> TouchInterval { get; init; } = new(0);
 
     /// <summary>

@@ -9,6 +9,7 @@ public sealed record VarianceParameters : PartParameters
     [Bounds(0, 100)] public Quantity<PerYear> InitialVariance { get; init; } = new(0.64);
 
     /// <summary>Long-run annualised variance. A value of 0.7 is a volatility of 84 %.</summary>
+    [DisplayName("long-run variance")]
     [Bounds(1e-4, 100)] public Quantity<PerYear> VarianceMean { get; init; } = new(0.7);
 
     /// <summary>Mean-reversion speed of the variance. A speed of 3 per year is a half-life of 84 days.</summary>

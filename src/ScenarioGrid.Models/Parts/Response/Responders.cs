@@ -4,6 +4,7 @@ namespace ScenarioGrid.Models.Parts.Response;
 public sealed record ResponderParameters : PartParameters
 {
     /// <summary>Working time from an alarm until enough guardians have signed, or until a vote is proposed.</summary>
+    [DisplayName("reaction time")]
     [Bounds(0, 31_536_000), Uncertain("slower guardians", AdverseDirection.Higher)]
     public Quantity<Second> Reaction { get; init; } = new(900);
 

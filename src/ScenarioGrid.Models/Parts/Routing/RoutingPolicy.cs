@@ -11,6 +11,7 @@ public abstract record RoutingParameters
     public SplitRule Policy { get; init; } = SplitRule.Optimal;
 
     /// <summary>Time between quote refreshes. Use 0 to refresh in every tick.</summary>
+    [DisplayName("quote interval", Zero = "one tick")]
     [Bounds(0, 86_400)] public Quantity<Second> QuoteInterval { get; init; } = new(0);
 
     /// <summary>

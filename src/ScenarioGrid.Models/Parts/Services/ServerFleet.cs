@@ -15,9 +15,11 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [Bounds(0, 1)] public Quantity<UsdPerSecond> ServerPrice { get; init; } = new(1.0 / 3600);
 
     /// <summary>Mean time between failures of a server.</summary>
+    [DisplayName("mean time between failures")]
     [Bounds(60, 3.2e9)] public Quantity<Second> Mtbf { get; init; } = new(2_592_000);
 
     /// <summary>Mean time to repair a server.</summary>
+    [DisplayName("mean time to repair")]
     [Bounds(1, 31_536_000)] public Quantity<Second> Mttr { get; init; } = new(300);
 
     /// <summary>Time between health checks.</summary>

@@ -36,6 +36,7 @@ public abstract record PoolParameters : PartParameters
     /// share block time / refillTime of the remaining price impact. The default of 0, like any time up to one block,
     /// means full recovery in one block (assumed). The default stress cases assume 1 and 5 minutes.
     /// </summary>
+    [DisplayName("refill time", Zero = "one block")]
     [Bounds(0, 86_400), Uncertain("thinner pools", AdverseDirection.Higher, Moderate = 60, Severe = 300)]
     public Quantity<Second> RefillTime { get; init; } = new(0);
 

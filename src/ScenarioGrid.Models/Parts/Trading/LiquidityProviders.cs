@@ -7,6 +7,7 @@ public sealed record ProviderParameters : PartParameters
     /// Hurdle rate: the yield that liquidity providers require on top of their loss to arbitrageurs. For a pegged pair,
     /// the default is 2 % per year (assumed, not calibrated).
     /// </summary>
+    [DisplayName("hurdle rate")]
     [Bounds(0, 10)] public Quantity<PerYear> Hurdle { get; init; } = new(0.08);
 
     /// <summary>

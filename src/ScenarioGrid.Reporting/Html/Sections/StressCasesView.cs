@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
 
@@ -26,7 +27,7 @@ public sealed class StressCasesView(ReportData data)
         : string.Join(", ", data.Axes.Select(axis => DisplayNames.FromIdentifier(axis.Field)));
 
     public IEnumerable<string> CaseTitles =>
-        ShownCases.Select(name => ConfigurationText.DescribeStressCase(data, name));
+        ShownCases.Select(name => SettingLabels.ToLowerCase(StressCaseText.GetLabel(data.Campaign, name)));
 
     /// <summary>
     /// The recommendation, its runners-up, the current configuration and the presets, followed by the configurations
@@ -94,7 +95,7 @@ public sealed class StressCasesView(ReportData data)
         var failures = cell.StressCases.Where(result => result.Fails).ToList();
         if (failures.Count > 0)
         {
-            var example = ConfigurationText.DescribeStressCase(data, failures[0].Name);
+            var example = StressCaseText.GetPhrase(data.Campaign, failures[0].Name);
             return failures.Count == 1 ? $"fails with {example}" : $"fails {failures.Count} cases, including {example}";
         }
 

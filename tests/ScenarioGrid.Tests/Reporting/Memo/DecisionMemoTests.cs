@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
@@ -88,8 +89,64 @@ public class DecisionMemoTests
 
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence));
 
-        Assert.Matches("overturns.*vaults.liquidationBonus at 10 %", memo.Warnings[0]);
+        Assert.Matches("overturns.*vaults liquidation bonus at 10 %", memo.Warnings[0]);
         Assert.EndsWith("|3M \u2192 9M USD|fail", GetRow(memo.Assumptions), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_assumption_has_a_label_a_key_and_no_verdict_that_its_paths_cannot_support()
+    {
+        var effect = new AssumptionEffect(
+            "pool", "refillTime", 0, 300, Cell: 2, Criterion: 1, Known(3e6), Known(4e6), null, false);
+        var evidence = new DecisionEvidence { Assumptions = new AssumptionScreening(20, [effect]) };
+
+        var block = CreateMemo(Create([1e6, 2e6, 3e6], evidence: evidence)).Assumptions;
+
+        Assert.Matches(@"^Pool refill time\|assumed\|one block\|5 min\|.*4M USD$", GetRow(block));
+        Assert.StartsWith("pool.refillTime: Time", block.Notes[^1].Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("{twap-manipulation.severity: [1.5]}", "TWAP manipulation 1.5 times as severe")]
+    [InlineData("{pool.refillTime: [0s]}", "Pool refill time one block")]
+    [InlineData("{vaults.ratioDecay: [4]}", "Concentration of debt near liquidation (vaults) 4")]
+    [InlineData("{cases: [{eth.spot: 10 USD, vaults.debt: 1B USD}]}", "ETH spot 10 USD, vaults debt 1B USD")]
+    [InlineData("{vaults.debt: [1B USD]}\nlabels: {vaults.debt: Loans}", "Loans 1B USD")]
+    public void A_stress_case_is_shown_under_a_label_instead_of_its_keys(string uncertainties, string label)
+    {
+        var outcome = Create([1e6, 2e6, 3e6], uncertainties: $"uncertainties: {uncertainties}");
+
+        Assert.Equal(label, CreateMemo(outcome).Failures.Tables[0].Rows[0].Values[0].Text);
+        Assert.DoesNotContain(outcome.Campaign.Warnings, warning => warning.Code == "NO_EFFECT");
+    }
+
+    [Theory]
+    [InlineData(2, "3M USD")]
+    [InlineData(5, "15M USD")]
+    public void The_chart_shows_the_worst_case_only_if_a_stress_case_decides(double stressFactor, string current)
+    {
+        var picture = DecisionChart.Create(new ReportData(Create([1e6, 2e6, 3e6], stressFactor)));
+
+        Assert.Contains($"85 %, current, {current}", picture.Description, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_chart_does_not_show_a_pass_for_a_tactic_whose_limit_fails_anyway()
+    {
+        var tactic = CreateTactic(cell: 2, loss: 24e6, profit: 5e6, Verdict.Pass);
+        var outcome = Create([1e6, 2e6, 24e6], evidence: new DecisionEvidence { AttackCases = [tactic] });
+
+        var picture = StressCaseChart.Create(new ChartContext(new ReportData(outcome)));
+
+        Assert.Contains("best tactic, current, 24M USD, fail", picture.Description, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_line_does_not_break_between_a_figure_and_its_unit()
+    {
+        var lines = new TextLayout(14).LayOutParagraph(new TextSpan(""), new TextSpan("the limit is < 8M USD or 5 %"));
+
+        Assert.Equal(["the limit is", "< 8M USD or", "5 %"], lines.Select(line => line[1].Text));
     }
 
     [Fact]
@@ -114,7 +171,7 @@ public class DecisionMemoTests
         Assert.Equal($"{Attack}|current|base|40M USD|5M USD|24M USD|fail", GetRow(memo.Failures));
         Assert.Matches(@"best attack\|24M USD\|.*fail \u2192 pass$", GetRow(memo.Impact, 1));
         var notes = memo.Failures.Notes.ToDictionary(note => note.Label);
-        Assert.Matches("no profitable tactic.*base case, it tried 70 tactics", notes["Attack"].Text);
+        Assert.Matches("no profitable tactic.*70 trials in the base case", notes["Attack"].Text);
         Assert.Contains(memo.Warnings, warning => warning.Contains("accepts a loss of 4M", StringComparison.Ordinal));
         Assert.Contains("griefing factor 3)", notes["Griefing"].Text, StringComparison.Ordinal);
         Assert.Contains($"--set {Attack}.targetMultiple=2.3 ", notes["Tactic"].Command, StringComparison.Ordinal);
@@ -126,7 +183,7 @@ public class DecisionMemoTests
     {
         var memo = CreateMemo(Create([1e6, 2e6, 3e6], stressFactor: 2));
 
-        Assert.Equal("vaults.debt 200M USD|Bad debt, mean|6M USD, pass|< 8M USD", GetRow(memo.Failures));
+        Assert.Equal("Vaults debt 200M USD|100M USD|Bad debt, mean|6M USD, pass|< 8M USD", GetRow(memo.Failures));
         Assert.Contains(memo.Warnings, warning => warning.Contains("Another tactic", StringComparison.Ordinal));
     }
 

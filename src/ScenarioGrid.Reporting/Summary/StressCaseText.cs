@@ -1,0 +1,83 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The labels of stress cases. Their names consist of keys, and remain in commands and data files.</summary>
+public static class StressCaseText
+{
+    /// <summary>The length to which a label is shortened within a sentence.</summary>
+    private const int MaxWords = 9;
+
+    private const int MaxListedInputs = 2;
+
+    /// <summary>Returns the label of a stress case, such as "Pool liquidity 40M USD".</summary>
+    public static string GetLabel(Campaign campaign, string name)
+    {
+        var changes = campaign.StressCases.IsUserDefined ? FindChanges(campaign, name) : [];
+        return changes.Count == 0 ? Prose.Capitalise(name) : Join(changes.Select(change => Describe(campaign, change)));
+    }
+
+    /// <summary>Returns the label of a stress case for use within a sentence.</summary>
+    public static string GetPhrase(Campaign campaign, string name) =>
+        Prose.Shorten(SettingLabels.ToLowerCase(GetLabel(campaign, name)), MaxWords);
+
+    /// <summary>Returns the base case value of the only input that a user-defined case changes, if any.</summary>
+    internal static string FormatBaseValue(Campaign campaign, string name) =>
+        campaign.StressCases.IsUserDefined && FindChanges(campaign, name) is [var only] && !IsSelfContained(only)
+            ? FormatAsWritten(only.Axis, only.BaseValue)
+            : "";
+
+    /// <summary>Lists the first inputs that a default stress case changes, because its name does not.</summary>
+    internal static string ListChanges(Campaign campaign, string name)
+    {
+        var changes = campaign.StressCases.IsUserDefined ? [] : FindChanges(campaign, name);
+        var listed = changes.Take(MaxListedInputs).Select(change => Describe(campaign, change));
+        return Join(listed) + (changes.Count > MaxListedInputs ? $" and {changes.Count - MaxListedInputs} more" : "");
+    }
+
+    private static List<Change> FindChanges(Campaign campaign, string name)
+    {
+        var cases = campaign.StressCases;
+        var settings = cases.All.FirstOrDefault(stressCase => stressCase.Name == name)?.Settings ?? [];
+        var changes = settings.Take(cases.Axes.Count)
+            .Select((value, axis) => new Change(cases.Axes[axis], cases.BaseValues[axis], value));
+        return [.. changes.Where(change => change.Value != change.BaseValue)];
+    }
+
+    private static bool IsSelfContained(Change change) => change.Axis.Target == AxisTarget.Substitute
+        || (IsSeverity(change.Axis) && change is { BaseValue: 1 } or { BaseValue: 0, Value: 1 });
+
+    private static bool IsSeverity(Axis axis) => axis is { Target: AxisTarget.Schedule, Field: "severity" };
+
+    private static string Describe(Campaign campaign, Change change)
+    {
+        var axis = change.Axis;
+        var owner = SettingLabels.FromName(axis.Owner);
+        var value = campaign.StressCases.IsUserDefined
+            ? FormatAsWritten(axis, change.Value)
+            : Figures.FormatInput(axis.Setting!, change.Value);
+        var hasLabel = campaign.InputLabels.TryGetValue(axis.Name, out var label);
+        return change switch
+        {
+            _ when hasLabel => $"{label} {value}",
+            { Axis.Target: AxisTarget.Substitute } => $"{SettingLabels.FromName(value)} in place of {axis.Name}",
+            { Axis.Target: AxisTarget.Correlation } => $"{axis.Label} {value}",
+            { BaseValue: 0, Value: 1 } when IsSeverity(axis) => $"{owner} occurs",
+            { BaseValue: 1 } when IsSeverity(axis) => $"{owner} {value} times as severe",
+            _ => $"{SettingLabels.Get(campaign, [axis.Owner], axis.Field, axis.Setting)} {value}",
+        };
+    }
+
+    private static string FormatAsWritten(Axis axis, double value) => axis.Setting switch
+    {
+        { Display.Zero: { } text } when value == 0 => text,
+        { Unit: null } parameter when axis.Target != AxisTarget.Slot => ReportData.ParameterText(parameter, value),
+        _ => ConfigurationText.FormatValue(axis, value),
+    };
+
+    private static string Join(IEnumerable<string> labels) =>
+        string.Join(", ", labels.Select((label, index) => index == 0 ? label : SettingLabels.ToLowerCase(label)));
+
+    private sealed record Change(Axis Axis, double BaseValue, double Value);
+}
