@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -14,8 +15,8 @@ public static class FeedbackText
     /// <summary>The column headings of <see cref="GetRows"/>.</summary>
     public static IReadOnlyList<string> Headings { get; } =
     [
-        "configuration", "forced sales of", "additional liquidations per dollar", "liquidated",
-        "without price impact", "bad debt", "without price impact",
+        "Configuration", "Forced sales of", "Additional liquidations per dollar", "Liquidated",
+        "Without price impact", "Bad debt", "Without price impact",
     ];
 
     /// <summary>
@@ -42,7 +43,7 @@ public static class FeedbackText
 
     private static IReadOnlyList<string> FormatRow(ReportData data, FeedbackAttribution loop) =>
     [
-        $"{NameCell(data, loop.Cell)}: {data.FormatSettings(data.Outcome.Grid.Settings(loop.Cell))}",
+        $"{NameCell(data, loop.Cell)}: {ListSettings(data, loop.Cell)}",
         loop.Instance,
         FormatGain(loop),
         FormatDollars(loop.Liquidated.WithImpact),
@@ -73,6 +74,13 @@ public static class FeedbackText
             : "without price impact, nothing would be liquidated";
         return $"{subject} cause further liquidations: {amplification}. "
             + (loop.BadDebt.WithImpact > loop.BadDebt.WithoutImpact ? badDebt : "Bad debt does not rise as a result.");
+    }
+
+    private static string ListSettings(ReportData data, long cell)
+    {
+        var settings = data.Axes.Zip(data.Outcome.Grid.Settings(cell), (axis, value) =>
+            $"{SettingLabels.ToLowerCase(axis.Label)} {ConfigurationText.FormatValue(axis, value)}");
+        return data.Axes.Count == 0 ? "the scenario's settings" : string.Join(", ", settings);
     }
 
     private static string NameCell(ReportData data, long cell) => data.Recommendation?.Cell.Index == cell

@@ -22,7 +22,7 @@ public class LossAttributionTests
             measures: {both: small.price + large.price}
             objectives: {cost: minimise both.mean}
             """)));
-        Assert.Matches("large.price .*3000 USD.* small.price .*100 USD", Assert.Single(GetSentences(data)));
+        Assert.Matches(@"Price \(large\): 3000 USD.* Price \(small\): 100 USD", Assert.Single(GetSentences(data)));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(
