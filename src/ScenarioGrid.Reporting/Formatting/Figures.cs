@@ -51,7 +51,7 @@ internal static class Figures
         ? FormatUntil(value, unit, isRare: false, shown => Axis.IsSame(shown, value))
         : DisplayUnit.Format(value, unit);
 
-    /// <summary>Formats the value of a parameter for a reader, with rates per day or year as suits their size.</summary>
+    /// <summary>Formats the value of a parameter. A rate is given per day or per year, according to its size.</summary>
     public static string FormatInput(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],

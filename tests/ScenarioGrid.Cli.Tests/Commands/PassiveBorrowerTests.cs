@@ -49,7 +49,7 @@ public sealed class PassiveBorrowerTests : IDisposable
         var shown = (await ConsoleRun.RunAsync("show", _folder["limit"])).Expect(ExitCode.Ok).Out;
         Assert.Matches("\nWarning: [^\n]*uncalibrated", shown);
         var details = (await ConsoleRun.RunAsync("show", _folder["limit"], "--details")).Out;
-        Assert.Matches("liquidatedShare[^\n]* pass [^\n]* fail\n", details);
+        Assert.Matches("[Ll]iquidated share[^\n]* pass [^\n]* fail\n", details);
         var page = await File.ReadAllTextAsync(Path.Combine(_folder["limit"], "report.html"));
         Assert.Contains("<section id=\"passive\"", page, StringComparison.Ordinal);
     }
