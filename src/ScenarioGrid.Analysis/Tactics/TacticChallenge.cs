@@ -21,6 +21,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
     /// still passes is also searched in every other case that it must pass.
     /// </summary>
     public DecisionEvidence? Search(EvaluatedCell cell) => SearchBaseCase(cell)
+        ?? TryStressTacticsInBaseCase(cell)
         ?? (cell.Verdict == Verdict.Fail ? null : SearchStressCase(cell))
         ?? (cell.Passes && state.Campaign.StressCases.IsUserDefined ? SearchRequiredCases(cell) : null);
 
@@ -86,6 +87,29 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             where transfer.Target.IsActive && !cell.AttackCases.Any(transfer.HasResult)
             select transfer;
         return missing.ToArray() is { Length: > 0 } transfers ? AddTransfers(_evidence, transfers) : null;
+    }
+
+    /// <summary>Tries the tactics that a stress case of the cell did not pass in its base case as well.</summary>
+    /// <remarks>A tactic that barely pays is easily missed in the base case, and easily found under stress.</remarks>
+    private DecisionEvidence? TryStressTacticsInBaseCase(EvaluatedCell cell)
+    {
+        if (cell.AttackVerdict == Verdict.Fail || cell.Limits.Any(limit => limit.Verdict == Verdict.Fail))
+        {
+            return null;
+        }
+
+        var missing =
+            from tactic in cell.AttackCases
+            where tactic is { StressCase: not null, Verdict: not Verdict.Pass, Error: null }
+            let target = AttackTarget.InBaseCase(state, _results[cell.Index], FindAttack(tactic))
+            select new TacticTransfer(target, tactic.Positions);
+        if (missing.FirstOrDefault(t => t.Target.IsActive && !cell.AttackCases.Any(t.HasResult)) is not { } transfer)
+        {
+            return null;
+        }
+
+        var result = TacticTransfer.Run([transfer], runner)[0] with { Origin = AttackCaseOrigin.Search };
+        return _evidence with { AttackCases = [.. _evidence.AttackCases, result] };
     }
 
     private DecisionEvidence? SearchStressCase(EvaluatedCell cell)
@@ -255,7 +279,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var known = cell.AttackCases.ToList();
         foreach (var tactic in tactics.Where(tactic => cell.Passes && tactic.Cell != cell.Index))
         {
-            var attack = Array.Find(_attacks, index => state.Campaign.Instances[index].Name == tactic.Attack);
+            var attack = FindAttack(tactic);
             var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearchedBaseCase(cell, attack);
             if (isSuperseded || known.Exists(result => TacticTransfer.Matches(result, tactic)))
             {
@@ -275,6 +299,9 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var inBaseCase = transfers.FindAll(transfer => transfer.Target.StressCase is null);
         return inBaseCase.Count > 0 ? inBaseCase : transfers;
     }
+
+    private int FindAttack(AttackCaseResult tactic) =>
+        Array.Find(_attacks, index => state.Campaign.Instances[index].Name == tactic.Attack);
 
     private bool IsSearchable(int attack) =>
         state.Campaign.Instances[attack].Kind.Tactics.Count > state.Campaign.Instances[attack].PinnedTactics.Count;

@@ -225,6 +225,19 @@ public sealed class TacticStepTests
     }
 
     [Fact]
+    public void A_tactic_that_breaks_a_stress_case_is_also_tried_in_the_base_case()
+    {
+        var swept = Sweep(ReadText(WithDefaultCases, "paths=8"));
+        var missed = new TacticSearchResult(Cell: 0, "pump", StressCase: null, TacticsTried: 60);
+        var state = swept.With(new DecisionEvidence { TacticSearches = [missed] });
+
+        state = RunSearches(state, CreateRunner(swept.Campaign));
+
+        Assert.Equal(Verdict.Fail, state.Frontier.Cells[0].AttackVerdict);
+        Assert.Equal(RunStatus.Fail, Assess(state).Status);
+    }
+
+    [Fact]
     public void The_search_takes_the_default_case_in_which_the_attack_is_closest_to_paying()
     {
         const string Shocks = """
