@@ -74,10 +74,10 @@ public static class CampaignFile
         SpecMap map, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet tables)
     {
         var keys = new KeyReader(problems);
-        keys.CheckKnown(map, Keys);
+        keys.CheckKnown(map, Keys, FindPlace);
         var values = new ValueReader(problems);
         var scenario = keys.Map(map, "scenario");
-        keys.CheckKnown(scenario, ScenarioKeys);
+        keys.CheckKnown(scenario, ScenarioKeys, FindPlace);
         var clock = new GridBinder(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
         BaseValueDefaults.Apply(map, system, values);
@@ -103,7 +103,7 @@ public static class CampaignFile
 
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
-        var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0);
+        var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var description = keys.OptionalText(map, "description") ?? "";
         var assumptions = new AssumptionBinder(system, keys, values).Read(map, sweep, stressCases);
@@ -197,8 +197,19 @@ public static class CampaignFile
         return ((int)first, (int)last);
     }
 
+    /// <summary>Returns the place of a key that is often written at the wrong level, or null.</summary>
+    private static string? FindPlace(string key) => key switch
+    {
+        "report" or "worth" => "in an entry of 'objectives'",
+        "step" => "in an entry of 'change'",
+        TacticPins.Key => "in an attack under 'scenario.stress'",
+        _ when ScenarioKeys.Contains(key) => "under 'scenario'",
+        _ when Keys.Contains(key) => "at the top level; remove its indentation",
+        _ => null,
+    };
+
     /// <summary>Reads the budget of paths for undecided results, or returns null if the campaign sets none.</summary>
-    private static long? ReadExtraPaths(SpecMap map, KeyReader keys, bool hasLimits)
+    private static long? ReadExtraPaths(SpecMap map, KeyReader keys, bool hasLimits, int paths)
     {
         if (!map.TryGet("extraPaths", out var node))
         {
@@ -210,6 +221,12 @@ public static class CampaignFile
         {
             keys.Problems.Warn(node, "PATHS", "extraPaths has no effect, because only a limit can be undecided; "
                 + "add limits or remove extraPaths");
+        }
+        else if (budget > 0 && budget < 2L * paths)
+        {
+            keys.Problems.Warn(node, "PATHS", FormattableString.Invariant(
+                $"extraPaths is the budget of all cases together, and doubling one case takes {2L * paths} paths; ")
+                + "raise it, or write 0 to add none");
         }
 
         return budget;

@@ -180,6 +180,12 @@ internal sealed class MeasureBinder
         var dot = text.LastIndexOf('.');
         var previousDot = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
         dot = previousDot > 0 && StatisticCatalog.Find(text[(previousDot + 1)..]) is not null ? previousDot : dot;
+        if (StatisticCatalog.Find(text[(dot + 1)..]) is null && _all.Exists(known => known.Name == text))
+        {
+            _keys.Problems.Add(at, "EXPRESSION", $"{text} needs a statistic, as in {text}.mean or {text}.p99");
+            return null;
+        }
+
         if (FindMeasure(at, text[..Math.Max(0, dot)], text) is not { } measure)
         {
             return null;

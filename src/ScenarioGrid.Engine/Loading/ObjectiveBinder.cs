@@ -75,8 +75,10 @@ internal sealed class ObjectiveBinder(MeasureBinder measures, KeyReader keys, Va
         var words = scalar.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (words.Length != 2 || !Verbs.Contains(words[0]))
         {
-            keys.Problems.Add(scalar, "EXPRESSION",
-                $"{entry.Key}: write 'minimise instance.measure.statistic' or 'maximise ...'");
+            var form = scalar.Text.Contains($" {WorthKey}", StringComparison.Ordinal)
+                ? "a priced objective as a map like {maximise: instance.measure.statistic, worth: 40k USD per point}"
+                : "'minimise instance.measure.statistic', 'maximise ...' or 'report ...'";
+            keys.Problems.Add(scalar, "EXPRESSION", $"{entry.Key}: write {form}");
             return null;
         }
 

@@ -39,8 +39,14 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
     private ResolvedSetting? Resolve(SpecMap map, SpecEntry entry)
     {
         var dot = entry.Key.IndexOf('.', StringComparison.Ordinal);
-        var owner = dot < 0 ? entry.Key : entry.Key[..dot];
-        var name = dot < 0 ? "" : entry.Key[(dot + 1)..];
+        if (dot < 0)
+        {
+            ReportIncompleteName(map, entry);
+            return null;
+        }
+
+        var owner = entry.Key[..dot];
+        var name = entry.Key[(dot + 1)..];
         if (system.Instances.FirstOrDefault(i => i.Name == owner) is { } instance)
         {
             var scheduleField = instance.Time is null
@@ -77,6 +83,14 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         }
 
         return null;
+    }
+
+    private void ReportIncompleteName(SpecMap map, SpecEntry entry)
+    {
+        var owner = system.Instances.FirstOrDefault(instance => instance.Kind.IndexOf(entry.Key) >= 0);
+        var suggestion = owner is null ? "" : $" (did you mean '{owner.Name}.{entry.Key}'?)";
+        problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_REF",
+            $"{Diagnostic.Quote(entry.Key)} is not a setting; write instance.parameter{suggestion}");
     }
 
     private ResolvedSetting? ResolveSlot(SpecMap map, SpecEntry entry, SlotInfo slot, string owner)
@@ -122,6 +136,13 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         if (target == AxisTarget.Instance && kind.Slots.FirstOrDefault(s => s.Name == name) is { } slot)
         {
             return ResolveSlot(map, entry, slot, owner);
+        }
+
+        if (kind.FindPort(name) is { Aggregation: not Aggregation.None })
+        {
+            problems.Add(map.File, entry.Line, entry.Column, "UNKNOWN_PARAMETER", $"{entry.Key} is a measure, but "
+                + $"only a parameter can stand here; 'scenariogrid explain {kind.Name}' lists them");
+            return null;
         }
 
         var known = kind.Parameters.Select(p => p.Name).Concat(kind.Slots.Select(s => s.Name)).ToList();

@@ -27,6 +27,13 @@ internal static class TacticPins
             return kind.Tactics;
         }
 
+        if (node is SpecMap)
+        {
+            keys.Problems.Add(node, "SHAPE", $"{Key} takes {All} or the names of tactics, not a map; give the value "
+                + $"beside it, as in 'at: 1h, {Key}: [at]'");
+            return [];
+        }
+
         var pinned = new HashSet<string>(StringComparer.Ordinal);
         var items = ((node as SpecList)?.Items ?? [node])
             .Select(item => keys.As<SpecScalar>(item, Key, "all or the names of tactics"));

@@ -66,7 +66,13 @@ public sealed class ValueReader(DiagnosticBag problems)
     public double? ReadQuantity(SpecScalar scalar, string key, UnitInfo unit, out UnitSuffix suffix)
     {
         suffix = new UnitSuffix("", 1);
-        if (!QuantityText.Parse(key, scalar.Text, AllSymbols).TryGet(scalar, problems, out var quantity))
+        var parsed = QuantityText.Parse(key, scalar.Text, AllSymbols);
+        if (parsed.Error is { } fault && fault.Code == NumberText.BadFormat.Code)
+        {
+            parsed = fault with { Message = $"{key} needs {unit.Name} like {unit.Example}; {fault.Message}" };
+        }
+
+        if (!parsed.TryGet(scalar, problems, out var quantity))
         {
             return null;
         }

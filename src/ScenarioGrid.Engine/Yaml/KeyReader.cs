@@ -8,11 +8,19 @@ public sealed class KeyReader(DiagnosticBag problems)
     public DiagnosticBag Problems => problems;
 
     /// <summary>Reports every key that is not among the known ones.</summary>
-    public void CheckKnown(SpecMap? map, IReadOnlyCollection<string> known)
+    /// <param name="map">The map, or null.</param>
+    /// <param name="known">The keys that it may have.</param>
+    /// <param name="findPlace">Returns the proper place of a key that is valid elsewhere, or null.</param>
+    public void CheckKnown(SpecMap? map, IReadOnlyCollection<string> known, Func<string, string?>? findPlace = null)
     {
-        foreach (var entry in map?.Entries ?? [])
+        foreach (var entry in (map?.Entries ?? []).Where(entry => !known.Contains(entry.Key)))
         {
-            if (!known.Contains(entry.Key))
+            if (findPlace?.Invoke(entry.Key) is { } place)
+            {
+                problems.Add(map!.GetFile(entry), entry.Line, entry.Column, "UNKNOWN_KEY",
+                    $"the key {Diagnostic.Quote(entry.Key)} belongs {place}");
+            }
+            else
             {
                 ReportUnknown(map!, entry, known);
             }
@@ -23,7 +31,7 @@ public sealed class KeyReader(DiagnosticBag problems)
     public void ReportUnknown(SpecMap map, SpecEntry entry, IEnumerable<string> known)
     {
         var text = Suggestion.Text(entry.Key, known);
-        var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Take(40))})";
+        var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Distinct().Take(40))})";
         var message = $"unknown key {Diagnostic.Quote(entry.Key)}{allowed}";
         problems.Add(map.GetFile(entry), entry.Line, entry.Column, "UNKNOWN_KEY", message);
     }

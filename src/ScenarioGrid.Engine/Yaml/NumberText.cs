@@ -55,7 +55,8 @@ internal static class NumberText
         };
         if (length == 0 || length + (factor > 1 ? 1 : 0) != text.Length || integerLength != length)
         {
-            return BadFormat with { Offset = GetErrorOffset(text, Math.Min(length, integerLength)) };
+            return new Fault(BadFormat.Code, $"{key} needs a whole number; {BadFormat.Message}",
+                GetErrorOffset(text, Math.Min(length, integerLength)));
         }
 
         var isLong = long.TryParse(

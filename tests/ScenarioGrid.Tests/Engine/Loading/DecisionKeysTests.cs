@@ -70,6 +70,27 @@ public class DecisionKeysTests
     }
 
     [Theory]
+    [InlineData("  b: maximise twap.lag.p95 worth 4 USD per point", "as a map like {maximise:")]
+    [InlineData("  b: {maximise: twap.lag.p95, worth: $4 per point}", "before 'per' needs an amount of money")]
+    [InlineData("  b: {report: twap.lag}", "twap.lag needs a statistic")]
+    [InlineData("report: [twap.lag.p95]", "belongs in an entry of 'objectives'")]
+    [InlineData("tick: 1m", "belongs under 'scenario'")]
+    [InlineData("change: {liquidationThreshold: {step: 3 points}}", "did you mean 'vaults.liquidationThreshold'?")]
+    [InlineData("labels: {vaults: Our market}", "'vaults' is not a setting")]
+    [InlineData("labels: {vaults.badDebt: Shortfall}", "vaults.badDebt is a measure")]
+    [InlineData("extraPaths: true", "extraPaths needs a whole number")]
+    [InlineData("extraPaths: 15\nlimits: [twap.lag.mean < 1 %]", "doubling one case takes 16 paths")]
+    public void A_message_explains_the_correction(string text, string expected)
+    {
+        var problems = new DiagnosticBag();
+
+        CampaignFile.Read(Scenario + Sweep + Loss + text, BuiltInComponents.Catalog, problems);
+
+        var problem = Assert.Single(problems.Sorted().Union(problems.Warnings));
+        Assert.Contains(expected, problem.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("objectives: {lag: {report: twap.lag.p95}, loss: minimise vaults.badDebt.es99}", "loss", 2)]
     [InlineData("costs: {debt: vaults.badDebt}\nobjectives: {lag: minimise twap.lag.p95}", "totalCost", 2)]
     [InlineData("costs: {c: vaults.badDebt}\nobjectives: {a: report twap.lag.p95, b: minimise totalCost.p95}", "b", 2)]
