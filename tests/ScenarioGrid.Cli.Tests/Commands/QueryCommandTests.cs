@@ -55,6 +55,55 @@ public class QueryCommandTests(SmallRun run)
         Assert.Equal(["twap_mean", "geometric", "arithmetic"], result.Expect(ExitCode.Ok).OutLines);
     }
 
+    [Fact]
+    public async Task Added_cells_and_further_paths_have_the_figures_of_the_report()
+    {
+        using var folder = new TempFolder();
+        var file = Path.Combine(folder.Path, "revised.yaml");
+        await File.WriteAllTextAsync(file, """
+            version: 1
+            campaign: revised
+            paths: 32
+            scenario:
+              horizon: 2h
+              tick: 10m
+              instances:
+                eth: {kind: gbm-market}
+                pool: {kind: constant-product-venue, market: eth}
+                twap: {kind: twap-oracle, venue: pool}
+            sweep: {twap.window: [10m, 2h]}
+            current: {twap.window: 2h}
+            change: {twap.window: {step: 30m}}
+            uncertainties: {}
+            objectives: {speed: minimise twap.lag.mean}
+            limits: [twap.lag.mean < 0.3 %, eth.drawdown.p95 < 50 %]
+            """);
+        Task<CliResult> Run(params string[] arguments) => ConsoleRun.RunAsync([.. arguments, "--runs", folder.Path]);
+        using var report = JsonDocument.Parse((await Run("run", file, "-o", "json")).Out);
+        var estimates = report.RootElement.GetProperty("cells").EnumerateArray()
+            .Select(cell => cell.GetProperty("objectives")[0])
+            .Select(estimate => (estimate.GetProperty("paths").GetInt32(), estimate.GetProperty("value").GetDouble()))
+            .ToList();
+
+        var export = await Run("export", "revised-01", "--format", "json");
+        var query = await Run("query", "revised-01", "-o", "json", "select paths, twap_lag_mean from cells");
+        var paths = await Run("query", "revised-01", "select count(*) from paths");
+        var trace = await Run("trace", "revised-01", "--cell", "recommended");
+
+        Assert.Equal(3, estimates.Count);
+        Assert.True(estimates[0].Item1 > 32);
+        foreach (var output in (string[])[export.Out, query.Out])
+        {
+            using var rows = JsonDocument.Parse(output);
+            Assert.Equal(estimates, rows.RootElement.EnumerateArray()
+                .Select(row => (row.GetProperty("paths").GetInt32(), row.GetProperty("twap_lag_mean").GetDouble())));
+        }
+
+        Assert.Empty(query.Error);
+        Assert.Contains("only the paths of the sweep", paths.Error, StringComparison.Ordinal);
+        Assert.StartsWith("cell 0 (twap.window = 10m)", trace.Out, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("csv", "Infinity,-Infinity,")]
     [InlineData("jsonl", """{"a":"Infinity","b":"-Infinity","c":null}""")]

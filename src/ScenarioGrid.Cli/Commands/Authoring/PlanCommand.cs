@@ -78,7 +78,7 @@ internal static class PlanCommand
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
-        Terminal.WriteLine(Text($"instances  {campaign.Instances.Count}, and {campaign.Shocks.Count} shocks"));
+        Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
         Terminal.WriteLine($"memory     {FormatBytes(cost.Bytes)} per worker");
         terminal.WriteItem("time       ", $"{Terminal.FormatDuration(seconds)} on {cores} ({work})");
         Terminal.WriteLine();

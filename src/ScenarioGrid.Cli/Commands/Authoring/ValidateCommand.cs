@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -35,9 +36,8 @@ internal static class ValidateCommand
                 }
 
                 var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
-                Terminal.WriteLine(FormattableString.Invariant(
-                    $"{parsed.GetValue(input.File)}: valid: {campaign.Instances.Count} instances, ")
-                    + FormattableString.Invariant($"{campaign.Shocks.Count} shocks, {cells} cells ")
+                Terminal.WriteLine(
+                    $"{parsed.GetValue(input.File)}: valid: {CountParts(campaign)}, {Prose.Count(cells, "cell")} "
                     + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks"));
                 Terminal.WriteLine($"time grid: {campaign.Grid.Describe()}");
                 PrintInputData(campaign);
@@ -50,6 +50,15 @@ internal static class ValidateCommand
             }
         });
         return command;
+    }
+
+    /// <summary>Counts the parts of a scenario, as in "5 instances, 1 shock, 1 attack".</summary>
+    internal static string CountParts(Campaign campaign)
+    {
+        var attacks = campaign.Instances.Count(instance => instance.Kind.IsAttack);
+        return $"{Prose.Count(campaign.Instances.Count - attacks, "instance")}, "
+            + Prose.Count(campaign.Shocks.Count, "shock")
+            + (attacks > 0 ? $", {Prose.Count(attacks, "attack")}" : "");
     }
 
     private static void PrintInputData(Campaign campaign)

@@ -108,9 +108,7 @@ internal static class CompareCommand
             throw new CommandException(ExitCode.Failed, $"{folder.Id}: {dispute}");
         }
 
-        var number = long.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var given)
-            ? given
-            : FindNamedCell(folder, cell);
+        var number = CellName.Find(folder, cell);
         var state = folder.IsLarge ? null : StoredDecision.GetState(folder);
         var grid = state?.Grid ?? folder.Grid;
         CommonOptions.Require(number < grid.Count, string.Create(CultureInfo.InvariantCulture,
@@ -122,28 +120,6 @@ internal static class CompareCommand
             ? new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result)
             : throw new CommandException(
                 ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
-    }
-
-    private static long FindNamedCell(RunFolder folder, string cell)
-    {
-        if (folder.Campaign.Sweep.Presets.FirstOrDefault(p => p.Name == cell) is { } preset)
-        {
-            return preset.Cell;
-        }
-
-        CommonOptions.Require(cell is "" or "current" or "recommended",
-            $"'{cell}' is not a cell; write its number, current or recommended, or the name of a preset");
-        if (cell != "recommended" && folder.Campaign.Current is { } current)
-        {
-            return current;
-        }
-
-        CommonOptions.Require(
-            cell != "current", $"{folder.Id} has no current configuration; add current: to its campaign");
-        CommonOptions.Require(
-            !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a cell by its number");
-        return ComparedCell.FindDefault(StoredDecision.GetState(folder)) ?? throw new CommandException(
-            ExitCode.Usage, $"{folder.Id} recommends no cell; name one by its number");
     }
 
     private static string Title(string run, ComparedCell cell) =>

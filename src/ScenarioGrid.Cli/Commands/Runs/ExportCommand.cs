@@ -39,7 +39,8 @@ internal static class ExportCommand
         command.SetAction(async (parsed, stop) =>
         {
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
-            var results = WithCancellation(folder.Read(), stop);
+            var final = await RunCompletion.RunCancellableAsync(() => new FinalResults(folder), stop);
+            var results = WithCancellation(final.Read(), stop);
             var file = parsed.GetValue(to) ?? "-";
             if (parsed.GetValue(format) == "parquet")
             {
@@ -47,18 +48,18 @@ internal static class ExportCommand
                     "Parquet is a binary format; specify a file with --out");
                 CommonOptions.Require(!folder.IsLarge, $"{folder.Id} is too large for one Parquet file; use its files: "
                     + Path.Combine(folder.FullPath, "cells", "part-*.parquet"));
-                WriteParquet(folder, [.. results], file);
+                WriteParquet(final.Table, [.. results], file);
             }
             else if (file == "-")
             {
-                WriteRows(folder, results, parsed.GetValue(format)!, Console.Out);
+                WriteRows(final, results, parsed.GetValue(format)!, Console.Out);
             }
             else
             {
                 OutputFile.Write(file, stream =>
                 {
                     using var text = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
-                    WriteRows(folder, results, parsed.GetValue(format)!, text);
+                    WriteRows(final, results, parsed.GetValue(format)!, text);
                 });
             }
 
@@ -77,9 +78,8 @@ internal static class ExportCommand
         }
     }
 
-    private static void WriteParquet(RunFolder folder, IReadOnlyList<CellResult> results, string file)
+    private static void WriteParquet(ResultTable table, IReadOnlyList<CellResult> results, string file)
     {
-        var table = new ResultTable(folder.Campaign, folder.Grid);
         if (file != "-")
         {
             OutputFile.Write(file, stream => table.WriteAsync(stream, results).GetAwaiter().GetResult());
@@ -90,14 +90,14 @@ internal static class ExportCommand
         table.WriteAsync(stdout, results).GetAwaiter().GetResult();
     }
 
-    private static void WriteRows(RunFolder folder, IEnumerable<CellResult> results, string format, TextWriter to)
+    private static void WriteRows(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)
     {
-        var table = new ResultTable(folder.Campaign, folder.Grid);
+        var table = final.Table;
         using var rows = new RowWriter(to, format, table.Columns, new Terminal(noColor: true));
         foreach (var result in results)
         {
-            var settings = folder.Grid.Settings(result.Cell)
-                .Select((v, a) => (object?)CellValues.Setting(folder.Grid.Axes[a], v));
+            var settings = final.Grid.Settings(result.Cell)
+                .Select((v, a) => (object?)CellValues.Setting(final.Grid.Axes[a], v));
             rows.Add([result.Cell, .. settings, result.Paths,
                 result.Error ?? "", .. table.GetValues(result)]);
         }

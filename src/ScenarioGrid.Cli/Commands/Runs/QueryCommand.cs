@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Query;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
@@ -51,9 +52,12 @@ internal static partial class QueryCommand
                 return await Interruption.RunAsync(async () =>
                 {
                     using var folder = await run.OpenAsync(parsed, terminal, stopOrTimeout);
-                    var tables = await GetTablesAsync(folder, scratch, statement, terminal, stopOrTimeout);
+                    var final = new FinalResults(folder);
+                    var tables = GetOptionalTables(folder, statement, terminal);
+                    tables["cells"] = await GetCellFilesAsync(folder, final, scratch, statement, stopOrTimeout);
                     using var query = new RunQuery(tables, MemoryBytes, GetLabels(folder));
                     Query(query, statement, parsed.GetValue(output)!, terminal, stopOrTimeout);
+                    WarnIfPathsAreMissing(final, statement, terminal);
                     ShowCommand.WarnIfUnreliable(folder, terminal);
                     return ExitCode.Ok;
                 }, s_grace, stopOrTimeout);
@@ -103,14 +107,22 @@ internal static partial class QueryCommand
         _ => value,
     };
 
-    /// <summary>Returns the Parquet files of each table that the query may use.</summary>
-    private static async Task<Dictionary<string, IReadOnlyList<string>>> GetTablesAsync(
-        RunFolder folder, string scratch, string sql, Terminal terminal, CancellationToken stop)
+    /// <summary>Notes that the tables of paths lack those that were simulated after the sweep.</summary>
+    private static void WarnIfPathsAreMissing(FinalResults final, string sql, Terminal terminal)
     {
-        var tables = new Dictionary<string, IReadOnlyList<string>>
+        if (final.Revised.Count > 0 && PathTableSource().IsMatch(sql))
         {
-            ["cells"] = await GetCellFilesAsync(folder, scratch, sql, stop),
-        };
+            var cells = Prose.List(final.Revised.Select(result => FormattableString.Invariant($"{result.Cell}")));
+            terminal.WriteMessage("the tables paths and stress_cases hold only the paths of the sweep; they lack "
+                + $"those simulated later for {(final.Revised.Count == 1 ? "cell" : "cells")} {cells}");
+        }
+    }
+
+    /// <summary>Returns the Parquet files of each table other than <c>cells</c> that the query may use.</summary>
+    private static Dictionary<string, IReadOnlyList<string>> GetOptionalTables(
+        RunFolder folder, string sql, Terminal terminal)
+    {
+        var tables = new Dictionary<string, IReadOnlyList<string>>();
 
         // Opening a table verifies its checksum, so only the tables that the query mentions are opened. A query that
         // mentions none, such as "show tables", gets all of them.
@@ -138,18 +150,18 @@ internal static partial class QueryCommand
 
     /// <summary>Returns the files of the table <c>cells</c>.</summary>
     /// <remarks>
-    /// The run's own Parquet files are used if the run is complete or large. For an unfinished large run, they cover
-    /// only the shards that are complete. In all other cases the table is written to the scratch folder. A table with
+    /// The run's own Parquet files are the basis if the run is complete or large. For an unfinished large run, they
+    /// cover only the complete shards. In all other cases the table is written to the scratch folder. A table with
     /// very many columns is always written there, with only the columns that the query names.
     /// </remarks>
     private static async Task<IReadOnlyList<string>> GetCellFilesAsync(
-        RunFolder folder, string scratch, string sql, CancellationToken stop)
+        RunFolder folder, FinalResults final, string scratch, string sql, CancellationToken stop)
     {
-        var table = new ResultTable(folder.Campaign, folder.Grid);
+        var table = final.Table;
         var usesRunFiles = !table.IsWide && (folder.Manifest.State == "completed" || folder.IsLarge);
         if (usesRunFiles && folder.Files("cells") is { Count: > 0 } runFiles)
         {
-            return runFiles;
+            return await final.ReviseFilesAsync(runFiles, scratch);
         }
 
         var words = Word().Matches(sql).Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
@@ -161,7 +173,7 @@ internal static partial class QueryCommand
         }
 
         var files = new List<string>();
-        foreach (var results in folder.Read().Chunk(RunFolder.CellsPerShard).DefaultIfEmpty(Array.Empty<CellResult>()))
+        foreach (var results in final.Read().Chunk(RunFolder.CellsPerShard).DefaultIfEmpty(Array.Empty<CellResult>()))
         {
             stop.ThrowIfCancellationRequested();
             var file = Path.Combine(scratch, FormattableString.Invariant($"cells-{files.Count}.parquet"));
@@ -175,6 +187,9 @@ internal static partial class QueryCommand
 
     [GeneratedRegex(@"\w+")]
     private static partial Regex Word();
+
+    [GeneratedRegex(@"\b(from|join)\s+""?(paths|stress_cases)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex PathTableSource();
 
     /// <summary>Adds suffixes to repeated column names, because JSON keys must be unique.</summary>
     private static List<string> MakeUnique(IReadOnlyList<string> names)

@@ -27,7 +27,12 @@ public static class TraceCommand
         };
         source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var run = new RunInput(source);
-        var cell = new Option<long>("--cell") { Description = "Cell number", HelpName = "n", Required = true };
+        var cell = new Option<string>("--cell")
+        {
+            Description = "Cell number, or current, recommended or the name of a preset",
+            HelpName = "cell",
+            Required = true,
+        };
         var path = new Option<string>("--path")
         {
             Description = "Path number, or worst or median according to the first objective",
@@ -58,8 +63,7 @@ public static class TraceCommand
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (plan, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell), terminal, stop);
-            var number = CheckCell(plan, parsed.GetValue(cell));
+            var (plan, number, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell)!, terminal, stop);
             if (plan.Campaign.RareEvent is not null)
             {
                 terminal.WriteMessage(PathChoice.RareEventCaveat);
@@ -85,20 +89,19 @@ public static class TraceCommand
         return command;
     }
 
-    /// <summary>
-    /// Returns the plan and, if the run stored them, the values by which the cell's paths are ranked.
-    /// </summary>
-    private static async Task<(ScenarioPlan Plan, double[]? Ranking)> PlanAsync(
-        RunInput run, ParseResult parsed, long cell, Terminal terminal, CancellationToken stop)
+    private static async Task<TracedCell> PlanAsync(
+        RunInput run, ParseResult parsed, string name, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
-            return (new ScenarioPlan(await CampaignArguments.ReadAsync(source, parsed.GetCatalog())), null);
+            var unrun = new ScenarioPlan(await CampaignArguments.ReadAsync(source, parsed.GetCatalog()));
+            return new TracedCell(unrun, CheckCell(unrun, CellName.Find(unrun.Campaign, name, source)), null);
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
+        var cell = CellName.Find(folder, name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
-        return (plan, PathTable.ReadFirstObjective(folder, cell));
+        return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadFirstObjective(folder, cell));
     }
 
     private static int PrintTimeline(
@@ -175,7 +178,7 @@ public static class TraceCommand
         }
     }
 
-    private static long CheckCell(ScenarioPlan plan, long cell) => cell >= 0 && cell < plan.Cells.Count
+    private static long CheckCell(ScenarioPlan plan, long cell) => cell < plan.Cells.Count
         ? cell
         : throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant($"there is no cell {cell}; cells are 0 to {plan.Cells.Count - 1}"));
@@ -247,4 +250,7 @@ public static class TraceCommand
             return CellValues.Quantity(lane.AllRows[Row * lane.Paths + path], Unit);
         }
     }
+
+    /// <summary>A cell and, if the run stored them, the values by which its paths are ranked.</summary>
+    private sealed record TracedCell(ScenarioPlan Plan, long Number, double[]? Ranking);
 }
