@@ -78,8 +78,9 @@ public static class StoredRun
         var context = new AssessmentContext(plan.Campaign, plan.Cells, state.Frontier, state.Results);
         PassiveComparison? Compare(EvaluatedCell cell)
         {
+            var excluded = state.Evidence.ExcludedAttacks;
             var result = PassiveResults.Read(folder, cell.Index)
-                ?? (maySimulate ? PassiveBorrowers.Simulate(plan, cell, context.Results[cell.Index]) : null);
+                ?? (maySimulate ? PassiveBorrowers.Simulate(plan, cell, context.Results[cell.Index], excluded) : null);
             return result is null ? null : PassiveComparison.Create(plan.Campaign, plan.Cells, cell, result);
         }
 

@@ -19,6 +19,7 @@ internal sealed class TacticRule : IFindingRule
         [
             .. context.CurrentAndReported.SelectMany(DescribeFailures),
             .. context.CurrentAndReported.SelectMany(cell => DescribeSearches(cell, searches[cell.Index])),
+            .. context.CurrentAndReported.SelectMany(cell => DescribeExclusions(cell, evidence)),
             .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
                 .With("cells", searches.Count)),
             .. attacks.Where(attack => attack.PinnedTactics.Count > 0).Select(DescribePins),
@@ -64,6 +65,14 @@ internal sealed class TacticRule : IFindingRule
             }
         }
     }
+
+    private static IEnumerable<Finding> DescribeExclusions(EvaluatedCell cell, DecisionEvidence evidence) =>
+        from entry in evidence.ExcludedAttacks
+        where entry.Cell == cell.Index
+        let finding = new Finding(FindingCode.LosingTacticExcluded, FindingSeverity.Warning)
+        select (finding with { Subject = entry.Attack, Parent = entry.StressCase, Cell = entry.Cell })
+            .With("profit", entry.Profit.Value)
+            .With("maxLoss", entry.MaxLoss);
 
     private static Finding Describe(FindingCode code, FindingSeverity severity, AttackCaseResult result)
     {

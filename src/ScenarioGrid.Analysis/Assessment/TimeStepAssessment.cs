@@ -32,9 +32,26 @@ internal static class TimeStepAssessment
         {
             Status = isUndecided ? RunStatus.Undecided : assessment.Status,
             Current = currentChanges ? Verdict.Undecided : assessment.Current,
-            Findings = [.. findings, .. assessment.Findings],
+            Findings = [.. findings, .. GetTacticFindings(check.Tactic), .. assessment.Findings],
             TimeStep = check,
         };
+    }
+
+    /// <summary>Returns a warning if a tactic meets a limit on its own grid, but not on the finer one.</summary>
+    private static IEnumerable<Finding> GetTacticFindings(CheckedTactic? tactic)
+    {
+        foreach (var limit in tactic?.Case.Limits.Where(limit => limit.FineVerdict != Verdict.Pass) ?? [])
+        {
+            var finding = new Finding(FindingCode.TimeStepChangesTactic, FindingSeverity.Warning)
+            {
+                Subject = tactic!.Attack,
+                Parent = tactic.Case.StressCase,
+                Cell = tactic.Case.Cell,
+            };
+            yield return finding.With("value", limit.Value)
+                .With("fineValue", limit.FineValue)
+                .With("fineTick", tactic.Tick);
+        }
     }
 
     private static IEnumerable<Finding> GetFindings(Campaign campaign, CheckedCase result, FindingSeverity severity)

@@ -1,5 +1,8 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -25,7 +28,9 @@ public static class PassiveBorrowers
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="cell">The cell.</param>
     /// <param name="original">The cell's result, which determines the number of paths.</param>
-    public static CellResult Simulate(ScenarioPlan plan, EvaluatedCell cell, CellResult original)
+    /// <param name="excluded">The attacks that the run excluded from its cases, or null for none.</param>
+    public static CellResult Simulate(
+        ScenarioPlan plan, EvaluatedCell cell, CellResult original, IReadOnlyList<ExcludedAttack>? excluded = null)
     {
         var campaign = plan.Campaign;
         var lenders = FindUncalibrated(campaign, cell);
@@ -52,7 +57,21 @@ public static class PassiveBorrowers
             Paths = paths,
             InitialPaths = paths,
         };
-        return CellRunner.Run(new ScenarioPlan(passive, plan.BlockPaths))[0] with { Cell = cell.Index };
+        var result = excluded?.Any(entry => entry.Cell == cell.Index) == true
+            ? SimulateWithExclusions(passive, cell.Settings, excluded)
+            : CellRunner.Run(new ScenarioPlan(passive, plan.BlockPaths))[0];
+        return result with { Cell = cell.Index };
+    }
+
+    /// <summary>Simulates the only cell of a campaign one case at a time, because exclusions differ by case.</summary>
+    private static CellResult SimulateWithExclusions(
+        Campaign campaign, double[] settings, IReadOnlyList<ExcludedAttack> excluded)
+    {
+        var sequential = new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 });
+        var runner = new ExcludingRunner(campaign, excluded, sequential);
+        var baseCase = runner.Run([new CaseRequest(settings, campaign.Paths)]);
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        return StressCaseCompletion.Complete(campaign, grid, baseCase, runner)[0];
     }
 
     /// <summary>Returns the largest number of paths that sequential sampling used in any case of a cell.</summary>

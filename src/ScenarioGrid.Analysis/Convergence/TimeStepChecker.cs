@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -32,6 +33,9 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
     private readonly IReadOnlyList<(int Measure, int Statistic)> _criteria = campaign.CriterionStatistics();
 
+    /// <summary>The attacks without which the limits of a case were tested.</summary>
+    internal IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
+
     /// <summary>Simulates the current and the reported configuration on both grids.</summary>
     /// <param name="options">The number of workers and the cancellation token.</param>
     /// <returns>The check, or null if the run has no objective, limit or computed cell.</returns>
@@ -58,8 +62,68 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
         var plan = new ScenarioPlan(campaign);
         var simulated = CoupledSimulation.Run(campaign, fineGrid, [.. cases.Select(c => c.Settings)], paths, options);
-        var compared = cases.Zip(simulated, (selected, values) => Compare(plan, selected, values));
-        return new TimeStepCheck(fineGrid.LongestTick, fineGrid.ShortestTick, paths, [.. compared]);
+        var compared = cases.Zip(simulated, (selected, values) => Compare(plan, selected, values)).ToArray();
+        foreach (var (index, selected) in cases.Index().Where(entry => GetExcluded(entry.Item.Settings).Any()))
+        {
+            var request = ExcludedAttack.Remove(new(selected.Settings, paths), GetExcluded(selected.Settings));
+            var without = Simulate(CaseSimulator.CreateCampaign(campaign, request), fineGrid, selected, paths, options);
+            compared[index] = without.Error is null ? compared[index] with { Limits = without.Limits } : without;
+        }
+
+        return new TimeStepCheck(fineGrid.LongestTick, fineGrid.ShortestTick, paths, compared)
+        {
+            Tactic = CheckTactic(fineGrid, paths, options),
+        };
+    }
+
+    /// <summary>Compares the only cell of a campaign on both grids.</summary>
+    private static CheckedCase Simulate(
+        Campaign single, TimeGrid fineGrid, Case selected, int paths, ParallelOptions options)
+    {
+        var settings = new CellGrid(single.Sweep, single.Seed).Settings(0);
+        var values = CoupledSimulation.Run(single, fineGrid, [settings], paths, options)[0];
+        return Compare(new ScenarioPlan(single), selected with { Settings = settings }, values);
+    }
+
+    private IEnumerable<ExcludedAttack> GetExcluded(double[] settings) =>
+        ExcludedAttacks.Where(entry => entry.AppliesTo(settings));
+
+    /// <summary>
+    /// Checks the tactic that a search found, that the attacker carries out, and that leaves a passing configuration
+    /// the least headroom in a case that it must pass.
+    /// </summary>
+    private CheckedTactic? CheckTactic(TimeGrid sweepsFineGrid, int paths, ParallelOptions options)
+    {
+        var cell = frontier.FindReported(campaign.Current)!;
+        double[]? GetLevels(string? name) => name is null
+            ? []
+            : campaign.StressCases.All.First(stressCase => stressCase.Name == name).Settings;
+        var tactic = cell.AttackCases
+            .Where(t => t is { Origin: AttackCaseOrigin.Search, Verdict: Verdict.Pass, AttemptProbability: > 0 })
+            .Where(t => t.StressCase is null || campaign.StressCases.IsUserDefined)
+            .Where(t => GetLevels(t.StressCase) is not null)
+            .Where(t => StressCaseVerdict.Evaluate(campaign, t.Criteria).All(limit => limit.Verdict == Verdict.Pass))
+            .MinBy(t => (StressCaseVerdict.Evaluate(campaign, t.Criteria).Min(limit => limit.Margin), -t.Profit.Value));
+        if (!cell.Passes || tactic is null)
+        {
+            return null;
+        }
+
+        var selected = new Case(
+            cell.Index, tactic.StressCase, [.. cell.Settings, .. GetLevels(tactic.StressCase)!], tactic.Criteria);
+        var request = new CaseRequest(selected.Settings, paths)
+        {
+            Overrides = tactic.Tactic,
+            SeedOffset = tactic.SeedOffset,
+        };
+        var others = GetExcluded(selected.Settings).Where(entry => entry.Attack != tactic.Attack);
+        var single = CaseSimulator.CreateCampaign(campaign, ExcludedAttack.Remove(request, others));
+
+        // The tactic has its own short ticks. They are added to the size of the finer grid of the sweep.
+        var maxTicks = (long)sweepsFineGrid.Count + Math.Max(0, single.Ticks - campaign.Ticks);
+        return (FineGrids.FindFinest(single, maxTicks) ?? FineGrids.FindCoarsest(single)) is { } fine
+            ? new CheckedTactic(tactic.Attack, fine.LongestTick, Simulate(single, fine, selected, paths, options))
+            : null;
     }
 
     private static CheckedCase Compare(ScenarioPlan plan, Case selected, CoupledPaths paths)

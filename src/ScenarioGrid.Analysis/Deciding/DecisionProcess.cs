@@ -25,18 +25,35 @@ public static class DecisionProcess
             return DecisionEvidence.None;
         }
 
-        var steps = CreateSteps();
-        var state = new DecisionState(campaign, results, DecisionEvidence.None);
-        while (steps.Select(step => step.Advance(state, runner)).FirstOrDefault(next => next is not null) is { } added)
+        var swept = new DecisionState(campaign, results, DecisionEvidence.None);
+        var state = Apply(CreateSteps(), swept, runner, options.CancellationToken);
+        var checker = new TimeStepChecker(state.Campaign, state.Results, state.Frontier)
         {
-            options.CancellationToken.ThrowIfCancellationRequested();
+            ExcludedAttacks = state.Evidence.ExcludedAttacks,
+        };
+        return state.Evidence with { TimeStep = checker.Run(options) };
+    }
+
+    /// <summary>Creates the steps that can change the verdict of a cell, in order of priority.</summary>
+    internal static IDecisionStep[] CreateVerdictSteps() =>
+        [new LosingAttackStep(), new MorePathsStep(), new TacticStep()];
+
+    /// <summary>Applies steps until none has anything to add.</summary>
+    internal static DecisionState Apply(
+        IDecisionStep[] steps, DecisionState state, ICaseRunner runner, CancellationToken stop)
+    {
+        while (true)
+        {
+            var excluding = new ExcludingRunner(state.Campaign, state.Evidence.ExcludedAttacks, runner);
+            var added = steps.Select(step => step.Advance(state, excluding)).FirstOrDefault(next => next is not null);
+            if (added is null)
+            {
+                return state;
+            }
+
+            stop.ThrowIfCancellationRequested();
             state = state.With(added);
         }
-
-        return state.Evidence with
-        {
-            TimeStep = new TimeStepChecker(state.Campaign, state.Results, state.Frontier).Run(options),
-        };
     }
 
     /// <summary>
@@ -45,8 +62,7 @@ public static class DecisionProcess
     /// </summary>
     private static IDecisionStep[] CreateSteps() =>
     [
-        new MorePathsStep(),
-        new TacticStep(),
+        .. CreateVerdictSteps(),
         new MissingCellsStep(),
         new ChangeCostStep(),
         new AssumptionStep(),

@@ -17,9 +17,14 @@ public static class AttackReplay
     /// </remarks>
     /// <param name="campaign">The campaign, including the cells that were added after the sweep.</param>
     /// <param name="attack">The result of the tactic.</param>
-    public static IReadOnlyList<string> GetArguments(Campaign campaign, AttackCaseResult attack)
+    /// <param name="excluded">The attacks that the run excluded from its cases, or null for none.</param>
+    public static IReadOnlyList<string> GetArguments(
+        Campaign campaign, AttackCaseResult attack, IEnumerable<ExcludedAttack>? excluded = null)
     {
-        var overrides = SelectCell(campaign, attack.Cell).Concat(GetOverrides(campaign, attack));
+        var absent = (excluded ?? [])
+            .Where(e => e.Cell == attack.Cell && e.StressCase == attack.StressCase && e.Attack != attack.Attack)
+            .Select(entry => $"{campaign.Instances.First(spec => spec.Name == entry.Attack).OverrideName}.severity=0");
+        var overrides = SelectCell(campaign, attack.Cell).Concat(GetOverrides(campaign, attack)).Concat(absent);
         var paths = CaseSimulator.RoundPaths(campaign, Math.Max(1, attack.Profit.Paths));
         return
         [

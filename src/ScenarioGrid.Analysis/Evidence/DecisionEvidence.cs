@@ -15,7 +15,7 @@ public sealed record DecisionEvidence
     /// <summary>The settings of added configurations. They are numbered after the cells of the campaign.</summary>
     public IReadOnlyList<double[]> ExtraCells { get; init; } = [];
 
-    /// <summary>The results of the added cells and of the cells that received more paths, in cell order.</summary>
+    /// <summary>The results of the added cells and of the cells that were tested again, in cell order.</summary>
     public IReadOnlyList<CellResult> Results { get; init; } = [];
 
     /// <summary>The configurations that should have been added, but have no result.</summary>
@@ -26,6 +26,9 @@ public sealed record DecisionEvidence
 
     /// <summary>The results of the tactics that searches found, in every cell in which they were evaluated.</summary>
     public IReadOnlyList<AttackCaseResult> AttackCases { get; init; } = [];
+
+    /// <summary>The attacks without which the limits of a case were tested, because they lose too much.</summary>
+    public IReadOnlyList<ExcludedAttack> ExcludedAttacks { get; init; } = [];
 
     /// <summary>The searches of attackers' tactics, in the order in which they were made.</summary>
     public IReadOnlyList<TacticSearchResult> TacticSearches { get; init; } = [];

@@ -151,7 +151,7 @@ internal sealed class MorePathsStep : IDecisionStep
                 result = result.Error is null ? Revise(campaign, result, test, outcome) : result;
             }
 
-            revised.Add(RemoveOutdatedWorstCase(campaign, results[ofCell.Key], result));
+            revised.Add(StressCaseCompletion.RemoveOutdatedWorstCase(campaign, results[ofCell.Key], result));
         }
 
         return StressCaseCompletion.Complete(campaign, state.Grid, revised, runner);
@@ -178,21 +178,6 @@ internal sealed class MorePathsStep : IDecisionStep
 
         var criteria = CaseAddress.GetBaseCriteria(campaign, widened);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
-    }
-
-    /// <summary>Removes the combined worst case if the revised cases select other levels for it.</summary>
-    private static CellResult RemoveOutdatedWorstCase(Campaign campaign, CellResult before, CellResult after)
-    {
-        var count = after.StressCases.Count;
-        if (count == 0)
-        {
-            return after;
-        }
-
-        var last = new CaseAddress(after.Cell, count - 1);
-        return last.GetUncertainties(campaign, before).SequenceEqual(last.GetUncertainties(campaign, after))
-            ? after
-            : after with { StressCases = [.. after.StressCases.SkipLast(1)] };
     }
 
     /// <summary>A further test of one case.</summary>

@@ -34,6 +34,21 @@ internal static class StressCaseCompletion
         return completed;
     }
 
+    /// <summary>Removes the combined worst case if the revised cases select other levels for it.</summary>
+    public static CellResult RemoveOutdatedWorstCase(Campaign campaign, CellResult before, CellResult after)
+    {
+        var count = after.StressCases.Count;
+        if (count == 0)
+        {
+            return after;
+        }
+
+        var last = new CaseAddress(after.Cell, count - 1);
+        return last.GetUncertainties(campaign, before).SequenceEqual(last.GetUncertainties(campaign, after))
+            ? after
+            : after with { StressCases = [.. after.StressCases.SkipLast(1)] };
+    }
+
     /// <summary>Extends the incomplete results to a number of stress cases.</summary>
     private static void AddCases(Campaign campaign, CellGrid grid, CellResult[] results, int count, ICaseRunner runner)
     {

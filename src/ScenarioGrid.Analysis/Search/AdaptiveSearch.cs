@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -31,6 +32,10 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// <para>
 /// The promising cells are those that the <see cref="DecisionRule"/> would choose if every cell that may pass did pass,
 /// the cells that are nearly as good on the goal, the options, and the frontier of the cells that may pass.
+/// </para>
+/// <para>
+/// Those phases see only the tactics in the file. If the <see cref="Challenge"/> then changes the recommendation, the
+/// search continues around the broken choices and the surviving one, until the recommendation is stable again.
 /// </para>
 /// <para>
 /// The selection of cells depends only on results, so the search is deterministic. All cells use common random numbers,
@@ -68,6 +73,11 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private readonly CellGrid _grid = new(campaign.Sweep, campaign.Seed);
     private readonly SortedDictionary<long, CellResult> _screened = [];
     private readonly SortedDictionary<long, CellResult> _full = [];
+
+    /// <summary>
+    /// Lets attackers challenge the recommendation among the results so far. It is null if there are no tactics.
+    /// </summary>
+    public Func<IReadOnlyList<CellResult>, DecisionState>? Challenge { get; init; }
 
     private DecisionRule Rule => field ??= DecisionRule.Create(campaign, _grid);
 
@@ -121,12 +131,61 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         var finalists = FindPromising(_screened).Concat(requiredCells);
         await RunMissingAsync(finalists, isScreening: false, SearchPhase.Finalists);
         while (await RunMissingAsync(
-            FindRecommendationNeighbours(), isScreening: false, SearchPhase.RecommendationNeighbours))
+            FindRecommendationNeighbours(Frontier.Recommend(campaign, _grid, _full.Values)), isScreening: false,
+            SearchPhase.RecommendationNeighbours))
         {
             // The new results can change the recommendation, whose neighbours are then run too.
         }
 
+        while (Challenge is not null && await RunAlternativesAsync(Challenge([.. _full.Values]), levels))
+        {
+            // The new cells face the tactics found so far, and a new choice gets a search of its own.
+        }
+
         return _full.Values;
+    }
+
+    /// <summary>Runs the cells that may replace or improve a recommendation that the challenge has changed.</summary>
+    /// <param name="state">The results with the evidence of the challenge.</param>
+    /// <param name="levels">The number of levels of each axis in the coarse design.</param>
+    /// <returns>True if any cell was run.</returns>
+    private async Task<bool> RunAlternativesAsync(DecisionState state, int[] levels)
+    {
+        var unchallenged = Frontier.Recommend(campaign, _grid, _full.Values).Recommendation?.Cell;
+        if (state.Frontier.Recommendation is not { Cell: var choice } recommendation
+            || (choice.Index == unchallenged?.Index && choice.Passes == unchallenged.Passes
+                && choice.BrokenCases.Count() == unchallenged.BrokenCases.Count()))
+        {
+            return false;
+        }
+
+        var broken = state.Evidence.TacticSearches.Where(search => search.Best is { Verdict: not Verdict.Pass });
+        var nearby = broken.Select(search => search.Cell).Append(choice.Index).Distinct()
+            .SelectMany(cell => GetDistantNeighbours(_grid.Nearest(cell)))
+            .Concat(FindRecommendationNeighbours(state.Frontier));
+        if (await RunMissingAsync(nearby, isScreening: false, SearchPhase.Alternatives))
+        {
+            return true;
+        }
+
+        // A surviving configuration may differ in several parameters from every broken one.
+        var excluded = state.Evidence.ExcludedAttacks;
+        var screened = Frontier.Recommend(campaign, _grid, _screened.Values).Cells;
+        var failed = screened.Where(cell => cell.Verdict == Verdict.Fail && excluded.Count == 0);
+        var coarse = GetCoarseCells(levels).Except(failed.Select(cell => cell.Index));
+        return !recommendation.Passes && await RunMissingAsync(coarse, isScreening: false, SearchPhase.Alternatives);
+    }
+
+    /// <summary>Returns the cells in which one parameter is moved by 1, 2, 4 or more levels, up to its ends.</summary>
+    private IEnumerable<long> GetDistantNeighbours(long cell)
+    {
+        for (var stride = 1; stride < 2 * _grid.Axes.Max(axis => axis.Levels); stride *= 2)
+        {
+            foreach (var neighbour in GetNeighbours(cell, [.. Enumerable.Repeat(stride, _grid.Axes.Count)]))
+            {
+                yield return neighbour;
+            }
+        }
     }
 
     /// <summary>Runs those of the cells that have no result yet.</summary>
@@ -152,9 +211,8 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// Returns the cells that the rule's choices are compared with. Each has one parameter moved by one level or reset
     /// to its current value.
     /// </summary>
-    private IEnumerable<long> FindRecommendationNeighbours()
+    private IEnumerable<long> FindRecommendationNeighbours(Frontier frontier)
     {
-        var frontier = Frontier.Recommend(campaign, _grid, _full.Values);
         if (frontier.Recommendation is not { } recommendation)
         {
             return [];

@@ -1,6 +1,8 @@
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 
@@ -32,12 +34,14 @@ public static class RobustSearch
     /// <summary>Searches the sweep of a campaign for the configuration to recommend.</summary>
     /// <param name="campaign">A campaign with objectives or limits, and a sweep.</param>
     /// <param name="runRound">Runs the rounds of the search.</param>
-    public static async Task<RobustSearchResult> RunAsync(Campaign campaign, RoundRunner runRound)
+    /// <param name="options">The workers and the cancellation token for the search of attackers' tactics.</param>
+    public static async Task<RobustSearchResult> RunAsync(
+        Campaign campaign, RoundRunner runRound, ParallelOptions options)
     {
         var addedCases = new List<AxisValue[]>();
         while (true)
         {
-            var found = await SearchOnceAsync(campaign, runRound);
+            var found = await SearchOnceAsync(campaign, runRound, options);
 
             // Only a campaign that asks for the combined worst case requires combinations of stresses to pass.
             var combinesStresses = campaign.StressCases.All.Any(stressCase => stressCase.Settings is null);
@@ -74,11 +78,36 @@ public static class RobustSearch
             : await ReverseStressTest.RunAsync(decision.Campaign, cell.Index, runRound);
     }
 
-    private static async Task<RobustSearchResult> SearchOnceAsync(Campaign campaign, RoundRunner runRound)
+    /// <summary>Creates the <see cref="AdaptiveSearch.Challenge"/>. It keeps its evidence between calls.</summary>
+    internal static Func<IReadOnlyList<CellResult>, DecisionState>? CreateChallenge(
+        Campaign campaign, ParallelOptions options)
+    {
+        if (campaign.Limits.Count == 0 || campaign.Instances.All(s => s.Kind.Tactics.Count <= s.PinnedTactics.Count))
+        {
+            return null;
+        }
+
+        var steps = DecisionProcess.CreateVerdictSteps();
+        var runner = new LocalCaseRunner(campaign, options);
+        var evidence = DecisionEvidence.None;
+        return results =>
+        {
+            var state = new DecisionState(campaign, results, evidence);
+            state = DecisionProcess.Apply(steps, state, runner, options.CancellationToken);
+            evidence = state.Evidence;
+            return state;
+        };
+    }
+
+    private static async Task<RobustSearchResult> SearchOnceAsync(
+        Campaign campaign, RoundRunner runRound, ParallelOptions options)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
         var search = new AdaptiveSearch(campaign, (cells, isScreening, phase) =>
-            runRound(isScreening ? screening : campaign, cells, phase));
+            runRound(isScreening ? screening : campaign, cells, phase))
+        {
+            Challenge = CreateChallenge(campaign, options),
+        };
         var results = await search.RunAsync();
 
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);

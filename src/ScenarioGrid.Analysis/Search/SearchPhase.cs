@@ -18,6 +18,9 @@ public enum SearchPhase
     /// <summary>The neighbours of the recommended cell.</summary>
     RecommendationNeighbours,
 
+    /// <summary>The alternatives to a choice that an attacker's tactic has broken.</summary>
+    Alternatives,
+
     /// <summary>The stress cases that the campaign requires.</summary>
     RequiredStressCases,
 

@@ -179,8 +179,8 @@ internal sealed class AttackSummary
         return $" It made {Prose.Count(response.TacticsTried, "trial")} in {Prose.List(places)}{scope}.";
     }
 
-    private string GetReplayCommand(AttackCaseResult tactic) =>
-        _context.GetRunCommand(AttackReplay.GetArguments(_context.Campaign, tactic));
+    private string GetReplayCommand(AttackCaseResult tactic) => _context.GetRunCommand(
+        AttackReplay.GetArguments(_context.Campaign, tactic, _context.Data.Outcome.Evidence.ExcludedAttacks));
 
     /// <summary>Returns the verdict of a tactic, which ignores the limits that fail without the attack too.</summary>
     private MemoValue FormatVerdict(AttackCaseResult tactic)

@@ -24,6 +24,7 @@ internal static class FindingText
         FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers or FindingCode.InstantRefill => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
+        FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
         FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => FindingCode.NoChainHalt,
         FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => FindingCode.OptimumAtLowestValue,
         _ => finding,
@@ -54,6 +55,10 @@ internal static class FindingText
             FindingCode.TacticSearchReduced =>
                 $"Only {Prose.Count((int)finding.Figures["tactics"], "tactic")} of {finding.Subject} were tried. "
                 + "Use at least 64 paths for a full search.",
+            FindingCode.LosingTacticExcluded => DescribeExclusion(findings),
+            FindingCode.TimeStepChangesTactic => $"The best tactic of {finding.Subject} meets the limits only at this "
+                + "tick. Run the campaign again with a tick of "
+                + $"{QuantityFormatter.Format(finding.Figures["fineTick"], Second.Info)}.",
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
@@ -64,6 +69,26 @@ internal static class FindingText
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
+    }
+
+    private static string DescribeExclusion(IReadOnlyList<Finding> findings)
+    {
+        var attack = findings[0].Subject;
+        var loss = QuantityFormatter.Format(findings.Min(finding => -finding.Figures["profit"]), Usd.Info);
+        var stressCases = findings.Select(finding => finding.Parent).OfType<string>().Distinct().Count();
+        var cases = new List<string>();
+        if (findings.Any(finding => finding.Parent is null))
+        {
+            cases.Add("the base case");
+        }
+
+        if (stressCases > 0)
+        {
+            cases.Add(Prose.Count(stressCases, "stress case"));
+        }
+
+        return $"The limits in {Prose.List(cases)} disregard the tactic of {attack} in the file. "
+            + $"It loses at least {loss}, which exceeds {attack}.maxLoss. Other figures include it.";
     }
 
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)

@@ -13,6 +13,7 @@ public static class SearchPhaseText
         SearchPhase.PromisingNeighbours => "neighbours of promising cells",
         SearchPhase.Finalists => "the frontier and the best cells",
         SearchPhase.RecommendationNeighbours => "neighbours of the recommendation",
+        SearchPhase.Alternatives => "alternatives that may survive the attacks",
         SearchPhase.RequiredStressCases => "the required stress cases",
         SearchPhase.BaseCase => "the base case",
         SearchPhase.SingleStresses => "single stresses",

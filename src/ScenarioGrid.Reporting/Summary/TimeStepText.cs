@@ -55,7 +55,9 @@ public static class TimeStepText
             yield break;
         }
 
-        var result = GetWarnings(campaign, assessment).Any() ? "" : " There is no material difference.";
+        var differs = GetWarnings(campaign, assessment).Any()
+            || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
+        var result = differs ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
             + $"{DescribeStep(campaign, check)}.{result}"
             + (campaign.RareEvent is null ? "" : " The rare event is not checked: these paths are too few.");

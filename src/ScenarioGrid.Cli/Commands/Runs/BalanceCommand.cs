@@ -41,7 +41,13 @@ internal static class BalanceCommand
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
                 var clock = Stopwatch.StartNew();
-                var found = await rounds.SearchAsync(runRound => RobustSearch.RunAsync(campaign, runRound), stop);
+                var options = new ParallelOptions
+                {
+                    MaxDegreeOfParallelism = parsed.GetValue(search.Workers),
+                    CancellationToken = stop,
+                };
+                var found = await rounds.SearchAsync(
+                    runRound => RobustSearch.RunAsync(campaign, runRound, options), stop);
                 var results = found.Results;
                 using var folder = RunFolder.Create(
                     parsed.GetValue(search.Runs)!, parsed.GetValue(id),

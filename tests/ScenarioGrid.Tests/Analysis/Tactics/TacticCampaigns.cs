@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
@@ -67,6 +68,15 @@ internal static class TacticCampaigns
         }
 
         return state;
+    }
+
+    public static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null)
+    {
+        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
+        {
+            Evidence = state.Evidence,
+        };
+        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0, omitted);
     }
 
     public static ICaseRunner CreateRunner(Campaign campaign, int workers = 2) =>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -356,6 +357,30 @@ public sealed class TacticStepTests
         Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticError);
     }
 
+    [Theory]
+    [InlineData("pool.liquidity=2M USD", true)]
+    [InlineData(DeepPool, false)]
+    public void A_found_tactic_that_breaches_a_limit_at_a_shorter_tick_gives_a_warning(string pool, bool warns)
+    {
+        var swept = Sweep(Read(pool, "paths=8"));
+
+        // The run is made to believe that the push is within the limit.
+        InputOverride[] push = [new("pump", "targetMultiple", 2)];
+        Estimate[] criteria = [Estimate.Exact(0, 8), Estimate.Exact(0, 8)];
+        var tactic = new AttackCaseResult(0, "pump", null, push, criteria, Estimate.Exact(1, 8), Verdict.Pass)
+        {
+            AttemptProbability = 1,
+        };
+        var state = swept.With(new DecisionEvidence { AttackCases = [tactic] });
+
+        var check = new TimeStepChecker(state.Campaign, state.Results, state.Frontier).Run(new ParallelOptions());
+
+        var assessment = Assess(state.With(state.Evidence with { TimeStep = check }));
+        Assert.Equal("pump", check!.Tactic!.Attack);
+        Assert.Equal(RunStatus.Pass, assessment.Status);
+        Assert.Equal(warns, assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic));
+    }
+
     [Fact]
     public void The_evidence_has_the_same_bits_for_any_number_of_workers()
     {
@@ -381,15 +406,6 @@ public sealed class TacticStepTests
         Assert.Equal(Verdict.Fail, best.Verdict);
         Assert.True(best.Profit.Low > 0);
         Assert.True(best.VictimLoss > 12.5e6, $"the victims lose {best.VictimLoss} USD");
-    }
-
-    private static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null)
-    {
-        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
-        {
-            Evidence = state.Evidence,
-        };
-        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0, omitted);
     }
 
     /// <summary>Estimates every measure as 80,000. The given upper bound applies above 8 paths.</summary>

@@ -1,0 +1,76 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>Applies the exclusions of attacks to all later simulations of their cases.</summary>
+/// <remarks>
+/// A request that tries a tactic runs without the other excluded attacks, which could otherwise hide it or be blamed on
+/// it. Any other request runs with and without them. Its limits are those without the attacks, as long as they lose.
+/// </remarks>
+internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedAttack> excluded, ICaseRunner inner)
+    : ICaseRunner
+{
+    /// <summary>Returns an attacker's mean profit in USD. It is 0 after an error, or if none is published.</summary>
+    public static Estimate GetProfit(Campaign campaign, CellResult result, string attack)
+    {
+        var measure = campaign.IndexOfMeasure($"{attack}.{WellKnownNames.Ports.Profit}");
+        return measure < 0 || result.Error is not null
+            ? Estimate.Exact(0, result.Paths)
+            : result.At(measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
+    }
+
+    /// <summary>Returns a result with the estimates that the limits test taken from another.</summary>
+    public static CellResult ReplaceLimits(Campaign campaign, CellResult result, CellResult source)
+    {
+        var criteria = campaign.CriterionStatistics();
+        var limits = criteria.Skip(campaign.Objectives.Count).ToList();
+        Estimate[] estimates = [.. result.Estimates];
+        foreach (var position in limits.Select(limit => limit.Measure * campaign.Statistics.Count + limit.Statistic))
+        {
+            estimates[position] = source.Estimates[position];
+        }
+
+        var residuals = result.Residuals.Select((old, i) => limits.Contains(criteria[i]) ? source.Residuals[i] : old);
+        return result with { Estimates = estimates, Residuals = [.. residuals] };
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
+    {
+        if (excluded.Count == 0)
+        {
+            return inner.Run(requests);
+        }
+
+        CellResult[] results = [.. inner.Run([.. requests.Select(RemoveFromTrial)])];
+        var repeats = requests.Index()
+            .Select(entry => (entry.Index, Attacks: FindLosing(entry.Item, results[entry.Index])))
+            .Where(entry => entry.Attacks.Length > 0)
+            .ToArray();
+        CaseRequest[] without = [.. repeats.Select(r => ExcludedAttack.Remove(requests[r.Index], r.Attacks))];
+        foreach (var ((index, _), result) in repeats.Zip(without.Length == 0 ? [] : inner.Run(without)))
+        {
+            results[index] = result.Error is null ? ReplaceLimits(campaign, results[index], result) : result;
+        }
+
+        return results;
+    }
+
+    private CaseRequest RemoveFromTrial(CaseRequest request) => FindTriedAttack(request) is { } tried
+        ? ExcludedAttack.Remove(request, excluded.Where(e => e.AppliesTo(request.Settings) && e.Attack != tried))
+        : request;
+
+    private ExcludedAttack[] FindLosing(CaseRequest request, CellResult result)
+    {
+        var losing = excluded.Where(entry =>
+            entry.AppliesTo(request.Settings) && GetProfit(campaign, result, entry.Attack).Value < -entry.MaxLoss);
+        return FindTriedAttack(request) is null ? [.. losing] : [];
+    }
+
+    private string? FindTriedAttack(CaseRequest request) => campaign.Instances.FirstOrDefault(spec =>
+        request.Overrides.Any(input => input.Owner == spec.Name && spec.Kind.Tactics.Contains(input.Name)))?.Name;
+}

@@ -1,0 +1,262 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Analysis.Tactics;
+
+/// <summary>Tests limits again without an attack whose tactic in the file loses more than the attacker accepts.
+/// </summary>
+/// <remarks>
+/// An attacker's own estimate can be too high, so the sweep may carry out a tactic that a search would disregard. The
+/// step puts such a case in the position that it would have with a harmless tactic in the file. The
+/// <see cref="TacticStep"/> then challenges it like any other.
+/// </remarks>
+internal sealed class LosingAttackStep : IDecisionStep
+{
+    /// <summary>The number of cells that are examined besides those that reports name (assumed).</summary>
+    private const int MaxOtherCells = 256;
+
+    /// <summary>The paths that have been used to examine each case.</summary>
+    private readonly Dictionary<(CaseAddress Address, string Levels), int> _examined = [];
+
+    private readonly HashSet<long> _otherCells = [];
+
+    /// <inheritdoc/>
+    public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        if (campaign.Limits.Count == 0 || !campaign.Instances.Any(spec => MayBeExcluded(campaign, spec)))
+        {
+            return null;
+        }
+
+        // The combined worst case depends on the results of the others, so it comes last.
+        while (SelectCases(state).GroupBy(open => open.IsCombined).MinBy(group => group.Key) is { } batch)
+        {
+            OpenCase[] cases = [.. batch];
+            foreach (var open in cases)
+            {
+                _examined[open.Key] = open.Request.Paths;
+            }
+
+            if (Exclude(state, FindLosingAttacks(state, cases, runner), runner) is { } evidence)
+            {
+                return evidence;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns true for a rational attack that is searched, and whose severity affects nothing else.</summary>
+    private static bool MayBeExcluded(Campaign campaign, InstanceSpec spec)
+    {
+        var gate = spec.Kind.IndexOf(WellKnownNames.Parameters.Rational);
+        var times = campaign.Shocks.Select(shock => shock.Time)
+            .Concat(campaign.Crises.Select(crisis => crisis.Time))
+            .Concat(campaign.Instances.Select(instance => instance.Time));
+        return spec.Kind.IsAttack && spec.Kind.Tactics.Count > spec.PinnedTactics.Count
+            && (gate < 0 || spec.Values[gate] != 0)
+            && !times.Any(time => time is { IsNested: true } && time.After == spec.Name);
+    }
+
+    /// <summary>Returns the cases to examine: those of the named cells, and those of the best other cells.</summary>
+    private List<OpenCase> SelectCases(DecisionState state)
+    {
+        var frontier = state.Frontier;
+        long?[] advised =
+        [
+            state.Campaign.Current, frontier.FindReported(state.Campaign.Current)?.Index,
+            frontier.Recommendation?.NextStep?.Index,
+        ];
+        var results = state.Results.ToDictionary(result => result.Cell);
+        var excluded = state.Evidence.ExcludedAttacks.ToLookup(entry => entry.Cell);
+        var goal = DecisionRule.Create(state.Campaign, state.Grid).Goal;
+        var selected = new List<OpenCase>();
+        foreach (var cell in frontier.Cells.OrderBy(goal.GetCost))
+        {
+            var isAdvised = advised.Contains(cell.Index);
+            var isNamed = isAdvised || cell.Name is not null;
+            if (!isNamed && _otherCells.Count == MaxOtherCells && !_otherCells.Contains(cell.Index))
+            {
+                continue;
+            }
+
+            var cases = GetOpenCases(state, results[cell.Index], isAdvised)
+                .Where(open => _examined.GetValueOrDefault(open.Key) < open.Request.Paths)
+                .Where(open => !excluded[cell.Index].Any(entry => entry.AppliesTo(open.Request.Settings)))
+                .ToList();
+            selected.AddRange(cases);
+            if (!isNamed && cases.Count > 0)
+            {
+                _otherCells.Add(cell.Index);
+            }
+        }
+
+        return selected;
+    }
+
+    /// <summary>Returns the cases of a cell that do not pass, possibly because of a losing attack.</summary>
+    /// <remarks>
+    /// The sweep stores the attackers' profits only for the base case, so a stress case must be simulated again. Unless
+    /// the cell is advised, only a breach is examined, and first on a few paths.
+    /// </remarks>
+    private static IEnumerable<OpenCase> GetOpenCases(DecisionState state, CellResult result, bool isAdvised)
+    {
+        var campaign = state.Campaign;
+        for (var index = -1; index < result.StressCases.Count; index++)
+        {
+            var address = new CaseAddress(result.Cell, index < 0 ? null : index);
+            var criteria = address.GetCriteria(campaign, result);
+            var limits = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
+            var mustPass = index < 0 || (isAdvised && campaign.StressCases.IsUserDefined);
+            if (!limits.Any(limit => limit.Verdict != Verdict.Pass && (mustPass || limit.Margin < 0))
+                || (index < 0 && !HasLoss(campaign, result)))
+            {
+                continue;
+            }
+
+            var paths = index < 0 ? result.Paths : PathBudget.CountPaths(criteria);
+            var request = address.CreateRequest(campaign, state.Grid, result, Math.Max(1, paths));
+            var isScreened = index >= 0 && !isAdvised && paths > SearchSize.MinPaths;
+            yield return new OpenCase(address, request, result)
+            {
+                Request = isScreened ? request with { Paths = SearchSize.MinPaths, SkipsSplitting = true } : request,
+                IsCombined = index >= 0 && campaign.StressCases.All[index].Settings is null,
+            };
+        }
+    }
+
+    private static bool HasLoss(Campaign campaign, CellResult result) => campaign.Instances.Any(spec =>
+        spec.Kind.IsAttack && ExcludingRunner.GetProfit(campaign, result, spec.Name).Value < 0);
+
+    /// <summary>Returns the cases in which attacks lose significantly on all paths of the sweep.</summary>
+    private static List<LosingCase> FindLosingAttacks(DecisionState state, OpenCase[] cases, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        var screened = Array.FindAll(cases, open => open.Request != open.FullRequest);
+        var suspects = screened.Zip(Run(runner, screened.Select(open => open.Request)))
+            .Where(pair => HasLoss(campaign, pair.Second))
+            .Select(pair => pair.First);
+        var unscreened = cases.Where(open => open.Address.StressCase is not null && open.Request == open.FullRequest);
+        OpenCase[] stressCases = [.. unscreened, .. suspects];
+        var simulated = stressCases.Zip(Run(runner, stressCases.Select(open => open.FullRequest)));
+        var all = cases.Where(open => open.Address.StressCase is null).Select(open => (open, open.CellResult))
+            .Concat(simulated);
+        return [.. all.Select(pair => Examine(campaign, pair.Item1, pair.Item2)).Where(c => c.Attacks.Length > 0)];
+    }
+
+    private static LosingCase Examine(Campaign campaign, OpenCase open, CellResult withAttacks)
+    {
+        var attacks = new List<ExcludedAttack>();
+        var settings = open.FullRequest.Settings;
+        var stressCase = open.Address.StressCase is { } position ? campaign.StressCases.All[position].Name : null;
+        foreach (var (index, spec) in campaign.Instances.Index().Where(entry => MayBeExcluded(campaign, entry.Item)))
+        {
+            // The wider interval makes the exclusion stricter than the search, because it can only lead to a pass.
+            var profit = ExcludingRunner.GetProfit(campaign, withAttacks, spec.Name);
+            var highest = profit.WidenForRepeatedTest().High;
+            if (highest < 0 && new TacticSpace(campaign, settings, index) is { Dimensions.Count: > 0 } space
+                && highest < -space.MaxLoss)
+            {
+                attacks.Add(
+                    new ExcludedAttack(open.Address.Cell, spec.Name, stressCase, settings, profit, space.MaxLoss));
+            }
+        }
+
+        return new LosingCase(open, withAttacks, [.. attacks]);
+    }
+
+    /// <summary>Simulates the cases without their losing attacks, and revises the results that improve.</summary>
+    private static DecisionEvidence? Exclude(DecisionState state, List<LosingCase> cases, ICaseRunner runner)
+    {
+        var campaign = state.Campaign;
+        var simulated = Run(runner, cases.Select(c => ExcludedAttack.Remove(c.Case.FullRequest, c.Attacks)));
+        var accepted = cases.Zip(simulated).Where(pair => IsJustified(campaign, pair.First, pair.Second)).ToList();
+        if (accepted.Count == 0)
+        {
+            return null;
+        }
+
+        var revised = new List<CellResult>();
+        foreach (var ofCell in accepted.GroupBy(pair => pair.First.Case.Address.Cell))
+        {
+            var before = ofCell.First().First.Case.CellResult;
+            var after = ofCell.Aggregate(before, (result, pair) => Revise(campaign, result, pair.First, pair.Second));
+            revised.Add(StressCaseCompletion.RemoveOutdatedWorstCase(campaign, before, after));
+        }
+
+        ExcludedAttack[] added = [.. accepted.SelectMany(pair => pair.First.Attacks)];
+        var completed =
+            StressCaseCompletion.Complete(campaign, state.Grid, revised, new ExcludingRunner(campaign, added, runner));
+        var evidence = state.Evidence;
+        return evidence.WithResults(completed) with { ExcludedAttacks = [.. evidence.ExcludedAttacks, .. added] };
+    }
+
+    /// <summary>Returns true if a limit does better without the attacks, and no other attack repays their loss.
+    /// </summary>
+    /// <remarks>One attacker may carry out several attacks, and lose on one in order to gain on another.</remarks>
+    private static bool IsJustified(Campaign campaign, LosingCase losing, CellResult without)
+    {
+        if (without.Error is not null)
+        {
+            return false;
+        }
+
+        double GetGain(string attack) => ExcludingRunner.GetProfit(campaign, losing.WithAttacks, attack).Value
+            - ExcludingRunner.GetProfit(campaign, without, attack).Value;
+        var gainOfOthers = campaign.Instances.Where(spec => spec.Kind.IsAttack).Sum(s => Math.Max(0, GetGain(s.Name)));
+        var open = losing.Case;
+        var before = StressCaseVerdict.Evaluate(campaign, open.Address.GetCriteria(campaign, open.CellResult));
+        var after = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, without));
+        static int Rank(LimitVerdict limit) => limit.Verdict switch
+        {
+            Verdict.Pass => 0,
+            Verdict.Undecided => limit.Margin < 0 ? 2 : 1,
+            _ => 3,
+        };
+        return losing.Attacks.All(entry => entry.Profit.WidenForRepeatedTest().High + gainOfOthers < -entry.MaxLoss)
+            && before.Zip(after).Any(limit => Rank(limit.Second) < Rank(limit.First));
+    }
+
+    private static CellResult Revise(Campaign campaign, CellResult result, LosingCase losing, CellResult without)
+    {
+        // A case with more than the initial paths has been tested before.
+        var isRetest = losing.Case.FullRequest.Paths > campaign.InitialPaths;
+        var source = RepeatedTest.Widen(campaign, without, Enumerable.Range(0, isRetest ? campaign.Limits.Count : 0));
+        if (losing.Case.Address.StressCase is not { } index)
+        {
+            return ExcludingRunner.ReplaceLimits(campaign, result, source);
+        }
+
+        var criteria =
+            CaseAddress.GetBaseCriteria(campaign, ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, source));
+        return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
+    }
+
+    private static IReadOnlyList<CellResult> Run(ICaseRunner runner, IEnumerable<CaseRequest> requests) =>
+        requests.ToArray() is { Length: > 0 } batch ? runner.Run(batch) : [];
+
+    /// <summary>A case that does not pass.</summary>
+    /// <param name="Address">The case.</param>
+    /// <param name="FullRequest">The request that repeats the sweep.</param>
+    /// <param name="CellResult">The present result of the cell.</param>
+    private sealed record OpenCase(CaseAddress Address, CaseRequest FullRequest, CellResult CellResult)
+    {
+        /// <summary>The first simulation, which may have fewer paths.</summary>
+        public required CaseRequest Request { get; init; }
+
+        public bool IsCombined { get; init; }
+
+        /// <summary>The identity of the case. The levels of the combined worst case can change.</summary>
+        public (CaseAddress Address, string Levels) Key =>
+            (Address, string.Join(' ', FullRequest.Settings.Select(BitConverter.DoubleToInt64Bits)));
+    }
+
+    private sealed record LosingCase(OpenCase Case, CellResult WithAttacks, ExcludedAttack[] Attacks);
+}

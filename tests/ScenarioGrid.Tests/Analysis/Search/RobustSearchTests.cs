@@ -1,0 +1,43 @@
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
+
+namespace ScenarioGrid.Tests.Analysis.Search;
+
+public sealed class RobustSearchTests
+{
+    /// <summary>The tactic in the file is harmless everywhere, so a shallow pool is the first choice.</summary>
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task The_search_finds_a_surviving_configuration_if_a_tactic_breaks_its_first_choice()
+    {
+        var campaign = Read(
+            "sweep={pool.liquidity: {from: 2M USD, to: 2B USD, steps: 501, scale: log}}", "paths=8",
+            "scenario.horizon=6m", "pump.at=1m",
+            "objectives={cost: minimise pool.depth.mean}", "pump.fixed=[at, holdTime, maxWait, repeat, bundled]");
+        var firstCells = new List<long>();
+
+        var found = await RobustSearch.RunAsync(campaign, (round, cells, phase) =>
+        {
+            firstCells.AddRange(phase is SearchPhase.Finalists or SearchPhase.RecommendationNeighbours ? cells : []);
+            var results = CellRunner.Run(new ScenarioPlan(round.WithOnlyCells(cells)));
+            return Task.FromResult<IReadOnlyList<CellResult>>([.. results.Zip(cells, (r, c) => r with { Cell = c })]);
+        }, new ParallelOptions());
+
+        var swept = new DecisionState(campaign, [.. found.Results], DecisionEvidence.None);
+        var steps = DecisionProcess.CreateVerdictSteps();
+        var state = DecisionProcess.Apply(steps, swept, CreateRunner(campaign), CancellationToken.None);
+        var choice = state.Frontier.Recommendation!.Cell;
+        Assert.Contains(swept.Frontier.Recommendation!.Cell.Index, firstCells);
+        Assert.True(choice.Passes);
+        Assert.DoesNotContain(choice.Index, firstCells);
+        Assert.Contains(state.Evidence.TacticSearches, search => search.Cell == choice.Index);
+        var lastBroken = state.Frontier.Cells.Last(cell => cell.Verdict == Verdict.Fail);
+        Assert.InRange(choice.Index - lastBroken.Index, 1, 3);
+        Assert.InRange(found.Results.Count, 1, campaign.Sweep.Cells / 3);
+    }
+}

@@ -1,0 +1,143 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Tactics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
+
+namespace ScenarioGrid.Tests.Analysis.Tactics;
+
+public sealed class LosingAttackStepTests
+{
+    /// <summary>The attacker expects a profit, but its push makes the guard pause the lender before the loan.</summary>
+    private const string Guarded = """
+        version: 1
+        campaign: guarded
+        seed: 7
+        paths: 8
+        scenario:
+          horizon: 30m
+          tick: 1m
+          instances:
+            token: {kind: gbm-market, spot: 1 USD}
+            pool: {kind: constant-product-venue, market: token, liquidity: 2M USD, arbitrageTiming: next-tick}
+            twap: {kind: twap-oracle, venue: pool, window: 2m}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4}
+            guard: {kind: pause-guard, oracle: twap, deviation: 0.05, reaction: 0s, targets: lender}
+          stress:
+            - {name: pump, at: 10m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
+               collateral: 10M USD, targetMultiple: 2.5, sizing: fixed, holdTime: 1m, fixed: [holdTime]}
+        uncertainties: {}
+        objectives:
+          lag: minimise twap.lag.mean
+        limits:
+          - guard.pauses.mean < 0.5
+          - lender.attackBadDebt.mean < 100k USD
+        """;
+
+    private const string Harmless = "pump.targetMultiple=1.01";
+
+    private const string SecondAttack = """
+            - {name: second, at: 20m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
+               collateral: 10M USD, targetMultiple: 1.01, sizing: fixed, holdTime: 1m, fixed: [holdTime, at]}
+        uncertainties:
+        """;
+
+    /// <summary>The push in the file still raises the alarm, but a smaller one does not, and it pays.</summary>
+    private static readonly string[] LenientGuard = ["guard.deviation=0.7", "pool.liquidity=500k USD", "paths=32"];
+
+    [Fact]
+    public void A_losing_tactic_in_the_file_gives_the_same_status_as_a_harmless_one()
+    {
+        var swept = Sweep(ReadText(Guarded));
+
+        var state = Decide(swept);
+
+        Assert.Equal(Verdict.Fail, swept.Frontier.Cells[0].Verdict);
+        Assert.Equal(RunStatus.Pass, Assess(state).Status);
+        Assert.Equal(RunStatus.Pass, Assess(Decide(Sweep(ReadText(Guarded, Harmless)))).Status);
+        Assert.True(Assert.Single(state.Evidence.TacticSearches).TacticsTried > 0);
+        Assert.Equal(swept.Frontier.Cells[0].Objectives, state.Frontier.Cells[0].Objectives);
+        var finding = Assert.Single(Assess(state).Findings, f => f.Code == FindingCode.LosingTacticExcluded);
+        Assert.True(finding.Figures["profit"] < -1e6);
+    }
+
+    [Fact]
+    public void A_configuration_still_fails_if_a_tactic_that_avoids_the_guard_pays()
+    {
+        var state = Decide(Sweep(ReadText(Guarded, LenientGuard)));
+
+        Assert.Single(state.Evidence.ExcludedAttacks);
+        Assert.Equal(Verdict.Fail, state.Frontier.Cells[0].AttackVerdict);
+        Assert.Equal(RunStatus.Fail, Assess(state).Status);
+    }
+
+    [Theory]
+    [InlineData("pump.fixed=all")]
+    [InlineData("pump.rational=false")]
+    [InlineData("pump.maxLoss=100M USD")]
+    [InlineData("limits=[token.drawdown.mean < 0.001 %]")]
+    public void An_attack_stays_if_it_is_pinned_or_accepted_or_not_the_cause(string change)
+    {
+        var state = Exclude(Sweep(ReadText(Guarded, change)));
+
+        Assert.Empty(state.Evidence.ExcludedAttacks);
+        Assert.Equal(Verdict.Fail, state.Frontier.Cells[0].Verdict);
+    }
+
+    [Fact]
+    public void Every_candidate_gets_the_verdicts_of_a_harmless_tactic_in_every_case()
+    {
+        string[] changes =
+        [
+            "sweep={guard.deviation: [0.05, 0.1]}", "paths=16",
+            "uncertainties={pool.liquidity: [1M USD], pump.budget: [30M USD]}",
+        ];
+        var harmless = Sweep(ReadText(Guarded, [.. changes, Harmless]));
+
+        var state = Exclude(Sweep(ReadText(Guarded, changes)));
+
+        Assert.All(harmless.Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.All(state.Frontier.Cells, cell => Assert.True(cell is { Passes: true, StressCases.Count: 3 }));
+        var plan = new ScenarioPlan(state.Campaign);
+        var excluded = state.Evidence.ExcludedAttacks;
+        var passive = PassiveBorrowers.Simulate(plan, state.Frontier.Cells[1], state.Results[1], excluded);
+        Assert.True(Frontier.EvaluateCell(state.Campaign, state.Grid, passive).Passes);
+    }
+
+    [Fact]
+    public void An_excluded_attack_does_not_hide_another_attack_behind_its_pause()
+    {
+        var text = Guarded.Replace("uncertainties:", SecondAttack, StringComparison.Ordinal);
+        var campaign = ReadText(text, [.. LenientGuard, "pump.fixed=[holdTime, targetMultiple]"]);
+
+        var state = Decide(Sweep(campaign));
+
+        var tactic = Assert.Single(state.Evidence.AttackCases, result => result.Verdict == Verdict.Fail);
+        Assert.Equal("second", tactic.Attack);
+        Assert.Contains("pump.severity=0", AttackReplay.GetArguments(campaign, tactic, state.Evidence.ExcludedAttacks));
+    }
+
+    [Fact]
+    public void An_attack_stays_if_another_attack_repays_its_loss()
+    {
+        var campaign = ReadText(Guarded.Replace("uncertainties:", SecondAttack, StringComparison.Ordinal));
+        var result = Sweep(campaign).Results[0];
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        result.Estimates[campaign.IndexOfMeasure("second.profit") * campaign.Statistics.Count + mean] =
+            Estimate.Exact(100e6, result.Paths);
+
+        var state = Exclude(new DecisionState(campaign, [result], DecisionEvidence.None));
+
+        Assert.Empty(state.Evidence.ExcludedAttacks);
+    }
+
+    private static DecisionState Exclude(DecisionState swept) =>
+        DecisionProcess.Apply([new LosingAttackStep()], swept, CreateRunner(swept.Campaign), CancellationToken.None);
+
+    private static DecisionState Decide(DecisionState swept) => swept.With(
+        DecisionProcess.Run(swept.Campaign, swept.Results, CreateRunner(swept.Campaign), new ParallelOptions()));
+}
