@@ -56,6 +56,19 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
             GetExposure(plan, settings, measure));
     }
 
+    /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
+    internal static double GetLargestExposure(ScenarioPlan plan, double[] settings, IEnumerable<int> instances)
+    {
+        static bool IsExposure(ParameterInfo parameter) =>
+            parameter.Unit == Usd.Info && parameter.ExclusionReason is null && !parameter.AllowsNone
+            && ExposureParameters.Contains(parameter.Name);
+        IEnumerable<double> GetAmounts(int instance) => plan.Campaign.Instances[instance].Kind.Parameters
+            .Zip(plan.GetParameterValues(instance, settings))
+            .Where(pair => IsExposure(pair.First))
+            .Select(pair => pair.Second);
+        return instances.SelectMany(GetAmounts).DefaultIfEmpty().Max();
+    }
+
     /// <summary>
     /// Returns 1 for a fraction. For an amount in dollars, returns the largest exposure of the measured instances.
     /// </summary>
@@ -68,17 +81,8 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
             return spec.Port.Unit == Fraction.Info ? 1 : 0;
         }
 
-        static bool IsExposure(ParameterInfo parameter) =>
-            parameter.Unit == Usd.Info && parameter.ExclusionReason is null && !parameter.AllowsNone
-            && ExposureParameters.Contains(parameter.Name);
-        IEnumerable<double> GetAmounts(int instance) => campaign.Instances[instance].Kind.Parameters
-            .Zip(plan.GetParameterValues(instance, settings))
-            .Where(pair => IsExposure(pair.First))
-            .Select(pair => pair.Second);
-        return spec.GetMeasuredTerms(measure)
-            .Select(term => plan.WiringVariants.ResolveMeasure(campaign.Measures[term], settings).Instance)
-            .SelectMany(GetAmounts)
-            .DefaultIfEmpty()
-            .Max();
+        var instances = spec.GetMeasuredTerms(measure)
+            .Select(term => plan.WiringVariants.ResolveMeasure(campaign.Measures[term], settings).Instance);
+        return GetLargestExposure(plan, settings, instances);
     }
 }

@@ -15,9 +15,13 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
     : ICaseRunner
 {
     /// <summary>Returns an attacker's mean profit in USD. It is 0 after an error, or if none is published.</summary>
-    public static Estimate GetProfit(Campaign campaign, CellResult result, string attack)
+    public static Estimate GetProfit(Campaign campaign, CellResult result, string attack) =>
+        GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.Profit}");
+
+    /// <summary>Returns the mean of a measure. It is 0 after an error, or if there is no such measure.</summary>
+    public static Estimate GetMean(Campaign campaign, CellResult result, string name)
     {
-        var measure = campaign.IndexOfMeasure($"{attack}.{WellKnownNames.Ports.Profit}");
+        var measure = campaign.IndexOfMeasure(name);
         return measure < 0 || result.Error is not null
             ? Estimate.Exact(0, result.Paths)
             : result.At(measure, campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);

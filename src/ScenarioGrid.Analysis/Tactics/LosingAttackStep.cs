@@ -1,9 +1,11 @@
+using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -21,6 +23,9 @@ internal sealed class LosingAttackStep : IDecisionStep
     /// <summary>The number of cells that are examined besides those that reports name (assumed).</summary>
     private const int MaxOtherCells = 256;
 
+    /// <summary>An event that n paths did not show has a probability below 3 / n at 95 % confidence.</summary>
+    private const double RuleOfThree = 3;
+
     /// <summary>The paths that have been used to examine each case.</summary>
     private readonly Dictionary<(CaseAddress Address, string Levels), int> _examined = [];
 
@@ -33,6 +38,15 @@ internal sealed class LosingAttackStep : IDecisionStep
         if (campaign.Limits.Count == 0 || !campaign.Instances.Any(spec => MayBeExcluded(campaign, spec)))
         {
             return null;
+        }
+
+        // More paths can show that an attack pays after all. The limits of that result already include the attack.
+        bool HasLapsed(ExcludedAttack entry) => entry.StressCase is null && -entry.MaxLoss <= ExcludingRunner
+            .GetProfit(campaign, state.Evidence.Results.First(result => result.Cell == entry.Cell), entry.Attack).Value;
+        var excluded = state.Evidence.ExcludedAttacks;
+        if (excluded.Any(HasLapsed))
+        {
+            return state.Evidence with { ExcludedAttacks = [.. excluded.Where(entry => !HasLapsed(entry))] };
         }
 
         // The combined worst case depends on the results of the others, so it comes last.
@@ -103,13 +117,15 @@ internal sealed class LosingAttackStep : IDecisionStep
 
     /// <summary>Returns the cases of a cell that do not pass, possibly because of a losing attack.</summary>
     /// <remarks>
-    /// The sweep stores the attackers' profits only for the base case, so a stress case must be simulated again. Unless
-    /// the cell is advised, only a breach is examined, and first on a few paths.
+    /// The sweep stores the attackers' profits only for the base case, so a stress case must be simulated again. That
+    /// begins with a few paths, except for a breach that decides the verdict of an advised cell.
     /// </remarks>
     private static IEnumerable<OpenCase> GetOpenCases(DecisionState state, CellResult result, bool isAdvised)
     {
         var campaign = state.Campaign;
-        for (var index = -1; index < result.StressCases.Count; index++)
+        var baseCase = StressCaseVerdict.Evaluate(campaign, CaseAddress.GetBaseCriteria(campaign, result));
+        var stressCases = baseCase.Any(limit => limit.Verdict == Verdict.Fail) ? 0 : result.StressCases.Count;
+        for (var index = -1; index < stressCases; index++)
         {
             var address = new CaseAddress(result.Cell, index < 0 ? null : index);
             var criteria = address.GetCriteria(campaign, result);
@@ -123,7 +139,8 @@ internal sealed class LosingAttackStep : IDecisionStep
 
             var paths = index < 0 ? result.Paths : PathBudget.CountPaths(criteria);
             var request = address.CreateRequest(campaign, state.Grid, result, Math.Max(1, paths));
-            var isScreened = index >= 0 && !isAdvised && paths > SearchSize.MinPaths;
+            var decidesVerdict = mustPass && limits.Any(limit => limit.Margin < 0);
+            var isScreened = index >= 0 && !decidesVerdict && paths > SearchSize.MinPaths;
             yield return new OpenCase(address, request, result)
             {
                 Request = isScreened ? request with { Paths = SearchSize.MinPaths, SkipsSplitting = true } : request,
@@ -158,11 +175,9 @@ internal sealed class LosingAttackStep : IDecisionStep
         var stressCase = open.Address.StressCase is { } position ? campaign.StressCases.All[position].Name : null;
         foreach (var (index, spec) in campaign.Instances.Index().Where(entry => MayBeExcluded(campaign, entry.Item)))
         {
-            // The wider interval makes the exclusion stricter than the search, because it can only lead to a pass.
             var profit = ExcludingRunner.GetProfit(campaign, withAttacks, spec.Name);
-            var highest = profit.WidenForRepeatedTest().High;
-            if (highest < 0 && new TacticSpace(campaign, settings, index) is { Dimensions.Count: > 0 } space
-                && highest < -space.MaxLoss)
+            if (profit.High < 0 && new TacticSpace(campaign, settings, index) is { Dimensions.Count: > 0 } space
+                && GetHighestProfit(campaign, settings, withAttacks, spec.Name) < -space.MaxLoss)
             {
                 attacks.Add(
                     new ExcludedAttack(open.Address.Cell, spec.Name, stressCase, settings, profit, space.MaxLoss));
@@ -170,6 +185,20 @@ internal sealed class LosingAttackStep : IDecisionStep
         }
 
         return new LosingCase(open, withAttacks, [.. attacks]);
+    }
+
+    /// <summary>Returns an upper bound on an attacker's mean profit in USD.</summary>
+    /// <remarks>
+    /// It is stricter than the bound of a search, because an exclusion can only lead to a pass. An attack can lose on
+    /// every simulated path and still pay through a rare, large theft, which no interval of the sample shows.
+    /// </remarks>
+    private static double GetHighestProfit(Campaign campaign, double[] settings, CellResult result, string attack)
+    {
+        var instances = Enumerable.Range(0, campaign.Instances.Count);
+        var exposure = MeanComparison.GetLargestExposure(new ScenarioPlan(campaign), settings, instances);
+        var gain = ExcludingRunner.GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.PotentialGain}").Value;
+        var profit = ExcludingRunner.GetProfit(campaign, result, attack);
+        return profit.WidenForRepeatedTest().High + RuleOfThree * double.MaxNumber(exposure, gain) / profit.Paths;
     }
 
     /// <summary>Simulates the cases without their losing attacks, and revises the results that improve.</summary>
@@ -220,7 +249,9 @@ internal sealed class LosingAttackStep : IDecisionStep
             Verdict.Undecided => limit.Margin < 0 ? 2 : 1,
             _ => 3,
         };
-        return losing.Attacks.All(entry => entry.Profit.WidenForRepeatedTest().High + gainOfOthers < -entry.MaxLoss)
+        bool StillLoses(ExcludedAttack entry) => -entry.MaxLoss
+            > GetHighestProfit(campaign, entry.Settings, losing.WithAttacks, entry.Attack) + gainOfOthers;
+        return losing.Attacks.All(StillLoses)
             && before.Zip(after).Any(limit => Rank(limit.Second) < Rank(limit.First));
     }
 

@@ -17,9 +17,9 @@ public sealed class LosingAttackStepTests
         version: 1
         campaign: guarded
         seed: 7
-        paths: 8
+        paths: 32
         scenario:
-          horizon: 30m
+          horizon: 15m
           tick: 1m
           instances:
             token: {kind: gbm-market, spot: 1 USD}
@@ -28,7 +28,7 @@ public sealed class LosingAttackStepTests
             lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %, cohorts: 4}
             guard: {kind: pause-guard, oracle: twap, deviation: 0.05, reaction: 0s, targets: lender}
           stress:
-            - {name: pump, at: 10m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
+            - {name: pump, at: 2m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
                collateral: 10M USD, targetMultiple: 2.5, sizing: fixed, holdTime: 1m, fixed: [holdTime]}
         uncertainties: {}
         objectives:
@@ -41,13 +41,13 @@ public sealed class LosingAttackStepTests
     private const string Harmless = "pump.targetMultiple=1.01";
 
     private const string SecondAttack = """
-            - {name: second, at: 20m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
+            - {name: second, at: 8m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
                collateral: 10M USD, targetMultiple: 1.01, sizing: fixed, holdTime: 1m, fixed: [holdTime, at]}
         uncertainties:
         """;
 
     /// <summary>The push in the file still raises the alarm, but a smaller one does not, and it pays.</summary>
-    private static readonly string[] LenientGuard = ["guard.deviation=0.7", "pool.liquidity=500k USD", "paths=32"];
+    private static readonly string[] LenientGuard = ["guard.deviation=0.7", "pool.liquidity=500k USD", "paths=128"];
 
     [Fact]
     public void A_losing_tactic_in_the_file_gives_the_same_status_as_a_harmless_one()
@@ -77,10 +77,11 @@ public sealed class LosingAttackStepTests
 
     [Theory]
     [InlineData("pump.fixed=all")]
+    [InlineData("paths=8")]
     [InlineData("pump.rational=false")]
     [InlineData("pump.maxLoss=100M USD")]
     [InlineData("limits=[token.drawdown.mean < 0.001 %]")]
-    public void An_attack_stays_if_it_is_pinned_or_accepted_or_not_the_cause(string change)
+    public void An_attack_stays_unless_it_is_searched_and_surely_loses_too_much_and_causes_the_breach(string change)
     {
         var state = Exclude(Sweep(ReadText(Guarded, change)));
 
@@ -93,7 +94,7 @@ public sealed class LosingAttackStepTests
     {
         string[] changes =
         [
-            "sweep={guard.deviation: [0.05, 0.1]}", "paths=16",
+            "sweep={guard.deviation: [0.05, 0.1]}", "paths=64",
             "uncertainties={pool.liquidity: [1M USD], pump.budget: [30M USD]}",
         ];
         var harmless = Sweep(ReadText(Guarded, [.. changes, Harmless]));
