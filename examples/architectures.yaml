@@ -34,6 +34,8 @@ uncertainties:
   sequencer.for: [40m]
   validators.for: [40m]
 current: {perps.chain: rollup, perps.initialMargin: 5 %}
+change:
+  perps.initialMargin: {step: 5 points}
 labels:
   perps.chain: Chain
 objectives:

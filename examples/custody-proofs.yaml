@@ -39,6 +39,8 @@ sweep:
   custodian.proofInterval: [1h, 6h, 1d, 7d, 30d]
   vaults.liquidationThreshold: [70 %, 80 %]
 current: {custodian.proofInterval: 30d, vaults.liquidationThreshold: 80 %}
+change:
+  vaults.liquidationThreshold: {step: 5 points}
 objectives:
   cost: minimise cost.mean
   ltv: {report: vaults.capitalEfficiency.mean}

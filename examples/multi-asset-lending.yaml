@@ -7,8 +7,7 @@ description: >-
   the crash, when their bonus of 1 % no longer pays for the price impact. A cut of 8 points is the least that meets the
   limit in every stress case, including half the depth with a depeg of 15 %. The book is SYNTHETIC: 1,000 generated
   accounts, shaped like real ones. Volatilities, depths and the crash are assumed, and bad debt is not validated against
-  history. The pass also rests on the assumption that sold depth returns with a half-life of 10 minutes. With a
-  refillHalfLife of 1 hour for stETH, even the cut of 8 points fails.
+  history. The half-life of 10 minutes with which sold depth returns is also a guess.
 seed: 202206
 paths: 384
 scenario:
@@ -58,6 +57,8 @@ current: {lending.assets.wstETH.thresholdCut: 0 %}
 uncertainties:
   steth-depth.depthScale: [0.5]
   depeg.size: [-15 %]
+assumptions:
+  steth-depth.refillHalfLife: [1h]
 change:
   lending.assets.wstETH.thresholdCut: {step: 2 points}
 labels:

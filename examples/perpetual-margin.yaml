@@ -34,6 +34,8 @@ objectives:
 limits:
   - perps.adlNotional.p95 < 10M USD
   - perps.socialisedLoss.p95 < 500k USD
+change:
+  perps.initialMargin: {step: 5 points}
 labels:
   perps.maintenanceFraction: Maintenance share of initial margin
   perps.initialInsuranceFund: Insurance fund

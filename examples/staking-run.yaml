@@ -2,9 +2,10 @@
 version: 1
 campaign: staking-run
 description: >-
-  How long must unbonding take, and how much stake may be restaked, for a chain's stake to cover the value that it
-  secures after its token falls by 60 %? The gain from an attack by a third of the validators is in dollars, but the
-  penalty is in tokens. Exiting validators sell, which lowers the price further.
+  How long must unbonding take, and how much must a chain issue to attract stake, for that stake to cover the value
+  that it secures after its token falls by 60 %? The gain from an attack by a third of the validators is in dollars, but
+  the penalty is in tokens. Exiting validators sell, which lowers the price further. Longer unbonding slows the run, but
+  also deters staking, so it does not meet the limits alone.
 seed: 20220509
 paths: 512
 scenario:
@@ -17,7 +18,7 @@ scenario:
     rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD}
     validators: {kind: validator-stake, market: eth, rollup: rollup, restaking: services, securedValue: 700M USD,
                  slashedShare: 100 %, exitLimit: 0.1 /d}
-    services: {kind: restaking-network, stake: validators, value: 300M USD}
+    services: {kind: restaking-network, stake: validators, value: 300M USD, restakedShare: 5 %}
   stress:
     - {at: 10d, shock: price-jump, market: eth, size: -60 %, fall: 3d, recovery: 0s}
     - {name: briber, at: 10d, attack: validator-bribery, target: validators, budget: 10B USD}
@@ -25,16 +26,17 @@ scenario:
 measures:
   loss: validators.expectedLoss + validators.expectedFaults + services.netLoss
 sweep:
-  validators.unbondingTime: [1d, 3d, 7d, 14d, 21d, 28d]
-  services.restakedShare: [0 %, 5 %, 20 %]
-current: {validators.unbondingTime: 1d, services.restakedShare: 5 %}
+  validators.unbondingTime: [1d, 3d, 7d, 14d]
+  validators.issuance: [166.3, 180, 200, 220]
+current: {validators.unbondingTime: 1d, validators.issuance: 166.3}
 uncertainties:
   price-jump.severity: [1.2]
   validators.exitSensitivity: [6 /yr]
   # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
   validators.attackRate: [0.5 /yr]
 objectives:
-  exit-delay: minimise validators.exitDelay.mean
+  capital: minimise validators.staked.mean
+  exit-delay: {minimise: validators.exitDelay.mean, worth: 500k token per 1d}  # an assumed price
   loss: {report: loss.mean}
 limits:
   - validators.isCorrupted.prob < 2 %
