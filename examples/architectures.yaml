@@ -38,6 +38,10 @@ change:
   perps.initialMargin: {step: 5 points}
 labels:
   perps.chain: Chain
+  sequencer.for: Sequencer halt
+  validators.for: Validator halt
+assumptions:
+  contracts.refillTime: [5m]
 objectives:
   capital: minimise perps.capitalPerNotional.mean
   loss: {report: perps.badDebt.mean}

@@ -56,6 +56,8 @@ uncertainties:
 labels:
   wrapped.bridge: Bridge design
   wrapped.bridge.confirmations: Confirmations
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
   delay: {report: wrapped.bridge.delay.p95}

@@ -39,7 +39,7 @@ uncertainties:
   rollup.detectionTime: [18h]
 sweep:
   rollup.window: [3d, 5d, 7d]
-  rollup.watchers: [2, 3, 6, 8]
+  rollup.watchers: [2, 3, 4, 5, 6]
 current: {rollup.window: 7d, rollup.watchers: 2}
 labels:
   rollup.window: Challenge window

@@ -41,6 +41,8 @@ sweep:
 current: {custodian.proofInterval: 30d, vaults.liquidationThreshold: 80 %}
 change:
   vaults.liquidationThreshold: {step: 5 points}
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
   ltv: {report: vaults.capitalEfficiency.mean}

@@ -39,6 +39,8 @@ uncertainties:
 current: {exchange.initialInsuranceFund: 2M USD}
 labels:
   exchange.initialInsuranceFund: Insurance fund
+assumptions:
+  venues.refillTime: [5m]
 objectives:
   capital: minimise exchange.capitalPerNotional.mean
   loss: {report: exchange.socialisedLoss.mean}

@@ -86,6 +86,11 @@ change:
 labels:
   perps.oracle: Oracle of the exchange
   bridge.secondHost: Second host of the bridge
+assumptions:
+  main-pool.refillTime: [5m]
+  main-book.refillTime: [5m]
+  perps-book.refillTime: [5m]
+  wrapped-pool.refillTime: [5m]
 objectives:
   cost: minimise totalCost.mean
   # Assumed prices: a year of income from a point of LTV, and a year at 5 % on a point of the open interest.

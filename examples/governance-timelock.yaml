@@ -43,6 +43,9 @@ sweep:
 current: {dao.votingPeriod: 3d, dao.timelock: 2d, guard.governance: dao}
 labels:
   guard.governance: Who may pause
+assumptions:
+  exchange.refillTime: [5m]
+  pool.refillTime: [5m]
 objectives:
   loss: minimise loss.mean
   decision-time: {report: dao.decisionTime.p50}

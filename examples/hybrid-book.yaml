@@ -27,12 +27,16 @@ scenario:
     - {name: outage, at: 150m, shock: chain-halt, chain: sequencer, for: 30m}
 sweep:
   exchange.ammCapital: [0 %, 20 %, 40 %, 70 %]
-  vaults.liquidationThreshold: [70 %, 75 %, 80 %, 85 %]
+  vaults.liquidationThreshold: [65 %, 70 %, 75 %, 80 %]
 current: {exchange.ammCapital: 0 %, vaults.liquidationThreshold: 80 %}
+uncertainties:
+  price-jump.severity: [1.2]
+  outage.for: [1h]
 change:
   vaults.liquidationThreshold: {step: 3 points}
 labels:
   exchange.ammCapital: Share of capital in the pool
+  outage.for: Sequencer outage
 objectives:
   ltv: maximise vaults.capitalEfficiency.mean
   # The price is assumed. A pool needs more capital than an order book for the same depth.

@@ -37,6 +37,8 @@ uncertainties:
 labels:
   fund.capital: Insurance fund
   fund.tokenShare: Share of the fund in ether
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
   tail-cost: {report: cost.es95}

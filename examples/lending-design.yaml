@@ -38,6 +38,8 @@ change:
   vaults.liquidationThreshold: {step: 3 points}
 labels:
   feed.deviation: Oracle deviation threshold
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
   # The price is assumed: the income from a point of LTV between two such crashes.

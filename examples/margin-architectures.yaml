@@ -37,6 +37,8 @@ current: {exchange.marginModel: isolated, exchange.initialInsuranceFund: 5M USD,
 labels:
   exchange.initialInsuranceFund: Insurance fund
   exchange.shortfall: Allocation of a shortfall
+assumptions:
+  venues.refillTime: [5m]
 objectives:
   capital: minimise exchange.capitalPerNotional.mean
   loss: {report: others-loss.mean}

@@ -29,6 +29,11 @@ uncertainties:
 current: {vaults.liquidationThreshold: 85 %}
 change:
   vaults.liquidationThreshold: {step: 3 points}
+assumptions:
+  pool.refillTime: [5m]
+  book.refillTime: [5m]
+labels:
+  eth.downRate: Inverse of the mean jump
 objectives:
   ltv: maximise vaults.capitalEfficiency.mean
   loss: {report: vaults.badDebt.es99}

@@ -35,6 +35,8 @@ current: {pricer.library: lyra-utils, pricer.positions: 120}
 labels:
   pricer.library: Pricing library
   pricer.positions: Positions per account
+assumptions:
+  venues.refillTime: [5m]
 objectives:
   capital: minimise exchange.capitalPerNotional.mean
   loss: {report: exchange.badDebt.es95}

@@ -33,6 +33,8 @@ sweep:
 current: {oracle.window: 2h, oracle.watchers: 2, vaults.liquidationBonus: 5 %}
 labels:
   oracle.window: Dispute window
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   loss: minimise loss.mean
   lag: {report: oracle.lag.mean}

@@ -37,6 +37,8 @@ current: {exchange.marginModel: derive, exchange.makerInterval: 1h, exchange.ini
 labels:
   exchange.makerInterval: Hedging interval of market makers
   exchange.initialInsuranceFund: Insurance fund
+assumptions:
+  venues.refillTime: [5m]
 objectives:
   capital: minimise exchange.capitalPerNotional.mean
   loss: {report: exchange.badDebt.es95}

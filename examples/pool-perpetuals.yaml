@@ -26,6 +26,8 @@ sweep:
   perpetuals.tradeFee: [15 bps, 20 bps, 30 bps]
   oracle.window: [5m, 15m, 30m]
 current: {perpetuals.openInterestCap: 16M USD, perpetuals.tradeFee: 6 bps, oracle.window: 1m}
+assumptions:
+  spot.refillTime: [5m]
 objectives:
   open-interest: maximise perpetuals.openInterest.mean
   rejected: {report: perpetuals.rejectedShare.mean}

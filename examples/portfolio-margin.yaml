@@ -30,6 +30,8 @@ uncertainties:
 sweep:
   exchange.priceRange: [5 %, 8 %, 10 %, 12.5 %, 16 %, 20 %, 25 %, 35 %]
 current: {exchange.priceRange: 16 %}
+assumptions:
+  venues.refillTime: [5m]
 objectives:
   capital: minimise exchange.capitalPerNotional.mean
   loss: {report: exchange.makersLoss.es99}

@@ -27,7 +27,8 @@ current: {bridge.threshold: 8}
 uncertainties:
   bridge.keyCompromise: [0.2 /yr]
 objectives:
-  waiting: minimise bridge.livenessCost.mean
+  downtime: minimise bridge.downtime.mean
+  waiting: {report: bridge.livenessCost.mean}
 limits:
   - bridge.isCompromised.prob < 0.0001 %
 rareEvent: bridge.keysCompromised

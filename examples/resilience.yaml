@@ -37,6 +37,8 @@ current: {bridge.bucketCapacity: 40M USD, fund.capital: 0 USD}
 uncertainties:
   thieves.addedBreachRate: [50 /yr]
   crash.size: [-50 %]
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
   recovery: {report: market.recoveryTime.p50}

@@ -33,6 +33,8 @@ sweep:
   vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both]
   council.upgradeDelay: [0s, 12h, 2d, 7d, 14d]
 current: {vaults.chain: fraud-proofs, council.upgradeDelay: 7d}
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise cost.mean
 limits:

@@ -46,6 +46,8 @@ uncertainties:
   bridge.keyCompromise: [0.3 /yr]
   rollup.fraudRate: [0.1 /yr]
   fall.size: [-50 %]
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   cost: minimise totalCost.mean
 limits:

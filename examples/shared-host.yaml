@@ -15,11 +15,15 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     east: {kind: shared-host}
     west: {kind: shared-host}
+    north: {kind: shared-host}
     rollup: {kind: optimistic-rollup, chain: ethereum, host: east}
     pool: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 80M USD}
     feed: {kind: push-feed, chain: rollup, market: eth, host: east}
     second-feed: {kind: push-feed, chain: rollup, market: eth, host: east}
+    third-feed: {kind: push-feed, chain: rollup, market: eth, host: north}
     two-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed], rule: liquity}
+    three-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed, third-feed],
+                  rule: median}
     vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD}
     bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
              limit: token-bucket, bucketCapacity: 20M USD}
@@ -34,11 +38,15 @@ measures:
 uncertainties:
   takeover.for: [12h]
   price-jump.size: [-30 %]
+  # Liquity's rule accepts a false price that is this close to the last one.
+  east.priceError: [0.5]
 sweep:
-  vaults.oracle: [feed, two-feeds]
+  vaults.oracle: [feed, two-feeds, three-feeds]
   second-feed.host: [east, west]
   bridge.secondHost: [east, west]
 current: {vaults.oracle: feed, second-feed.host: east, bridge.secondHost: east}
+assumptions:
+  pool.refillTime: [5m]
 objectives:
   loss: minimise loss.mean
   downtime: {report: bridge.downtime.mean}
@@ -46,5 +54,6 @@ limits:
   - loss.p95 < 8M USD
 labels:
   vaults.oracle: Lender's oracle
+  east.priceError: Log error of the false prices
   second-feed.host: Host of the second feed
   bridge.secondHost: Bridge's second host

@@ -24,6 +24,7 @@ internal sealed class InstantRefillRule : IFindingRule
         [
             .. campaign.Sweep.Axes.Where(axis => axis.IsSwept),
             .. areCasesConclusive ? campaign.StressCases.Axes : [],
+            .. campaign.Assumptions,
         ];
         return
             from pool in campaign.Instances

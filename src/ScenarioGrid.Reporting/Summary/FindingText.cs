@@ -143,7 +143,7 @@ internal static class FindingText
     private static string DescribeRefill(IReadOnlyList<Finding> findings) =>
         $"The result assumes that the liquidity of {FormatNames([.. findings.Select(finding => finding.Subject!)])} "
         + "recovers in one block, which is optimistic. Set refillTime, or list "
-        + $"{findings[0].Subject}.refillTime: [1m, 5m] under 'uncertainties'.";
+        + $"{findings[0].Subject}.refillTime: [1m, 5m] under 'uncertainties' or 'assumptions'.";
 
     private static string DescribeMissingShocks(IReadOnlyList<Finding> findings)
     {

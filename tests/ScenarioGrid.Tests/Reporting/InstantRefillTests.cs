@@ -14,6 +14,7 @@ public class InstantRefillTests
     [InlineData(", refillTime: 0s", OtherUncertainty, EasyLimit, 0)]
     [InlineData(", arbitrage: false", OtherUncertainty, EasyLimit, 0)]
     [InlineData("", "uncertainties: {pool.refillTime: [5m]}", EasyLimit, 0)]
+    [InlineData("", OtherUncertainty + "\nassumptions: {pool.refillTime: [5m]}", EasyLimit, 0)]
     [InlineData("", OtherUncertainty, "lending.capitalEfficiency.mean < 1 %", 0)]
     [InlineData("", "", EasyLimit, 0)]
     [InlineData("", "", "pool.depth.mean > 220k USD", 1)]
