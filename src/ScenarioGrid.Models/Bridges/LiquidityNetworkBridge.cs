@@ -117,6 +117,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest transfer delay on the path.</summary>
+    [DisplayName("longest delay")]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Backing of the transferred tokens. It is always 1, because native tokens need no backing.</summary>
@@ -132,6 +133,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative capital cost of waiting transfers.</summary>
+    [DisplayName("cost of waiting capital")]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     protected override void Start(in Tick tick, int i) => Liquid[i] = p.Liquidity;

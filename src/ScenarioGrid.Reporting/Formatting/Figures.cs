@@ -52,16 +52,19 @@ internal static class Figures
         : DisplayUnit.Format(value, unit);
 
     /// <summary>Formats the value of a parameter. A rate is given per day or per year, according to its size.</summary>
-    public static string FormatInput(ParameterInfo parameter, double value) => parameter switch
+    /// <param name="parameter">The parameter.</param>
+    /// <param name="value">The value in base units.</param>
+    /// <param name="other">A value that is shown beside it, so that two rates have the same unit.</param>
+    public static string FormatInput(ParameterInfo parameter, double value, double other = 0) => parameter switch
     {
         { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
         { Unit: null } => value != 0 ? "on" : "off",
         { Display.Zero: { } text } when value == 0 => text,
         _ when value is Quantity.None => Quantity.NoneText,
         { Unit.Symbol: "USD/s" } => $"{FormatDollars(value * SecondsPerDay)}/d",
-        _ when parameter.Unit == PerYear.Info && value >= 2 * DaysPerYear =>
+        _ when parameter.Unit == PerYear.Info && Math.Max(value, other) >= 2 * DaysPerYear =>
             $"{Format(value / DaysPerYear, Number.Info)} /d",
-        _ when parameter.Unit == PerYear.Info && value >= 2 => $"{Format(value, Number.Info)} /yr",
+        _ when parameter.Unit == PerYear.Info && Math.Max(value, other) >= 2 => $"{Format(value, Number.Info)} /yr",
         _ when parameter.Unit.Symbol == "s" || IsShare(parameter.Unit) => Format(value, parameter.Unit),
         _ => DisplayUnit.Format(value, parameter.Unit),
     };

@@ -10,6 +10,9 @@ public static class Prose
         return all.Length < 2 ? string.Concat(all) : $"{string.Join(", ", all[..^1])} and {all[^1]}";
     }
 
+    /// <summary>Quotes a name from a campaign file, which could otherwise be read as part of the sentence.</summary>
+    public static string Quote(string name) => $"\"{name}\"";
+
     /// <summary>Returns a text with its first letter in upper case.</summary>
     public static string Capitalise(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];

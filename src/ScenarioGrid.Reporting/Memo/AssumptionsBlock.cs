@@ -14,6 +14,9 @@ internal static partial class AssumptionsBlock
 {
     private const int MaxDefinitionWords = 23;
 
+    /// <summary>The standard error, relative to the estimate, above which an effect may be noise (assumed).</summary>
+    private const double MaxRelativeError = 0.25;
+
     public static MemoBlock Create(MemoContext context)
     {
         var inputs = new CampaignInputs(context.Campaign);
@@ -71,6 +74,11 @@ internal static partial class AssumptionsBlock
         yield return $"One plausible value {effectOnClaim}: {change}. Then {subject} {outcome}{place}.{others}";
     }
 
+    /// <summary>Returns true if the warning on assumptions already gives the effect of a slower refill.</summary>
+    public static bool WarnsOfRefill(MemoContext context) =>
+        context.Data.Outcome.Evidence.Assumptions?.Effects.FirstOrDefault(effect => effect.OverturnsVerdict)
+            is { Parameter: "refillTime", Value: 0, VerdictAfter: Verdict.Fail };
+
     private static string GetLabel(MemoContext context, CampaignInputs inputs, AssumptionEffect effect) =>
         SettingLabels.Get(
             context.Campaign, [effect.Owner, .. effect.OtherOwners], effect.Parameter,
@@ -121,13 +129,24 @@ internal static partial class AssumptionsBlock
 
     private static string FormatInput(CampaignInputs inputs, AssumptionEffect effect, double value) =>
         inputs.Find(effect.Owner, effect.Parameter) is { } input
-            ? Figures.FormatInput(input.Parameter, value)
+            ? Figures.FormatInput(input.Parameter, value, Math.Max(effect.Value, effect.TriedValue))
             : QuantityFormat.Number(value);
 
     private static string FormatEffect(MemoContext context, AssumptionEffect effect)
     {
         var criterion = GetCriterion(context, effect);
-        return Figures.Join(criterion.Format(effect.Before.Value), "\u2192", criterion.Format(effect.After.Value));
+        var text = Figures.Join(criterion.Format(effect.Before.Value), "\u2192", criterion.Format(effect.After.Value));
+        return IsUnclear(effect) ? $"{text} (unclear)" : text;
+    }
+
+    /// <summary>Returns true if an effect rests on so few events that its direction may be due to chance.</summary>
+    /// <remarks>Precise estimates are exempt, because their common paths make a small difference significant.</remarks>
+    private static bool IsUnclear(AssumptionEffect effect)
+    {
+        var before = effect.Before;
+        var after = effect.After;
+        return !effect.OverturnsVerdict && before.StandardError > MaxRelativeError * Math.Abs(before.Value)
+            && Math.Abs(after.Value - before.Value) < before.StandardError + after.StandardError;
     }
 
     private static MemoValue FormatVerdict(AssumptionEffect effect) => effect.VerdictAfter switch

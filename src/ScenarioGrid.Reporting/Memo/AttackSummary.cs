@@ -53,7 +53,7 @@ internal sealed class AttackSummary
         foreach (var response in unprofitable)
         {
             var against = _context.Cells.Count > 1 ? $" against {_context.Name(response.Cell)}" : "";
-            var text = $"The search found no profitable tactic of {response.Attack.Name}{against}.";
+            var text = $"The search found no profitable tactic of {response.Name}{against}.";
             yield return new MemoNote("Attack", text + DescribeSearches(response) + DescribeBudget(response.Attack));
         }
 
@@ -71,7 +71,7 @@ internal sealed class AttackSummary
     {
         var chunks = Format(response.Attack, response.Best!.Tactic).Chunk(MaxListedInputs);
         var settings = string.Join(". Also: ", chunks.Select(chunk => string.Join(", ", chunk)));
-        var text = $"Attack by {response.Attack.Name} on {_context.Name(response.Cell)}: "
+        var text = $"Attack by {response.Name} on {_context.Name(response.Cell)}: "
             + $"{(settings.Length > 0 ? settings : "as in the file")}.{DescribeBudget(response.Attack)} "
             + "Its figures are means over separate paths.";
         return new MemoNote("Tactic", text)
@@ -93,7 +93,7 @@ internal sealed class AttackSummary
         var scripted = passing.Where(response => response.TacticsTried == 0).ToList();
         if (scripted.Count > 0 && _context.Limits.Count > 0)
         {
-            var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Attack.Name)));
+            var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Name)));
             yield return $"The pass does not rest on a search of the tactics of {names}. "
                 + $"Another tactic may break {_context.Name(scripted[0].Cell)}.";
         }
@@ -107,20 +107,20 @@ internal sealed class AttackSummary
             var attack = response.Attack;
             if (attack.Kind.Tactics.All(attack.PinnedTactics.Contains))
             {
-                yield return $"Other tactics of {attack.Name} (pinned).";
+                yield return $"Other tactics of {response.Name} (pinned).";
             }
             else if (response.TacticsTried == 0)
             {
-                yield return $"Other tactics of {attack.Name} against {_context.Name(response.Cell)}.";
+                yield return $"Other tactics of {response.Name} against {_context.Name(response.Cell)}.";
             }
             else if (attack.PinnedTactics.Count > 0)
             {
-                yield return $"Other values of {Prose.List(attack.PinnedTactics)} in {attack.Name} (pinned).";
+                yield return $"Other values of {Prose.List(attack.PinnedTactics)} in {response.Name} (pinned).";
             }
 
             if (response.Searches.Sum(search => search.TacticsFailed) is > 0 and var failed)
             {
-                yield return $"{Prose.Count(failed, "tactic")} of {attack.Name} (simulation error).";
+                yield return $"{Prose.Count(failed, "tactic")} of {response.Name} (simulation error).";
             }
         }
     }
@@ -155,7 +155,7 @@ internal sealed class AttackSummary
     {
         var loss = -tactic.Profit.Value;
         var factor = Figures.Format(tactic.VictimLoss / loss, Number.Info);
-        var text = $"An attack by {response.Attack.Name} can break {_context.Name(response.Cell)} in "
+        var text = $"An attack by {response.Name} can break {_context.Name(response.Cell)} in "
             + $"{_context.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
             + $"and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
         return new MemoNote("Griefing", text) { Command = GetReplayCommand(tactic) };
@@ -226,6 +226,9 @@ internal sealed class AttackSummary
     private sealed record Response(
         InstanceSpec Attack, EvaluatedCell Cell, IReadOnlyList<TacticSearchResult> Searches, AttackCaseResult? Best)
     {
+        /// <summary>The name of the attack within a sentence.</summary>
+        public string Name => Prose.Quote(Attack.Name);
+
         public int TacticsTried => Searches.Sum(search => search.TacticsTried);
 
         public AttackCaseResult? CheapestGriefing => Searches.Select(search => search.CheapestGriefing)

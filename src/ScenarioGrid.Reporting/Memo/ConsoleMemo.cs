@@ -89,8 +89,8 @@ public sealed class ConsoleMemo
         order.AddRange([(_warnings, MaxLines), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 1), .. Notes(_memo.Assumptions, 1)]);
         order.AddRange([.. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2), .. Notes(_memo.Reproduction, 1)]);
-        order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Notes(_memo.Failures, 3)]);
-        order.AddRange([.. Rows(_memo.Assumptions, 2), .. Notes(_memo.Impact, 1)]);
+        order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
+        order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 3), .. Notes(_memo.Impact, 1)]);
         order.AddRange([.. Rows(_memo.Failures, 3), .. Rows(_memo.Options, 4)]);
         return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
     }

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -55,17 +54,12 @@ internal sealed class FailuresBlock(MemoContext context)
         return table.Build();
     }
 
-    /// <summary>
-    /// Returns a breached limit in dollars, or else the tightest limit. If all pass, it returns the one that loses
-    /// most headroom.
-    /// </summary>
+    /// <summary>Returns the tightest limit or, if all pass, the one that loses most headroom.</summary>
     private Criterion GetLimit(StressCaseResult result)
     {
         if (Array.Exists(result.Limits, limit => limit.Verdict != Verdict.Pass || !limit.HasData))
         {
-            return context.Limits
-                .Where(limit => limit.Unit == Usd.Info && result.Limits[limit.Position].Verdict == Verdict.Fail)
-                .MinBy(limit => result.Limits[limit.Position].Margin) ?? context.FindTightestLimit(result.Limits);
+            return context.FindTightestLimit(result.Limits);
         }
 
         var baseCase = context.Cells.Last(cell => cell.StressCases.Contains(result)).Limits;

@@ -110,8 +110,12 @@ internal sealed class MemoContext
         Data.GetEstimate(cell.Index, criterion.Measure, criterion.Statistic) ?? Estimate.NoData;
 
     /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
-    public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) =>
-        Limits.MinBy(limit => (Rank(verdicts[limit.Position].Verdict), verdicts[limit.Position].Margin))!;
+    /// <remarks>A breach in dollars comes first, because it shows what is at stake.</remarks>
+    public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) => Limits
+        .OrderBy(limit => Rank(verdicts[limit.Position].Verdict))
+        .ThenByDescending(limit => limit.Unit == Usd.Info && verdicts[limit.Position].Verdict == Verdict.Fail)
+        .ThenBy(limit => verdicts[limit.Position].Margin)
+        .First();
 
     /// <summary>Describes the tightest limit, as in "Bad debt, VaR 99: 12.3M USD (limit &lt; 12M USD)".</summary>
     public string DescribeTightestLimit(IReadOnlyList<LimitVerdict> verdicts)

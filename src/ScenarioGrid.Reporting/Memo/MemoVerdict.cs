@@ -36,7 +36,7 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
             "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
         _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
-            "No tested change prevents the failures under stress",
+            "In the base case only. No tested change prevents the failures under stress",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
         RunStatus.Pass when context.Data.Recommendation is null && Counts.Passing < Counts.Total =>
@@ -174,7 +174,8 @@ internal sealed class MemoVerdict(MemoContext context)
         var total => $"{count} of {total} stress cases",
     };
 
-    private static string ListAttacks(EvaluatedCell cell) => MemoContext.Shorten(Prose.List(cell.InfeasibleAttacks));
+    private static string ListAttacks(EvaluatedCell cell) =>
+        MemoContext.Shorten(Prose.List(cell.InfeasibleAttacks.Select(Prose.Quote)));
 
     /// <summary>States the worst breach or, if there is none, the limit with the least headroom.</summary>
     private string DescribeDecisiveFigure(EvaluatedCell cell)
@@ -184,7 +185,7 @@ internal sealed class MemoVerdict(MemoContext context)
             && (attack.Verdict == Verdict.Fail || !cell.FailsRequiredCases))
         {
             var limits = StressCaseVerdict.Evaluate(context.Campaign, attack.Criteria);
-            return $"{context.DescribeTightestLimit(limits)} under attack by {attack.Attack}.";
+            return $"{context.DescribeTightestLimit(limits)} under attack by {Prose.Quote(attack.Attack)}.";
         }
 
         var passesBaseCase = cell.Limits.All(limit => limit.Verdict == Verdict.Pass);

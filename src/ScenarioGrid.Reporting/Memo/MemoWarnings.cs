@@ -24,14 +24,17 @@ internal static class MemoWarnings
         .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
         .. new AttackSummary(context).GetWarnings(),
-        .. GetSentences(context, finding => finding.Severity != FindingSeverity.Info),
+        .. GetSentences(context, finding => IsWarning(context, finding)),
         .. TimeStepText.GetUnresolved(context.Campaign, context.Data.Assessment),
         .. DescribeRangeEnds(context),
     ];
 
     /// <summary>Returns the findings that only help to interpret the result.</summary>
     public static IReadOnlyList<string> GetOtherFindings(MemoContext context) =>
-        [.. GetSentences(context, finding => finding.Severity == FindingSeverity.Info)];
+        [.. GetSentences(context, finding => !IsWarning(context, finding))];
+
+    private static bool IsWarning(MemoContext context, Finding finding) => finding.Severity != FindingSeverity.Info
+        && !(finding.Code == FindingCode.InstantRefill && AssumptionsBlock.WarnsOfRefill(context));
 
     private static IEnumerable<string> GetSentences(MemoContext context, Func<Finding, bool> isSelected) =>
         FindingText.GetSentences(

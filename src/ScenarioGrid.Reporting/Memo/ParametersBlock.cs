@@ -86,10 +86,11 @@ internal static class ParametersBlock
         {
             var change = recommendation.NextStepSettings is null ? "The change" : "In one step, the change";
             var basis = HasSyntheticPositions(context, recommendation.Cell) ? " The positions are synthetic." : "";
-            var text = context.HasChangeCost(recommendation.Cell)
-                ? $"{change} makes {cost} of positions liquidatable at once.{basis}"
-                : $"{change} makes no position liquidatable.{basis}";
-            yield return new MemoNote("Cost of change", text);
+
+            // A change that liquidates nothing, such as a larger fund, can still have other costs.
+            yield return context.HasChangeCost(recommendation.Cell)
+                ? new MemoNote("Cost of change", $"{change} makes {cost} of positions liquidatable at once.{basis}")
+                : new MemoNote("Liquidations", $"{change} makes no position liquidatable.{basis}");
         }
 
         if (recommendation.NextStepSettings is not null)

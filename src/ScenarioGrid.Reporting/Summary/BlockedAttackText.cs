@@ -18,8 +18,10 @@ internal static class BlockedAttackText
             return null;
         }
 
-        var isReported = finding.Cell == data.Reported?.Index;
-        var subject = isReported ? attack.Name : $"In the current configuration, {attack.Name}";
+        var name = Prose.Quote(attack.Name);
+        var subject = GetRole(data, finding) is { } role
+            ? $"In the {role} configuration, attack {name}"
+            : $"Attack {name}";
         if (finding.Figures["attemptRate"] > 0)
         {
             return $"{subject} could not succeed: {reason}.";
@@ -30,6 +32,15 @@ internal static class BlockedAttackText
             : "";
         return $"{subject} never started: {reason}.{currentNote}";
     }
+
+    /// <summary>Returns the role of a finding's configuration, or null if the memo shows only one.</summary>
+    private static string? GetRole(ReportData data, Finding finding) => data.Campaign.Current switch
+    {
+        _ when finding.Cell != data.Reported?.Index => "current",
+        { } current when current != finding.Cell && data.Recommendation is { } choice =>
+            choice.Passes ? "recommended" : "closest",
+        _ => null,
+    };
 
     private static string? GetReason(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
     {

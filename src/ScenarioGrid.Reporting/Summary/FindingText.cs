@@ -159,11 +159,11 @@ internal static class FindingText
     {
         if (names.Count <= MaxInstancesNamed)
         {
-            return Prose.List(names);
+            return Prose.List(names.Select(Prose.Quote));
         }
 
         var shown = names[..(MaxInstancesNamed - 1)];
-        return Prose.List([.. shown, FormattableString.Invariant($"{names.Count - shown.Count} more")]);
+        return Prose.List(shown.Select(Prose.Quote).Append($"{names.Count - shown.Count} more"));
     }
 
     private static string DescribeBoundaries(ReportData data, IReadOnlyList<Finding> findings)

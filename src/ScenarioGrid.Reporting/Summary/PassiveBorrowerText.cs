@@ -31,8 +31,8 @@ public static class PassiveBorrowerText
 
     /// <summary>Describes the lenders whose behaviour is not calibrated.</summary>
     internal static string DescribeLenders(IReadOnlyList<Finding> findings) =>
-        $"The borrowers of {Prose.List(findings.Select(finding => finding.Subject!))} are assumed to defend their "
-        + "positions. The share that does so (responsiveShare) is not calibrated.";
+        $"The borrowers of {Prose.List(findings.Select(finding => Prose.Quote(finding.Subject!)))} are assumed to "
+        + "defend their positions. The share that does so (responsiveShare) is not calibrated.";
 
     /// <summary>Describes the error of a simulation with passive borrowers.</summary>
     internal static string DescribeError(ReportData data, Finding finding)

@@ -129,7 +129,8 @@ public static class TimeStepText
                     Verdict.Fail => "fails",
                     _ => "is undecided",
                 };
-                yield return $"There, the limit {limit.Text} {verb} in {DescribeCase(campaign, result, other)}. "
+                var label = MeasureLabels.Get(campaign, limit.Measure);
+                yield return $"There, the limit on {label} {verb} in {DescribeCase(campaign, result, other)}. "
                     + $"The value is about {fineValue} instead of {value}.";
             }
         }
@@ -139,7 +140,9 @@ public static class TimeStepText
         result.Means.Where(mean => mean.IsMaterial).Select(mean =>
         {
             var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
-            return $"Mean {mean.Measure} is {fine} instead of {coarse} in {DescribeCase(campaign, result, other)}.";
+            var label = MeasureLabels.Get(campaign, campaign.IndexOfMeasure(mean.Measure), "mean");
+            return $"{Prose.Capitalise(label)} is {fine} instead of {coarse} "
+                + $"in {DescribeCase(campaign, result, other)}.";
         });
 
     /// <summary>Makes a sentence of each part of a diagnostic: the problem, its reason and the remedy.</summary>

@@ -7,11 +7,11 @@ namespace ScenarioGrid.Tests.Reporting;
 public class MissingStressTests
 {
     [Theory]
-    [InlineData("[]", "A halt of l1. A withdrawal of liquidity from pool.")]
+    [InlineData("[]", "A halt of \"l1\". A withdrawal of liquidity from \"pool\".")]
     [InlineData("[{at: 1h, shock: chain-halt, chain: l1, for: 1h}]",
-        "A withdrawal of liquidity from pool.")]
+        "A withdrawal of liquidity from \"pool\".")]
     [InlineData("[{at: 1h, crisis: black-thursday-2020, eth: eth, chain: l1, venues: pool}]",
-        "A halt of l1.")]
+        "A halt of \"l1\".")]
     public void Applicable_shocks_that_the_schedule_omits_are_listed(string stress, string expected)
     {
         var campaign = TestCampaigns.Parse($$"""

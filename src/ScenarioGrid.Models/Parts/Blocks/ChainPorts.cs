@@ -75,6 +75,7 @@ public sealed class ChainPorts(Aggregation finality) : Part
     [Bounds(0, MaxDelay)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Expected time until a standard bid is executed. The measure is its maximum over the ticks.</summary>
+    [DisplayName("longest delay")]
     [Bounds(0, MaxDelay)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>

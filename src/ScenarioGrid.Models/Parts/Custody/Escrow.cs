@@ -182,6 +182,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest transfer delay on the path.</summary>
+    [DisplayName("longest delay")]
     [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Value of waiting transfers, including large transfers on hold.</summary>
