@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
@@ -77,7 +78,7 @@ internal static partial class AssumptionsBlock
     /// <summary>Returns true if the warning on assumptions already gives the effect of a slower refill.</summary>
     public static bool WarnsOfRefill(MemoContext context) =>
         context.Data.Outcome.Evidence.Assumptions?.Effects.FirstOrDefault(effect => effect.OverturnsVerdict)
-            is { Parameter: "refillTime", Value: 0, VerdictAfter: Verdict.Fail };
+            is { Parameter: WellKnownNames.Parameters.RefillTime, Value: 0, VerdictAfter: Verdict.Fail };
 
     private static string GetLabel(MemoContext context, CampaignInputs inputs, AssumptionEffect effect) =>
         SettingLabels.Get(
