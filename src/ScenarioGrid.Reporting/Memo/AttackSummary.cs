@@ -14,7 +14,7 @@ namespace ScenarioGrid.Reporting.Memo;
 internal sealed class AttackSummary
 {
     /// <summary>The number of a tactic's inputs in one sentence.</summary>
-    private const int MaxListedInputs = 4;
+    private const int MaxListedInputs = 3;
 
     private readonly MemoContext _context;
     private readonly List<Response> _responses;
@@ -59,7 +59,7 @@ internal sealed class AttackSummary
 
         foreach (var response in _responses)
         {
-            if (response.CheapestGriefing is { } cheapest)
+            if (response.CheapestGriefing is { } cheapest && !response.IsBrokenAtProfit(cheapest.StressCase))
             {
                 yield return DescribeGriefing(response, cheapest);
             }
@@ -158,7 +158,9 @@ internal sealed class AttackSummary
         var text = $"An attack by {response.Name} can break {_context.Name(response.Cell)} in "
             + $"{_context.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
             + $"and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
-        return new MemoNote("Griefing", text) { Command = GetReplayCommand(tactic) };
+        var limits = tactic.Criteria.Length > 0 ? StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria) : [];
+        var breach = limits.Length > 0 ? $" {_context.DescribeTightestLimit(limits)}." : "";
+        return new MemoNote("Griefing", text + breach) { Command = GetReplayCommand(tactic) };
     }
 
     private string DescribeCase(string? stressCase) =>
@@ -216,7 +218,14 @@ internal sealed class AttackSummary
             ? Figures.Format(input.Value, Second.Info)
             : Figures.FormatInput(parameter, input.Value);
         var name = input.Name == WellKnownNames.Onset ? "onset" : SettingLabels.GetName(input.Name, parameter);
-        return $"{name} {value}";
+        return (name, value) switch
+        {
+            (WellKnownNames.Parameters.Rational, "off") => "without first estimating the profit",
+            (WellKnownNames.Parameters.Rational, "on") => "only if a profit is expected",
+            ("repeat", "off") => "one attempt",
+            ("repeat", "on") => "repeated attempts",
+            _ => $"{name} {value}",
+        };
     }
 
     /// <param name="Attack">The attack.</param>
@@ -228,6 +237,9 @@ internal sealed class AttackSummary
     {
         /// <summary>The name of the attack within a sentence.</summary>
         public string Name => Prose.Quote(Attack.Name);
+
+        public bool IsBrokenAtProfit(string? stressCase) =>
+            Best is { Verdict: Verdict.Fail, Profit.Value: > 0 } && Best.StressCase == stressCase;
 
         public int TacticsTried => Searches.Sum(search => search.TacticsTried);
 

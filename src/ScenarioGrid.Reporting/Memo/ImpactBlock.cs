@@ -153,9 +153,14 @@ internal sealed class ImpactBlock(MemoContext context)
         var criterion = row.Criterion;
         var cases = cells.ConvertAll(criterion.FindWorstCase);
         var texts = cases.Select(result => criterion.Format(result is null ? double.NaN : criterion.GetValue(result)));
+
+        // Only limits are judged under a searched tactic, so their figures can exceed those of related objectives.
+        var cause = criterion.Limit is not null && cases.Exists(result => result?.Attack is { Criteria.Length: > 0 })
+            ? " (attack)"
+            : "";
         var fails = criterion.Limit is not null && cases[^1]?.Limits[criterion.Position].Verdict == Verdict.Fail;
-        return new MemoValue(
-            texts.Distinct().Aggregate((from, to) => Figures.Join(from, Arrow, to)), fails ? Verdict.Fail : null);
+        var text = texts.Distinct().Aggregate((from, to) => Figures.Join(from, Arrow, to));
+        return new MemoValue(text + cause, fails ? Verdict.Fail : null);
     }
 
     private MemoValue FormatVerdicts(Row row)

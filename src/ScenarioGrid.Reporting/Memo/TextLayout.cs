@@ -71,7 +71,10 @@ internal sealed partial class TextLayout(int width)
         while (GetTotal(columns.Select(column => column.Width)) > width)
         {
             var narrowable = columns.Where(column => column.Width > column.MinWidth);
-            var widest = narrowable.MaxBy(column => column.Width) ?? columns.MaxBy(column => column.Width)!;
+
+            // A wrapped heading costs one line, but wrapped text costs one in every row.
+            var widest = narrowable.FirstOrDefault(column => column.Width > column.ValueWidth)
+                ?? narrowable.MaxBy(column => column.Width) ?? columns.MaxBy(column => column.Width)!;
             widest.Width--;
         }
 

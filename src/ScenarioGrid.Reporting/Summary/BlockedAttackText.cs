@@ -20,7 +20,7 @@ internal static class BlockedAttackText
 
         var name = Prose.Quote(attack.Name);
         var subject = GetRole(data, finding) is { } role
-            ? $"In the {role} configuration, attack {name}"
+            ? $"In the {role} configuration, {name}"
             : $"Attack {name}";
         if (finding.Figures["attemptRate"] > 0)
         {
@@ -30,7 +30,7 @@ internal static class BlockedAttackText
         var currentNote = finding.GetFigure("currentSuccessRate") is > 0 and var share
             ? $" In the current configuration it succeeds on {QuantityFormatter.Format(share, Fraction.Info)} of paths."
             : "";
-        return $"{subject} never started: {reason}.{currentNote}";
+        return $"{subject} never started with the file's tactic: {reason}.{currentNote}";
     }
 
     /// <summary>Returns the role of a finding's configuration, or null if the memo shows only one.</summary>

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -69,9 +70,12 @@ public static class PassiveBorrowerText
         data.Campaign.Objectives.Select((objective, i) => new[]
         {
             Prose.Capitalise(MeasureLabels.Get(data.Campaign, objective.Measure, objective.Statistic)),
-            data.ObjectiveText(i, comparison.Assumed.Objectives[i].Value),
-            data.ObjectiveText(i, comparison.Passive!.Objectives[i].Value),
+            Figures.Format(comparison.Assumed.Objectives[i].Value, GetUnit(data, objective)),
+            Figures.Format(comparison.Passive!.Objectives[i].Value, GetUnit(data, objective)),
         });
+
+    private static UnitInfo GetUnit(ReportData data, ObjectiveSpec objective) =>
+        data.Campaign.GetUnit(objective.Measure, objective.Statistic);
 
     private static IEnumerable<string[]> GetLimitRows(ReportData data, PassiveComparison comparison)
     {

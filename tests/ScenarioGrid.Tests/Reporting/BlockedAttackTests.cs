@@ -15,7 +15,7 @@ public class BlockedAttackTests
     {
         var data = new ReportData(CampaignRuns.RunAllCells(CampaignRuns.Read("infeasible-attack-venue")));
         Assert.Equal((0, true), (data.Reported!.Index, data.Reported.Passes));
-        Assert.Matches("pump. never started: .*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
+        Assert.Matches("pump. never started.*pool.arbitrageTiming: next-tick", Assert.Single(GetSentences(data)));
         Assert.Equal(1, Mean(data, cell: 1, "pump.success"));
         Assert.False(data.Cells[1].Passes);
     }
@@ -82,7 +82,7 @@ public class BlockedAttackTests
             objectives:
               robustness: minimise dao.stolen.mean
             """)));
-        Assert.Matches("attacker. never started: .* dao .*out of reach", Assert.Single(GetSentences(data)));
+        Assert.Matches("attacker. never started.* dao .*out of reach", Assert.Single(GetSentences(data)));
     }
 
     /// <summary>An attacker with 0.1 % of the hash power almost never reorganises six blocks.</summary>
