@@ -23,7 +23,8 @@ current: {bridge.threshold: 8}
 across:
   bridge.keyCompromise: [0.2 /yr]
 objectives:
-  waiting: minimise bridge.livenessCost.mean
+  downtime: minimise bridge.downtime.mean
+  waiting: {report: bridge.livenessCost.mean}
 thresholds:
   - bridge.isCompromised.prob < 0.0001 %
 rare: bridge.keysCompromised
