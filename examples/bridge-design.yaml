@@ -33,7 +33,7 @@ uncertainties:
   chain-reorganisation.blocks: [60 blocks]
 current: {bridge.threshold: 10, bridge.dailyLimit: 50M USD, bridge.keyRotation: 2 /yr, bridge.confirmations: 32 blocks}
 labels:
-  bridge.threshold: Signatures required, of 19
+  bridge.threshold: Signatures required
   bridge.dailyLimit: Daily outflow limit
 objectives:
   cost: minimise cost.mean

@@ -41,7 +41,7 @@ sweep:
   bridge.dailyLimit: [8M USD, 12M USD, 15M USD, 30M USD]
 current: {bridge.threshold: 9, bridge.dailyLimit: 30M USD}
 labels:
-  bridge.threshold: Signatures required, of 19
+  bridge.threshold: Signatures required
   bridge.dailyLimit: Daily outflow limit
 objectives:
   cost: minimise cost.mean

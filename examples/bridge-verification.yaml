@@ -18,8 +18,8 @@ scenario:
     validators: {kind: validator-stake, market: eth, attackRate: 0.2 /yr}
     council: {kind: security-council}
     prover: {kind: prover-fleet, chain: ethereum, provers: 20}
-    signers: {kind: multisig-bridge, chain: ethereum, market: eth, limit: none, signers: 19, threshold: 13}
-    watchers: {kind: optimistic-bridge, chain: ethereum, market: eth, limit: none, window: 12h}
+    multisig: {kind: multisig-bridge, chain: ethereum, market: eth, limit: none, signers: 19, threshold: 13}
+    optimistic: {kind: optimistic-bridge, chain: ethereum, market: eth, limit: none, window: 12h}
     light-client: {kind: light-client-bridge, chain: ethereum, market: eth, limit: none, stake: validators,
                    council: council}
     proofs: {kind: light-client-bridge, chain: ethereum, market: eth, limit: none, stake: validators, prover: prover,
@@ -27,13 +27,13 @@ scenario:
     # A liquidity network locks nothing. Users receive native ether on the destination chain.
     providers-20m: {kind: liquidity-network-bridge, chain: ethereum, liquidity: 20M USD}
     providers-60m: {kind: liquidity-network-bridge, chain: ethereum, liquidity: 60M USD}
-    wrapped: {kind: peg-market, underlying: eth, bridge: signers, par: 2500 USD, spot: 2500 USD, supply: 120k token}
+    wrapped: {kind: peg-market, underlying: eth, bridge: multisig, par: 2500 USD, spot: 2500 USD, supply: 120k token}
     pool: {kind: constant-product-venue, chain: ethereum, market: wrapped, liquidity: 60M USD}
     feed: {kind: push-feed, chain: ethereum, market: wrapped}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: feed, router: pool, debt: 80M USD}
   stress:
-    - {name: thieves, at: 10d, attack: bridge-key-compromise, target: signers, addedBreachRate: 4 /yr, for: 40d, budget: 2M USD}
-    - {name: censors, at: 10d, attack: challenge-censorship, target: watchers, budget: 20M USD, claim: 300M USD}
+    - {name: thieves, at: 10d, attack: bridge-key-compromise, target: multisig, addedBreachRate: 4 /yr, for: 40d, budget: 2M USD}
+    - {name: censors, at: 10d, attack: challenge-censorship, target: optimistic, budget: 20M USD, claim: 300M USD}
     - {at: 20d, shock: chain-halt, chain: ethereum, for: 5h}
     # A client bug takes most validators offline. Finality stops, users rush to withdraw, and finally a reorganisation
     # removes half an hour of blocks.
@@ -45,9 +45,9 @@ measures:
   cost: wrapped.bridge.stolen + wrapped.bridge.reorgLoss + wrapped.bridge.runningCost + wrapped.bridge.livenessCost
         + vaults.badDebt
 sweep:
-  wrapped.bridge: [signers, watchers, light-client, proofs, providers-20m, providers-60m]
+  wrapped.bridge: [multisig, optimistic, light-client, proofs, providers-20m, providers-60m]
   wrapped.bridge.confirmations: [64 blocks, 300 blocks, 1200 blocks, 2400 blocks]
-current: {wrapped.bridge: signers, wrapped.bridge.confirmations: 64 blocks}
+current: {wrapped.bridge: multisig, wrapped.bridge.confirmations: 64 blocks}
 uncertainties:
   chain-reorganisation.blocks: [600 blocks]
   bridge-run.multiple: [30]

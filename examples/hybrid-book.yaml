@@ -39,8 +39,8 @@ labels:
   outage.for: Sequencer outage
 objectives:
   ltv: maximise vaults.capitalEfficiency.mean
-  # The price is assumed. A pool needs more capital than an order book for the same depth.
-  capital: {minimise: exchange.capitalPerDepth.mean, worth: 1 point per 1}
+  # A pool needs more capital than an order book for the same depth.
+  capital: {report: exchange.capitalPerDepth.mean}
   loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p95 < 1M USD

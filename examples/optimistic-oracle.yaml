@@ -14,7 +14,8 @@ scenario:
     eth: {kind: merton-jump-market, spot: 194 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
-    oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, lenders: vaults, fraudRate: 50 /yr, detectionTime: 30m}
+    oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, lenders: vaults, fraudRate: 50 /yr, detectionTime: 30m,
+             watchers: 2}
     vaults: {kind: cdp-lending, chain: ethereum, oracle: oracle, router: pool, debt: 50M USD,
              liquidationThreshold: 75 %}
   stress:
@@ -27,10 +28,9 @@ measures:
   # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
   loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost
 sweep:
-  oracle.window: [30m, 1h, 2h, 3h]
-  oracle.watchers: [2, 5]
-  vaults.liquidationBonus: [5 %, 10 %, 15 %, 20 %]
-current: {oracle.window: 2h, oracle.watchers: 2, vaults.liquidationBonus: 5 %}
+  oracle.window: [1h, 2h, 3h, 4h]
+  vaults.liquidationBonus: [5 %, 15 %, 20 %, 25 %, 30 %]
+current: {oracle.window: 2h, vaults.liquidationBonus: 5 %}
 labels:
   oracle.window: Dispute window
 assumptions:
@@ -44,4 +44,4 @@ limits:
   - oracle.falseAccepted.prob < 5 %
 uncertainties:
   bribes.defenderBudget: [50k USD]
-  crash.size: [-50 %]
+  crash.size: [-45 %]

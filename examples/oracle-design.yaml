@@ -4,7 +4,8 @@ campaign: oracle-design
 description: >-
   Which TWAP window, type of average and truncation should a lending market use for a token that trades in one thin
   pool? An average can be manipulated by an attacker who holds the spot price up or proposes two consecutive blocks. A
-  longer window makes holding the price dearer, but reacts later to a crash.
+  longer window makes holding the price dearer, but reacts later to a crash, which a lower liquidation threshold must
+  then absorb.
 seed: 20220402
 paths: 384
 scenario:
@@ -18,8 +19,9 @@ scenario:
     book: {kind: constant-product-venue, chain: ethereum, market: token, liquidity: 50M USD, fee: 5 bps}
     router: {kind: optimal-router, chain: ethereum, venues: [pool, book]}
     twap: {kind: twap-oracle, chain: ethereum, venue: pool, cadence: 15s}
+    # A question about the long run: borrowers keep their health factors under every threshold.
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 15M USD, positionSize: 20k USD,
-             initialUtilisation: 60 %, cohorts: 32, liquidationThreshold: 78 %}
+             initialUtilisation: 60 %, cohorts: 32, liquidationThreshold: 78 %, borrowersAdapt: true}
   stress:
     - {name: market-push, at: 2h, attack: twap-manipulation, target: twap, lending: vaults, chain: ethereum,
        budget: 60M USD, collateral: 8M USD, targetMultiple: 1.7, holdTime: 0s, maxWait: 2h}
@@ -28,15 +30,24 @@ scenario:
        targetMultiple: 1.7, holdTime: 12s}
     - {name: crash, at: 10h, shock: price-jump, market: token, size: -45 %, fall: 2h, recovery: 0s}
 sweep:
-  twap.window: [2m, 5m, 15m, 30m]
-  twap.mean: [arithmetic, geometric, median]
+  twap.window: [5m, 15m, 30m]
+  twap.mean: [arithmetic, median]
   twap.truncation: [none, 9116]
-current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: none}
+  vaults.liquidationThreshold: [66 %, 78 %]
+current: {twap.window: 30m, twap.mean: arithmetic, twap.truncation: none, vaults.liquidationThreshold: 78 %}
+uncertainties:
+  # The slower arbitrageurs are, the cheaper it is to hold the price.
+  pool.refillTime: [1m]
+assumptions:
+  book.refillTime: [5m]
+change:
+  vaults.liquidationThreshold: {step: 3 points}
 labels:
   twap.mean: Type of average
   twap.truncation: Largest move per block, in ticks
 objectives:
-  loss: minimise vaults.badDebt.mean
+  ltv: maximise vaults.capitalEfficiency.mean
+  loss: {report: vaults.badDebt.mean}
   lag: {report: twap.lag.mean}
 limits:
   - vaults.badDebt.p95 < 200k USD

@@ -20,14 +20,14 @@ scenario:
     - {name: nudge, at: 1d, attack: twap-manipulation, target: oracle, perpetuals: perpetuals, targetMultiple: 1.01,
        collateral: 0 USD, budget: 30M USD, maxWait: 5d, holdTime: 0s}
 uncertainties:
-  token.drift: [8 /yr]
+  token.drift: [800 %/yr]
+  # The slower arbitrageurs are, the cheaper it is to hold the price.
+  spot.refillTime: [1m]
 sweep:
-  perpetuals.openInterestCap: [2M USD, 4M USD, 8M USD]
-  perpetuals.tradeFee: [15 bps, 20 bps, 30 bps]
-  oracle.window: [5m, 15m, 30m]
+  perpetuals.openInterestCap: [500k USD, 1M USD, 2M USD, 4M USD]
+  perpetuals.tradeFee: [20 bps, 30 bps, 45 bps]
+  oracle.window: [15m, 30m]
 current: {perpetuals.openInterestCap: 16M USD, perpetuals.tradeFee: 6 bps, oracle.window: 1m}
-assumptions:
-  spot.refillTime: [5m]
 objectives:
   open-interest: maximise perpetuals.openInterest.mean
   rejected: {report: perpetuals.rejectedShare.mean}
@@ -38,3 +38,4 @@ limits:
 labels:
   perpetuals.tradeFee: Trading fee
   oracle.window: Oracle window
+  token.drift: Upward price trend

@@ -20,7 +20,7 @@ scenario:
     proofs-3h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
     proofs-21h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 21h}
     proofs-3d: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3d}
-    both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, window: 7d, airgap: 0s}
+    both-proofs: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, window: 7d, airgap: 0s}
     pool: {kind: constant-product-venue, chain: vaults.chain, market: eth, liquidity: 50M USD}
     twap: {kind: twap-oracle, venue: pool}
     vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD}
@@ -30,7 +30,7 @@ measures:
   cost: vaults.chain.expectedLoss + vaults.chain.lockedCost + vaults.chain.fastExitFee
     + vaults.chain.proofCost
 sweep:
-  vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both]
+  vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both-proofs]
   council.upgradeDelay: [0s, 12h, 2d, 7d, 14d]
 current: {vaults.chain: fraud-proofs, council.upgradeDelay: 7d}
 assumptions:

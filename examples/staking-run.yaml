@@ -5,7 +5,8 @@ description: >-
   How long must unbonding take, and how much must a chain issue to attract stake, for that stake to cover the value
   that it secures after its token falls by 60 %? The gain from an attack by a third of the validators is in dollars, but
   the penalty is in tokens. Exiting validators sell, which lowers the price further. Longer unbonding slows the run, but
-  also deters staking, so it does not meet the limits alone.
+  also deters staking, so it does not meet the limits alone. The yield is the issuance factor divided by the square root
+  of the stake, as on Ethereum. The yield that stakers require is assumed, and the result depends on it.
 seed: 20220509
 paths: 512
 scenario:
@@ -34,6 +35,8 @@ uncertainties:
   validators.exitSensitivity: [6 /yr]
   # No large chain has been attacked by a third of its validators. The base case assumes one profitable attack a decade.
   validators.attackRate: [0.5 /yr]
+labels:
+  validators.issuance: Issuance factor
 objectives:
   capital: minimise validators.staked.mean
   exit-delay: {minimise: validators.exitDelay.mean, worth: 500k token per 1d}  # an assumed price
