@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Bench.Survival;
 using ScenarioGrid.Engine.Campaigns;
@@ -47,6 +48,22 @@ internal sealed class SurvivalRun(int paths, int caseCount, int tactics, int see
     private static string Describe(DecisionState state, long cell) =>
         string.Join(", ", state.Grid.Axes.Zip(state.Grid.Settings(cell), (axis, value) => axis.Text(value)));
 
+    /// <summary>Prints the paths that the run spent on tactics, as a share of those of its configurations.</summary>
+    private static void ReportSearchCost(DecisionState state)
+    {
+        var evidence = state.Evidence;
+        var transferred = evidence.AttackCases.Where(result => result.Origin == AttackCaseOrigin.OtherConfiguration);
+        var searched = evidence.TacticSearches.Sum(search => search.PathsSimulated)
+            + transferred.Sum(result => 2L * result.Profit.Paths);
+        var swept = state.Results.Sum(result =>
+            result.Paths + result.StressCases.Sum(estimates => estimates.Select(e => (long)e.Paths).Append(0).Max()));
+        if (searched > 0)
+        {
+            Console.WriteLine(FormattableString.Invariant(
+                $"  the run's tactics took about {searched} paths, {(double)searched / swept:0 %} of the sweep"));
+        }
+    }
+
     private void Test(string path)
     {
         using var folder = RunFolder.OpenAsync(path, BuiltInComponents.Catalog).GetAwaiter().GetResult();
@@ -61,6 +78,7 @@ internal sealed class SurvivalRun(int paths, int caseCount, int tactics, int see
 
         var cell = recommendation.Cell;
         Console.WriteLine($"  {recommendation.Action}: {Describe(state, cell.Index)}");
+        ReportSearchCost(state);
         var trial = new SurvivalTrial(state, cell, paths, (uint)seed);
         Report(state, cell.Index, trial.RunStressCases(caseCount));
         foreach (var search in trial.SearchTactics(tactics))

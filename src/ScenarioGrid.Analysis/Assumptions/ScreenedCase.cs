@@ -27,7 +27,7 @@ internal sealed record ScreenedCase(
         foreach (var (index, criteria) in result.StressCases.Index())
         {
             if (cases is { IsUserDefined: true, MaxFailures: 0 } && criteria.Length > 0
-                && tightest.GetMargin(criteria) < tightest.GetMargin(tightest.Criteria))
+                && tightest.IsMilderThan(criteria))
             {
                 var uncertainties = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);
                 var paths = (int)Math.Max(1, PathBudget.CountPaths(criteria));
@@ -42,6 +42,19 @@ internal sealed record ScreenedCase(
     /// <summary>Returns the estimates of the objectives and limits in a result that has no error.</summary>
     public static Estimate[] ReadCriteria(Campaign campaign, CellResult result) =>
         [.. campaign.CriterionStatistics().Select(c => result.At(c.Measure, c.Statistic, campaign.Statistics.Count))];
+
+    /// <summary>Returns true if other estimates have less headroom, or as much and a worse primary objective.</summary>
+    /// <remarks>A quantile of a loss is often 0 in every case, so the headroom alone does not rank them.</remarks>
+    private bool IsMilderThan(Estimate[] other)
+    {
+        var order = GetMargin(other).CompareTo(GetMargin(Criteria));
+        if (order != 0 || Campaign.Objectives is not [var primary, ..])
+        {
+            return order < 0;
+        }
+
+        return primary.Maximise ? other[0].Value < Criteria[0].Value : other[0].Value > Criteria[0].Value;
+    }
 
     /// <summary>Returns the smallest relative headroom of any limit, or 0 if there is no limit.</summary>
     public double GetMargin(Estimate[] criteria) =>

@@ -102,10 +102,12 @@ internal sealed class ImpactBlock(MemoContext context)
     }
 
     /// <summary>Returns the row of a limit, and a second one if a tactic gives it a worse verdict.</summary>
+    /// <remarks>A tactic that breaks one limit gets no more paths, so an undecided limit then means nothing.</remarks>
     private Row[] GetRows(Criterion limit)
     {
         bool IsBroken(EvaluatedCell cell) => FindAttack(cell, limit) is { Verdict: not Verdict.Pass } attack
             && Evaluate(attack, limit) is { Verdict: not Verdict.Pass } result
+            && (result.Verdict == Verdict.Fail || attack.Verdict != Verdict.Fail || result.Margin < 0)
             && MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict);
         return context.Cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
     }
