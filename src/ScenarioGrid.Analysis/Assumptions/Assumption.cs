@@ -29,13 +29,14 @@ internal sealed class Assumption
     public static Trial[] GetListedTrials(Campaign campaign)
     {
         var inputs = new CampaignInputs(campaign);
-        var trials =
-            from axis in campaign.Assumptions
-            let input = inputs.Find(axis.Owner, axis.Field)!
-            let assumption = new Assumption([input])
-            from value in Enumerable.Range(0, axis.Levels).Select(axis.Value)
-            where !Axis.IsSame(value, input.Value)
-            select new Trial(assumption, value);
+        var trials = new List<Trial>();
+        foreach (var axis in campaign.Assumptions)
+        {
+            var assumption = new Assumption([inputs.Find(axis.Owner, axis.Field)!]);
+            var values = Enumerable.Range(0, axis.Levels).Select(axis.Value);
+            trials.AddRange(values.Where(v => !Axis.IsSame(v, assumption.Value)).Select(v => new Trial(assumption, v)));
+        }
+
         return [.. trials];
     }
 

@@ -98,10 +98,11 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         double[]? GetLevels(string? name) => name is null
             ? []
             : campaign.StressCases.All.First(stressCase => stressCase.Name == name).Settings;
-        var tactic = cell.AttackCases
+        var carriedOut = cell.AttackCases
             .Where(t => t is { Origin: AttackCaseOrigin.Search, Verdict: Verdict.Pass, AttemptProbability: > 0 })
             .Where(t => t.StressCase is null || campaign.StressCases.IsUserDefined)
-            .Where(t => GetLevels(t.StressCase) is not null)
+            .Where(t => GetLevels(t.StressCase) is not null);
+        var tactic = carriedOut
             .Where(t => StressCaseVerdict.Evaluate(campaign, t.Criteria).All(limit => limit.Verdict == Verdict.Pass))
             .MinBy(t => (StressCaseVerdict.Evaluate(campaign, t.Criteria).Min(limit => limit.Margin), -t.Profit.Value));
         if (!cell.Passes || tactic is null)

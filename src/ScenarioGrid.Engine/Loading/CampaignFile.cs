@@ -141,6 +141,13 @@ public static class CampaignFile
             Text = text,
             Tables = tables,
         };
+        return CheckAndSchedule(campaign, system, clock, problems);
+    }
+
+    /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
+    private static Campaign? CheckAndSchedule(
+        Campaign campaign, BoundScenario system, GridBinder clock, DiagnosticBag problems)
+    {
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
         campaign = clock.Schedule(campaign, system) with { Warnings = problems.Warnings };

@@ -105,9 +105,10 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <remarks>A tactic that breaks one limit gets no more paths, so an undecided limit then means nothing.</remarks>
     private Row[] GetRows(Criterion limit)
     {
+        static bool IsInformative(AttackCaseResult attack, LimitVerdict result) =>
+            result.Verdict == Verdict.Fail || result.Margin < 0 || attack.Verdict != Verdict.Fail;
         bool IsBroken(EvaluatedCell cell) => FindAttack(cell, limit) is { Verdict: not Verdict.Pass } attack
-            && Evaluate(attack, limit) is { Verdict: not Verdict.Pass } result
-            && (result.Verdict == Verdict.Fail || attack.Verdict != Verdict.Fail || result.Margin < 0)
+            && Evaluate(attack, limit) is var result && IsInformative(attack, result)
             && MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict);
         return context.Cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
     }
