@@ -23,7 +23,7 @@ internal sealed class ChartContext
         _memo = new MemoContext(data, runFolder: null);
         Marked = [.. ListMarked(_memo).DistinctBy(marked => marked.Cell.Index)];
         Figure = DecidingFigure.Choose(data, prefersLimit);
-        ShowsWorstCase = Figure.LimitIndex is not null && Slice.Any(IsDecidedOutsideBaseCase);
+        ShowsWorstCase = Figure.LimitIndex is not null && data.Cells.Where(IsInSlice).Any(IsDecidedOutsideBaseCase);
     }
 
     public ReportData Data { get; }
