@@ -27,6 +27,12 @@ internal sealed class AssumptionRule : IFindingRule
                 yield return Describe(finding, effect, limit);
             }
         }
+
+        foreach (var input in context.Evidence.Assumptions?.Untested ?? [])
+        {
+            var finding = new Finding(FindingCode.AssumptionNotTested, FindingSeverity.Warning) { Subject = input.Key };
+            yield return finding.With("tried", input.Value);
+        }
     }
 
     private static Finding Describe(Finding finding, AssumptionEffect effect, LimitSpec limit)

@@ -39,6 +39,7 @@ public enum FindingCode
     AssumptionOverturnsPass,
     AssumptionWeakensPass,
     AssumptionOverturnsFailure,
+    AssumptionNotTested,
     LimitReliesOnBehaviour,
     StressCaseReliesOnBehaviour,
     PassiveBorrowersError,

@@ -69,13 +69,14 @@ internal sealed class AssumptionStep : IDecisionStep
         // The values that the campaign lists are simulated whatever the budget.
         var listed = Assumption.GetListedTrials(campaign);
         MeasuredEffect[] listedEffects = [.. cases.SelectMany(screened => MeasureListed(screened, listed, budget))];
-        var listedResolved = listed.GroupBy(trial => trial.Assumption).Count(trials =>
-            listedEffects.Count(measured => measured.Trial.Assumption == trials.Key) == trials.Count() * cases.Length);
+        var untested = Array.FindAll(listed, trial => listedEffects.Count(m => m.Trial == trial) < cases.Length);
+        var listedResolved = listed.Select(trial => trial.Assumption).Except(untested.Select(t => t.Assumption));
         effects.AddRange(listedEffects);
-        return new AssumptionScreening(CountInputs(resolved) + listedResolved, SelectEffects(effects))
+        return new AssumptionScreening(CountInputs(resolved.Concat(listedResolved)), SelectEffects(effects))
         {
             InputsEligible = CountInputs(assumptions) + campaign.Assumptions.Count,
             InputsWithoutRange = CountInputs(assumptions) - CountInputs(varied),
+            Untested = [.. untested.SelectMany(trial => trial.Overrides)],
             Cells = cells,
             Paths = budget.Spent,
         };

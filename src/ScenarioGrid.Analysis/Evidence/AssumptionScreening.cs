@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Evidence;
@@ -21,6 +22,9 @@ public sealed record AssumptionScreening(int InputsScreened, IReadOnlyList<Assum
     /// off. The other inputs that were not screened were cut off by the budget or made the simulation fail.
     /// </summary>
     public int InputsWithoutRange { get; init; }
+
+    /// <summary>The listed values that violate a constraint or cannot be simulated in at least one cell.</summary>
+    public IReadOnlyList<InputOverride> Untested { get; init; } = [];
 
     /// <summary>The cells that were screened: the current and the recommended one, if the budget allowed.</summary>
     public IReadOnlyList<long> Cells { get; init; } = [];

@@ -28,10 +28,14 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
     }
 
     /// <summary>Returns a result with the estimates that the limits test taken from another.</summary>
-    public static CellResult ReplaceLimits(Campaign campaign, CellResult result, CellResult source)
+    /// <remarks>The mean profits of the excluded attacks stay, because the exclusions rest on them.</remarks>
+    public static CellResult ReplaceLimits(
+        Campaign campaign, CellResult result, CellResult source, IEnumerable<ExcludedAttack> attacks)
     {
         var criteria = campaign.CriterionStatistics();
-        var limits = criteria.Skip(campaign.Objectives.Count).ToList();
+        var mean = campaign.Statistics.ToList().IndexOf("mean");
+        var profits = attacks.Select(e => (campaign.IndexOfMeasure($"{e.Attack}.{WellKnownNames.Ports.Profit}"), mean));
+        var limits = criteria.Skip(campaign.Objectives.Count).Where(limit => !profits.Contains(limit)).ToList();
         Estimate[] estimates = [.. result.Estimates];
         foreach (var position in limits.Select(limit => limit.Measure * campaign.Statistics.Count + limit.Statistic))
         {
@@ -56,9 +60,9 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
             .Where(entry => entry.Attacks.Length > 0)
             .ToArray();
         CaseRequest[] without = [.. repeats.Select(r => ExcludedAttack.Remove(requests[r.Index], r.Attacks))];
-        foreach (var ((index, _), result) in repeats.Zip(without.Length == 0 ? [] : inner.Run(without)))
+        foreach (var ((index, attacks), result) in repeats.Zip(without.Length == 0 ? [] : inner.Run(without)))
         {
-            results[index] = result.Error is null ? ReplaceLimits(campaign, results[index], result) : result;
+            results[index] = result.Error is null ? ReplaceLimits(campaign, results[index], result, attacks) : result;
         }
 
         return results;
@@ -70,9 +74,23 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
 
     private ExcludedAttack[] FindLosing(CaseRequest request, CellResult result)
     {
-        var losing = excluded.Where(entry =>
-            entry.AppliesTo(request.Settings) && GetProfit(campaign, result, entry.Attack).Value < -entry.MaxLoss);
+        var losing = excluded.Where(entry => entry.AppliesTo(request.Settings)
+            && GetProfit(campaign, result, entry.Attack).Value < -GetMaxLoss(entry, request));
         return FindTriedAttack(request) is null ? [.. losing] : [];
+    }
+
+    /// <summary>Returns the loss that an attacker accepts in USD. A request can change it.</summary>
+    private double GetMaxLoss(ExcludedAttack entry, CaseRequest request)
+    {
+        var changed = request.Overrides.Where(input => input.Owner == entry.Attack).Select(input => input.Name);
+        if (!changed.Any(name => name is WellKnownNames.Parameters.MaxLoss or WellKnownNames.Parameters.Rational))
+        {
+            return entry.MaxLoss;
+        }
+
+        var single = CaseSimulator.CreateCampaign(campaign, request);
+        var attack = single.Instances.ToList().FindIndex(spec => spec.Name == entry.Attack);
+        return new TacticSpace(single, new CellGrid(single.Sweep, single.Seed).Settings(0), attack).MaxLoss;
     }
 
     private string? FindTriedAttack(CaseRequest request) => campaign.Instances.FirstOrDefault(spec =>

@@ -16,7 +16,7 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <remarks>
 /// An attacker's own estimate can be too high, so the sweep may carry out a tactic that a search would disregard. The
 /// step puts such a case in the position that it would have with a harmless tactic in the file. The
-/// <see cref="TacticStep"/> then challenges it like any other.
+/// <see cref="TacticStep"/> then challenges the attack in that case.
 /// </remarks>
 internal sealed class LosingAttackStep : IDecisionStep
 {
@@ -262,11 +262,11 @@ internal sealed class LosingAttackStep : IDecisionStep
         var source = RepeatedTest.Widen(campaign, without, Enumerable.Range(0, isRetest ? campaign.Limits.Count : 0));
         if (losing.Case.Address.StressCase is not { } index)
         {
-            return ExcludingRunner.ReplaceLimits(campaign, result, source);
+            return ExcludingRunner.ReplaceLimits(campaign, result, source, losing.Attacks);
         }
 
-        var criteria =
-            CaseAddress.GetBaseCriteria(campaign, ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, source));
+        var replaced = ExcludingRunner.ReplaceLimits(campaign, losing.WithAttacks, source, losing.Attacks);
+        var criteria = CaseAddress.GetBaseCriteria(campaign, replaced);
         return result with { StressCases = [.. result.StressCases.Select((old, i) => i == index ? criteria : old)] };
     }
 

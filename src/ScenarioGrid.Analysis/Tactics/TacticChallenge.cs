@@ -12,6 +12,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
 {
     private readonly DecisionEvidence _evidence = state.Evidence;
     private readonly Dictionary<long, CellResult> _results = state.Results.ToDictionary(result => result.Cell);
+    private readonly ILookup<long, ExcludedAttack> _exclusions = state.Evidence.ExcludedAttacks.ToLookup(e => e.Cell);
 
     private readonly int[] _attacks =
         [.. state.Campaign.Instances.Index().Where(entry => entry.Item.Kind.IsAttack).Select(entry => entry.Index)];
@@ -89,6 +90,46 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return missing.ToArray() is { Length: > 0 } transfers ? AddTransfers(_evidence, transfers) : null;
     }
 
+    /// <summary>Searches the next case of a cell from which an attack was excluded, if it has had no search.</summary>
+    public DecisionEvidence? SearchExcludedCase(EvaluatedCell cell) =>
+        GetUnsearchedExclusions(cell).FirstOrDefault() is { } target
+            ? AddSearch(_evidence, target, isBrief: target.StressCase is not null)
+            : null;
+
+    /// <summary>
+    /// Tries the tactics that searches found, and the most persistent one, in every case of the cells from which an
+    /// attack was excluded and that has had no search.
+    /// </summary>
+    public DecisionEvidence? TryTacticsInExcludedCases(IEnumerable<EvaluatedCell> cells)
+    {
+        var found = GetFoundTactics().DistinctBy(tactic => (tactic.Attack, string.Join(' ', tactic.Positions)))
+            .ToLookup(tactic => tactic.Attack, tactic => tactic.Positions);
+        IEnumerable<TacticTransfer> GetCandidates(AttackTarget target)
+        {
+            var longest = TacticTransfer.CreateLongest(target);
+            return found[target.Attack.Name].Where(positions => !positions.SequenceEqual(longest.Positions))
+                .Select(positions => new TacticTransfer(target, positions))
+                .Append(longest);
+        }
+
+        var missing = cells.SelectMany(cell => GetUnsearchedExclusions(cell).SelectMany(GetCandidates)
+            .Where(transfer => !cell.AttackCases.Any(transfer.HasResult)));
+        return missing.ToArray() is { Length: > 0 } transfers ? AddTransfers(_evidence, transfers) : null;
+    }
+
+    private IEnumerable<AttackTarget> GetUnsearchedExclusions(EvaluatedCell cell) =>
+        from entry in _exclusions[cell.Index].DistinctBy(entry => (entry.Attack, entry.StressCase))
+        let attack = FindAttack(entry.Attack)
+        where GetSearches(cell, attack).All(search => search.StressCase != entry.StressCase)
+        from target in GetTargets(cell, attack, entry.StressCase)
+        select target;
+
+    /// <summary>Returns the attack in one case, or nothing if that is a stress case which has already failed.</summary>
+    private IEnumerable<AttackTarget> GetTargets(EvaluatedCell cell, int attack, string? stressCase) =>
+        stressCase is null
+            ? [AttackTarget.InBaseCase(state, _results[cell.Index], attack)]
+            : GetStressTargets(cell, attack).Where(target => target.StressCase == stressCase);
+
     /// <summary>Tries the tactics that a stress case of the cell did not pass in its base case as well.</summary>
     /// <remarks>A tactic that barely pays is easily missed in the base case, and easily found under stress.</remarks>
     private DecisionEvidence? TryStressTacticsInBaseCase(EvaluatedCell cell)
@@ -101,7 +142,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var missing =
             from tactic in cell.AttackCases
             where tactic is { StressCase: not null, Verdict: not Verdict.Pass, Error: null }
-            let target = AttackTarget.InBaseCase(state, _results[cell.Index], FindAttack(tactic))
+            let target = AttackTarget.InBaseCase(state, _results[cell.Index], FindAttack(tactic.Attack))
             select new TacticTransfer(target, tactic.Positions);
         if (missing.FirstOrDefault(t => t.Target.IsActive && !cell.AttackCases.Any(t.HasResult)) is not { } transfer)
         {
@@ -279,7 +320,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         var known = cell.AttackCases.ToList();
         foreach (var tactic in tactics.Where(tactic => cell.Passes && tactic.Cell != cell.Index))
         {
-            var attack = FindAttack(tactic);
+            var attack = FindAttack(tactic.Attack);
             var isSuperseded = tactic is { Verdict: Verdict.Pass } && HasSearchedBaseCase(cell, attack);
             if (isSuperseded || known.Exists(result => TacticTransfer.Matches(result, tactic)))
             {
@@ -287,10 +328,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             }
 
             known.Add(tactic);
-            var target = tactic.StressCase is null
-                ? AttackTarget.InBaseCase(state, _results[cell.Index], attack)
-                : GetStressTargets(cell, attack).FirstOrDefault(other => other.StressCase == tactic.StressCase);
-            if (target is { IsActive: true })
+            if (GetTargets(cell, attack, tactic.StressCase).FirstOrDefault() is { IsActive: true } target)
             {
                 transfers.Add(new TacticTransfer(target, tactic.Positions));
             }
@@ -300,8 +338,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         return inBaseCase.Count > 0 ? inBaseCase : transfers;
     }
 
-    private int FindAttack(AttackCaseResult tactic) =>
-        Array.Find(_attacks, index => state.Campaign.Instances[index].Name == tactic.Attack);
+    private int FindAttack(string name) => Array.Find(_attacks, index => state.Campaign.Instances[index].Name == name);
 
     private bool IsSearchable(int attack) =>
         state.Campaign.Instances[attack].Kind.Tactics.Count > state.Campaign.Instances[attack].PinnedTactics.Count;

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
@@ -54,10 +55,25 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
             ?? frontier.Cells.Where(cell => cell.Passes).Reverse().OrderBy(cell => cell.Margin).Take(MaxCircumstances);
         var options = others.Where(cell => cell.Passes).ToArray();
         var mayAffordSearch = new TacticBudget(state).AllowsOptionalSearch;
-        return options.Select(challenge.TryBreakingTactics).FirstOrDefault(evidence => evidence is not null)
+        var againstOptions = options.Select(challenge.TryBreakingTactics).FirstOrDefault(e => e is not null)
             ?? challenge.TryAllTactics([.. options.Append(current).OfType<EvaluatedCell>()])
-            ?? challenge.TryLongestTactics(options)
-            ?? options.Where(_ => mayAffordSearch).Select(challenge.SearchBaseCase).FirstOrDefault(e => e is not null);
+            ?? challenge.TryLongestTactics(options);
+        return againstOptions
+            ?? options.Where(_ => mayAffordSearch).Select(challenge.SearchBaseCase).FirstOrDefault(e => e is not null)
+            ?? ChallengeExclusions(frontier, challenge, [current, .. advised, .. options]);
+    }
+
+    /// <summary>Ensures that no case passes merely because its attack was excluded, whatever the budget.</summary>
+    /// <param name="frontier">The evaluated cells.</param>
+    /// <param name="challenge">The challenge.</param>
+    /// <param name="reported">The cells that get searches, like the presets. Others face the tactics found.</param>
+    private static DecisionEvidence? ChallengeExclusions(
+        Frontier frontier, TacticChallenge challenge, EvaluatedCell?[] reported)
+    {
+        var presets = frontier.Cells.Where(cell => cell.Name is not null);
+        var searched = reported.OfType<EvaluatedCell>().Concat(presets).Where(cell => cell.Passes);
+        return searched.Select(challenge.SearchExcludedCase).FirstOrDefault(evidence => evidence is not null)
+            ?? challenge.TryTacticsInExcludedCases(frontier.Cells.Where(cell => cell.Passes));
     }
 
     private DecisionEvidence? Search(DecisionState state, TacticChallenge challenge, EvaluatedCell cell)

@@ -17,9 +17,9 @@ public sealed class CampaignInputs
     /// <summary>Finds the inputs of a campaign.</summary>
     public CampaignInputs(Campaign campaign)
     {
-        _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign, axis))];
+        _sweptKeys = [.. campaign.Sweep.Axes.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
         var uncertainties = campaign.StressCases.IsUserDefined ? campaign.StressCases.Axes : [];
-        _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign, axis))];
+        _stressedKeys = [.. uncertainties.SelectMany(axis => GetKeys(campaign.Instances, campaign.Sweep, axis))];
         _assumedKeys = [.. campaign.Assumptions.Select(axis => axis.Name)];
         var instances = campaign.Instances
             .Select(i => new Owner(i.Name, i.Kind, i.Values, i.WrittenParameters, i.Crisis));
@@ -38,17 +38,17 @@ public sealed class CampaignInputs
     public CampaignInput? Find(string owner, string parameter) => _byKey.GetValueOrDefault($"{owner}.{parameter}");
 
     /// <summary>Returns the keys of the parameters that an axis can set.</summary>
-    private static IEnumerable<string> GetKeys(Campaign campaign, Axis axis)
+    internal static IEnumerable<string> GetKeys(IReadOnlyList<InstanceSpec> instances, Sweep sweep, Axis axis)
     {
         if (axis.Target != AxisTarget.SlotParameter)
         {
             return [axis.Name];
         }
 
-        var candidates = campaign.Sweep.Axes
+        var candidates = sweep.Axes
             .Where(slot => slot.Target == AxisTarget.Slot && slot.Name == axis.Owner)
             .SelectMany(slot => (slot.LevelLabels ?? []).Concat(slot.ExtraLabels.Values));
-        return candidates.Append(SlotNames.Find(campaign.Instances, axis.Owner)?.Name)
+        return candidates.Append(SlotNames.Find(instances, axis.Owner)?.Name)
             .Select(name => $"{name}.{axis.Field}");
     }
 

@@ -16,7 +16,8 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
     /// <param name="root">The campaign's tree.</param>
     /// <param name="sweep">The sweep, including the settings that only presets change.</param>
     /// <param name="stressCases">The stress cases.</param>
-    public List<Axis> Read(SpecMap root, Sweep sweep, StressCaseSet stressCases)
+    /// <param name="hasCriteria">True if the campaign has an objective or a limit.</param>
+    public List<Axis> Read(SpecMap root, Sweep sweep, StressCaseSet stressCases, bool hasCriteria)
     {
         if (keys.OptionalMap(root, Key) is not { } map)
         {
@@ -30,7 +31,14 @@ internal sealed class AssumptionBinder(BoundScenario system, KeyReader keys, Val
             return [];
         }
 
-        var varied = sweep.Axes.Concat(stressCases.IsUserDefined ? stressCases.Axes : []).Select(axis => axis.Name);
+        if (axes.Count > 0 && !hasCriteria)
+        {
+            keys.Problems.Warn(map, "NO_EFFECT", "assumptions has no effect without an objective or a limit; add one");
+            return [];
+        }
+
+        var varied = sweep.Axes.Concat(stressCases.IsUserDefined ? stressCases.Axes : [])
+            .SelectMany(axis => CampaignInputs.GetKeys(system.Instances, sweep, axis));
         return axes.FindAll(axis => IsUsable(map.Entries.First(entry => entry.Key == axis.Name).Value, axis, varied));
     }
 

@@ -106,7 +106,8 @@ public static class CampaignFile
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var description = keys.OptionalText(map, "description") ?? "";
-        var assumptions = new AssumptionBinder(system, keys, values).Read(map, sweep, stressCases);
+        var assumptions = new AssumptionBinder(system, keys, values)
+            .Read(map, sweep, stressCases, hasCriteria: objectives.Count + limits.Count > 0);
         if (problems.HasErrors)
         {
             return null;

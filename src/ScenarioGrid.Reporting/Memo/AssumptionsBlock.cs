@@ -112,7 +112,11 @@ internal static partial class AssumptionsBlock
         var gaps = context.Limits.Count > 0 && effects.Any(effect => effect.VerdictAfter is null)
             ? " No verdict is shown where its paths are too few to give one."
             : "";
-        return effects.Count == 0 ? [] : [new MemoNote("Effects", basis + gaps + places)];
+        var hasTactics = context.Campaign.Instances.Any(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
+        var tactics = hasTactics && effects.Any(effect => effect.VerdictAfter == Verdict.Pass)
+            ? " Its passes include no search of tactics."
+            : "";
+        return effects.Count == 0 ? [] : [new MemoNote("Effects", basis + gaps + places + tactics)];
     }
 
     private static Criterion GetCriterion(MemoContext context, AssumptionEffect effect) =>

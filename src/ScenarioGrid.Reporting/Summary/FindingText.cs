@@ -22,6 +22,7 @@ internal static class FindingText
     {
         FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
         FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers or FindingCode.InstantRefill => finding.Code,
+        FindingCode.AssumptionNotTested => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
         FindingCode.LosingTacticExcluded or FindingCode.TimeStepChangesTactic => (finding.Code, finding.Subject),
@@ -42,6 +43,7 @@ internal static class FindingText
                 + "Set a larger extraPaths.",
             FindingCode.ConfigurationNotEvaluated => $"Not evaluated: {finding.Subject}. "
                 + $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}.",
+            FindingCode.AssumptionNotTested => DescribeUntested(data.Campaign, findings),
             FindingCode.PassiveBorrowersError => PassiveBorrowerText.DescribeError(data, finding),
             FindingCode.UncalibratedBehaviour => PassiveBorrowerText.DescribeLenders(findings),
             FindingCode.RareEventBlindSpot => DescribeBlindSpot(data.Campaign, finding),
@@ -69,6 +71,16 @@ internal static class FindingText
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
             _ => BlockedAttackText.GetSentence(data, finding),
         };
+    }
+
+    private static string DescribeUntested(Campaign campaign, IReadOnlyList<Finding> findings)
+    {
+        var first = findings[0];
+        var parameter = new CampaignInputs(campaign).All.First(input => input.Key == first.Subject).Parameter;
+        var value = Figures.FormatInput(parameter, first.GetFigure("tried") ?? Quantity.None);
+        var others = findings.Count > 1 ? $" and {Prose.Count(findings.Count - 1, "other listed value")}" : "";
+        return $"Not tested: the assumption {first.Subject} at {value}{others}. "
+            + "The value violates a constraint or cannot be simulated. Run it with --set to see why.";
     }
 
     private static string DescribeExclusion(IReadOnlyList<Finding> findings)

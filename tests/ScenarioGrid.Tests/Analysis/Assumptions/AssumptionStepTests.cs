@@ -92,13 +92,29 @@ public class AssumptionStepTests
     public void A_listed_value_that_cannot_be_simulated_counts_as_not_tested()
     {
         var campaign = CreateCampaign(DepthAbove(0.75), paths: 8, "assumptions: {pool.fee: [1 %], feed.latency: [1m]}");
-        var screening = Screen(campaign, new FailingRunner(campaign, "pool.fee")).Evidence.Assumptions!;
-        Assert.Equal(1, screening.InputsScreened);
+        var state = Screen(campaign, new FailingRunner(campaign, "pool.fee"));
+        Assert.Equal(1, state.Evidence.Assumptions!.InputsScreened);
+        var finding = Assert.Single(GetFindings(state), f => f.Code == FindingCode.AssumptionNotTested);
+        Assert.Equal(("pool.fee", FindingSeverity.Warning), (finding.Subject, finding.Severity));
+    }
+
+    [Fact]
+    public void Assumptions_without_an_objective_or_a_limit_get_a_warning()
+    {
+        var campaign = TestCampaigns.Parse("""
+            version: 1
+            campaign: plain
+            paths: 8
+            scenario: {horizon: 5m, tick: 1m, instances: {eth: {kind: gbm-market}}}
+            assumptions: {eth.volatility: [10 %/yr]}
+            """);
+        Assert.Contains(campaign.Warnings, warning => warning.Code == "NO_EFFECT");
     }
 
     [Theory]
     [InlineData("assumptions: {pool.liquidity: [100M USD]}")]
     [InlineData("assumptions: {pool.fee: [1 %]}\nuncertainties: {pool.fee: [2 %]}")]
+    [InlineData("assumptions: {eth.volatility: [20 %/yr]}\nuncertainties: {pool.market.volatility: [30 %/yr]}")]
     public void An_assumption_without_an_effect_gets_a_warning(string section)
     {
         var campaign = CreateCampaign(DepthAbove(0.75), more: section);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
@@ -134,6 +135,50 @@ public sealed class LosingAttackStepTests
         var state = Exclude(new DecisionState(campaign, [result], DecisionEvidence.None));
 
         Assert.Empty(state.Evidence.ExcludedAttacks);
+    }
+
+    [Fact]
+    public void No_configuration_passes_without_its_attack_unless_other_tactics_were_tried_in_that_case()
+    {
+        string[] changes = ["sweep={guard.deviation: [0.05, 0.06, 0.07]}", "uncertainties={pump.budget: [30M USD]}"];
+        var swept = Sweep(ReadText(Guarded, changes));
+
+        var state = DecisionProcess.Apply(
+            DecisionProcess.CreateVerdictSteps(), swept, CreateRunner(swept.Campaign), CancellationToken.None);
+
+        var evidence = state.Evidence;
+        var challenged = evidence.TacticSearches.Select(search => (search.Cell, search.StressCase))
+            .Concat(evidence.AttackCases.Select(result => (result.Cell, result.StressCase)));
+        Assert.All(state.Frontier.Cells, cell => Assert.True(cell.Passes));
+        Assert.Equal(6, evidence.ExcludedAttacks.Count);
+        Assert.Empty(evidence.ExcludedAttacks.Select(entry => (entry.Cell, entry.StressCase)).Except(challenged));
+    }
+
+    [Fact]
+    public void A_limit_on_the_mean_profit_of_the_attacker_does_not_hide_the_exclusion()
+    {
+        var swept = Sweep(ReadText(Guarded, "limits=[guard.pauses.mean < 0.5, pump.profit.mean < 10k USD]"));
+
+        var state = Exclude(swept);
+
+        Assert.Single(state.Evidence.ExcludedAttacks);
+        Assert.True(ExcludingRunner.GetProfit(state.Campaign, state.Results[0], "pump").Value < -1e6);
+    }
+
+    [Theory]
+    [InlineData("pump.maxLoss: [100M USD]", Verdict.Fail)]
+    [InlineData("pump.rational: [false]", Verdict.Fail)]
+    [InlineData("pump.maxLoss: [1k USD]", Verdict.Pass)]
+    public void An_excluded_attack_returns_under_an_assumption_that_makes_its_loss_acceptable(
+        string entry, Verdict expected)
+    {
+        var swept = Sweep(ReadText(Guarded, $"assumptions={{{entry}}}"));
+        var runner = CreateRunner(swept.Campaign);
+
+        var state = DecisionProcess.Apply(
+            [new LosingAttackStep(), new AssumptionStep()], swept, runner, CancellationToken.None);
+
+        Assert.Equal(expected, Assert.Single(state.Evidence.Assumptions!.Effects).VerdictAfter);
     }
 
     private static DecisionState Exclude(DecisionState swept) =>
