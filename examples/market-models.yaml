@@ -6,7 +6,7 @@ description: >-
   four downward jumps a year with a mean size of 5 %. In the stress cases the mean size is 10 % or 17 %, or prices are
   resampled from historical hourly returns. The threshold should not depend on a single price model.
 seed: 20210519
-paths: 4096
+paths: 1024
 scenario:
   horizon: 14d
   tick: 10m
