@@ -47,14 +47,15 @@ internal sealed class Assumption
     public static Assumption[] FindAll(Campaign campaign) =>
     [
         .. new CampaignInputs(campaign).All
-            .Where(input => IsScreened(input) && campaign.Assumptions.All(axis => axis.Name != input.Key))
+            .Where(input => IsScreened(campaign, input))
             .GroupBy(input => $"{input.Kind.Name}.{input.Parameter.Name}")
             .SelectMany(inputs => inputs.GroupBy(input => input.Value))
             .Select(inputs => new Assumption([.. inputs])),
     ];
 
-    private static bool IsScreened(CampaignInput input) =>
-        IsEligible(input) && !input.IsStressed && input.Parameter.Role != ParameterRole.Tactic;
+    private static bool IsScreened(Campaign campaign, CampaignInput input) =>
+        IsEligible(input) && !input.IsStressed && input.Parameter.Role != ParameterRole.Tactic
+        && campaign.Assumptions.All(axis => axis.Name != input.Key);
 
     /// <summary>Returns the plausible values that satisfy the constraints between parameters in one case.</summary>
     public IEnumerable<Trial> GetTrials(ScenarioPlan plan, double[] settings)

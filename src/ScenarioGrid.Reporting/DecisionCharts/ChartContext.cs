@@ -47,9 +47,12 @@ internal sealed class ChartContext
     public bool ShowsWorstCase { get; }
 
     /// <summary>The case to which <see cref="GetEstimate(EvaluatedCell)"/> refers, as a sentence.</summary>
-    public string Basis => ShowsWorstCase
-        ? "Figures are for the worst case, including stress."
-        : "Figures are for the base case.";
+    public string Basis => ShowsWorstCase switch
+    {
+        false => "Figures are for the base case.",
+        true when Slice.All(cell => cell.StressCases.Count > 0) => "Figures are for the worst case, including stress.",
+        true => "Figures are for the worst case tested. Base case failures had no stress cases.",
+    };
 
     /// <summary>Returns the one figure of a cell, which is that of the base case or of the worst case.</summary>
     public Estimate GetEstimate(EvaluatedCell cell) => ShowsWorstCase

@@ -54,7 +54,7 @@ internal static class MethodBlock
 
         var limits = context.Limits.Count == 0 ? "" : "Limits come first. ";
         var current = context is { Limits.Count: > 0, Current: not null }
-            ? "A passing current configuration is kept unless a single stress case breaks it. "
+            ? "A passing current configuration is kept unless a single stress case breaks it and another does better. "
             : "";
         var better = context.Primary is { IsHigherBetter: true } ? "higher" : "lower";
         var goal = context.Primary is { } primary
