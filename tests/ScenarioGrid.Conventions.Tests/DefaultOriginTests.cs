@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Conventions.Tests;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Conventions.Tests;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Cli.Output;

@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;

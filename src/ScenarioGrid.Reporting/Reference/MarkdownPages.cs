@@ -1,5 +1,6 @@
 using System.Text;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Reference;
 

@@ -15,7 +15,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Web.Api;
 using ScenarioGrid.Web.Pages;

@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Web.Pages;

@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Web.Endpoints;
 

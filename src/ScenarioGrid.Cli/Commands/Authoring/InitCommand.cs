@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
 

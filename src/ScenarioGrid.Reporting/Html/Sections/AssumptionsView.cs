@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Reference;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;

@@ -2,8 +2,8 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;

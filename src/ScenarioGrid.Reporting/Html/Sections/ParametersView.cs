@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;

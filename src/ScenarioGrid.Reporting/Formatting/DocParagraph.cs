@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
-namespace ScenarioGrid.Reporting.Reference;
+namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>A paragraph of a documentation comment, or the lines of an equation.</summary>
 /// <param name="Text">The plain text. References appear by their short name, and code is unchanged.</param>

@@ -1,9 +1,10 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Reference;
 
-namespace ScenarioGrid.Tests.Reporting.Reference;
+namespace ScenarioGrid.Tests.Reporting.Formatting;
 
 public class XmlDocsTests
 {

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 using ScenarioGrid.Engine.Schema;
 using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Reporting.Reference;
+namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The documentation comments of types and properties, from the XML files beside their assemblies.</summary>
 /// <remarks>All results are empty for an assembly that was shipped without its XML file.</remarks>
