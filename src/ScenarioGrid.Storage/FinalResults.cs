@@ -39,7 +39,7 @@ public sealed class FinalResults
     /// <summary>Returns the results in cell order.</summary>
     public IEnumerable<CellResult> Read() => _folder.Read().Select(Revise).Concat(Added);
 
-    /// <summary>Returns the Parquet files of the results. Only those with revised cells are written anew.</summary>
+    /// <summary>Returns the Parquet files of the results. Only those with revised cells are rewritten.</summary>
     /// <param name="sweepFiles">The run's own files of the table <c>cells</c>.</param>
     /// <param name="scratch">The folder for new files.</param>
     public async Task<IReadOnlyList<string>> ReviseFilesAsync(IReadOnlyList<string> sweepFiles, string scratch)
