@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -47,12 +48,13 @@ public static class CampaignRunner
             throw new InsufficientMemoryException(shortage);
         }
 
-        var queue = new CellQueue(plan, progress);
+        var recordings = new RecordingStore(options.SharingBytes);
+        var queue = new CellQueue(plan, recordings, progress);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         await Parallel.ForAsync(0, workers, parallel, (_, token) => queue.WorkAsync(token)).ConfigureAwait(false);
         parallel.MaxDegreeOfParallelism = options.Workers;
         var evidence = SweepDecision.Create(campaign, queue.Results)
-            .GatherEvidence(new LocalCaseRunner(campaign, parallel), parallel);
+            .GatherEvidence(new LocalCaseRunner(campaign, parallel) { Recordings = recordings }, parallel);
         return new CampaignResult(campaign, queue.Results, evidence);
     }
 
@@ -63,6 +65,11 @@ public static class CampaignRunner
             throw new ArgumentException("Workers must be at least 1.", nameof(options));
         }
 
+        if (options.SharingBytes < 0)
+        {
+            throw new ArgumentException("SharingBytes must not be negative.", nameof(options));
+        }
+
         if (!ScenarioPlan.IsValidBlockSize(options.BlockPaths))
         {
             throw new ArgumentException($"BlockPaths must be {ScenarioPlan.BlockSizeRule}.", nameof(options));
@@ -70,7 +77,7 @@ public static class CampaignRunner
     }
 
     /// <summary>The cells of one run, which the workers take one at a time.</summary>
-    private sealed class CellQueue(ScenarioPlan plan, IProgress<RunProgress>? progress)
+    private sealed class CellQueue(ScenarioPlan plan, RecordingStore recordings, IProgress<RunProgress>? progress)
     {
         private readonly Lock _lock = new();
         private RunProgress _total = new(plan.Cells.Count, Done: 0, Failed: 0, PathTicks: 0);
@@ -84,7 +91,7 @@ public static class CampaignRunner
             var instances = ScenarioFactory.CreateInstances(plan);
             while (Interlocked.Increment(ref _lastTaken) is var cell && cell < Results.Length)
             {
-                var runner = new CellRunner(plan, instances, [cell]);
+                var runner = new CellRunner(plan, instances, [cell]) { Recordings = recordings };
                 while (!runner.IsDone)
                 {
                     cancellationToken.ThrowIfCancellationRequested();

@@ -12,6 +12,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Storage;
 
@@ -47,6 +48,13 @@ internal static class ConsoleApp
         {
             HelpOverview.Print(parsed.CommandResult.Command, groups, new Terminal(noColor: false));
             return ExitCode.Ok;
+        }
+
+        var sharingMegabytes = Environment.GetEnvironmentVariable(RecordingStore.EnvironmentVariable);
+        if (RecordingStore.Shared.Configure(sharingMegabytes) is { } problem)
+        {
+            Terminal.WriteError(problem);
+            return ExitCode.Usage;
         }
 
         using var stop = new CancellationTokenSource();

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Storage;
@@ -37,7 +38,7 @@ public static class StoredDecision
             return DecisionEvidence.None;
         }
 
-        var evidence = Compute(folder, options);
+        var evidence = Compute(folder, options, RecordingStore.Shared);
         Save(folder, DecisionFormat.Write(evidence, resultHash));
         return evidence;
     }
@@ -45,11 +46,13 @@ public static class StoredDecision
     /// <summary>Gathers the evidence of a run that has all its results, regardless of what is stored.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="options">The number of workers and the cancellation token, or null for the defaults.</param>
-    public static DecisionEvidence Compute(RunFolder folder, ParallelOptions? options = null)
+    /// <param name="recordings">The store through which cases share identical work, or null.</param>
+    public static DecisionEvidence Compute(
+        RunFolder folder, ParallelOptions? options = null, RecordingStore? recordings = null)
     {
         options ??= new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         return SweepDecision.Create(folder.Campaign, folder.Read())
-            .GatherEvidence(new LocalCaseRunner(folder.Campaign, options), options);
+            .GatherEvidence(new LocalCaseRunner(folder.Campaign, options) { Recordings = recordings }, options);
     }
 
     /// <summary>Returns the results of a run that is not large, combined with its evidence.</summary>

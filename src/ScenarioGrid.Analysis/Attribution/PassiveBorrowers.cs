@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -59,9 +60,14 @@ public static class PassiveBorrowers
         };
         var result = excluded?.Any(entry => entry.Cell == cell.Index) == true
             ? SimulateWithExclusions(passive, cell.Settings, excluded)
-            : CellRunner.Run(new ScenarioPlan(passive, plan.BlockPaths))[0];
+            : RunOnlyCell(new ScenarioPlan(passive, plan.BlockPaths));
         return result with { Cell = cell.Index };
     }
+
+    /// <summary>Simulates the only cell of a plan.</summary>
+    private static CellResult RunOnlyCell(ScenarioPlan plan) =>
+        new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = RecordingStore.Shared }
+            .RunToEnd()[0];
 
     /// <summary>Simulates the only cell of a campaign one case at a time, because exclusions differ by case.</summary>
     private static CellResult SimulateWithExclusions(

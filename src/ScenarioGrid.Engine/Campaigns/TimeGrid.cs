@@ -81,6 +81,13 @@ public sealed class TimeGrid
         }
     }
 
+    /// <summary>Returns numbers that are equal for two grids only if all their ticks are equal.</summary>
+    internal IEnumerable<long> GetDefinition() =>
+    [
+        BitConverter.DoubleToInt64Bits(BaseTick), _baseTicks, Count, _splits.Length, .. _splits.Select(n => (long)n),
+        .. _segments.SelectMany(segment => new[] { segment.FirstIndex, segment.FirstPosition, segment.Units }),
+    ];
+
     /// <summary>Creates a grid in which all ticks have the same length.</summary>
     public static TimeGrid Uniform(double tick, int count)
     {

@@ -34,4 +34,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// overrides then have exactly the same random numbers.
     /// </summary>
     public bool KeepsTimeGrid { get; init; }
+
+    /// <summary>True to compute only the measures that objectives and limits use. The others have no data.</summary>
+    public bool MeasuresOnlyCriteria { get; init; }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -8,12 +9,18 @@ namespace ScenarioGrid.Engine.Cases;
 /// <param name="options">The number of workers and the cancellation token.</param>
 public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) : ICaseRunner
 {
+    /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
+    public RecordingStore? Recordings { get; init; } = RecordingStore.Shared;
+
     /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
     {
         var results = new CellResult[requests.Count];
         Parallel.For(0, requests.Count, options, index =>
-            results[index] = CaseSimulator.Run(campaign, requests[index], options.CancellationToken));
+        {
+            var runner = CaseSimulator.CreateRunner(campaign, requests[index], Recordings);
+            results[index] = runner.RunToEnd(options.CancellationToken)[0];
+        });
         return results;
     }
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -49,6 +50,9 @@ public sealed class CellRunner
             .Select(_ => new double[plan.Campaign.Paths])];
     }
 
+    /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
+    public RecordingStore? Recordings { get; init; }
+
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
 
@@ -86,13 +90,20 @@ public sealed class CellRunner
     {
         cells ??= Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
         var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, pathCache);
-        while (!runner.IsDone)
+        return runner.RunToEnd(cancellationToken);
+    }
+
+    /// <summary>Runs the remaining cells on the calling thread and returns the results that were not taken.</summary>
+    /// <param name="cancellationToken">Cancels the run between time slices.</param>
+    public IReadOnlyList<CellResult> RunToEnd(CancellationToken cancellationToken = default)
+    {
+        while (!IsDone)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            runner.RunTimeSlice(TimeProvider.System);
+            RunTimeSlice(TimeProvider.System);
         }
 
-        return runner.TakeResults();
+        return TakeResults();
     }
 
     /// <summary>Runs one time slice.</summary>
@@ -177,6 +188,9 @@ public sealed class CellRunner
 
         _block = ScenarioFactory.StartBlock(_plan, _stressCases.Settings, _instances, ++_blockIndex, _block);
         _block.CellPathCount = _stressCases.Paths;
+        var isStressCase = _stressCases.Settings.Length > _plan.Cells.Axes.Count;
+        _block.MeasuresOnlyCriteria = isStressCase || _plan.MeasuresOnlyCriteria;
+        _block.Share(Recordings);
     }
 
     private void EndCase(bool hasMore)

@@ -44,6 +44,12 @@ public sealed class Instance
     /// <summary>Bytes of lane memory.</summary>
     public long Bytes => _length * sizeof(double);
 
+    /// <summary>The parameter values with which the component was created.</summary>
+    internal double[] ParameterValues { get; private set; } = [];
+
+    /// <summary>The lanes of all ports, in the order of the ports.</summary>
+    internal IReadOnlyList<Lane> AllLanes => _allLanes;
+
     private Span<double> UsedMemory => _memory.Span[.._length];
 
     /// <summary>
@@ -64,6 +70,7 @@ public sealed class Instance
     public void Create(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts)
     {
         Component = Kind.Create(values);
+        ParameterValues = values;
         if (Component is Attack attack)
         {
             attack.Onset = onset;

@@ -40,6 +40,9 @@ internal sealed class MeasureAccumulator
         _ongoing = port.CensoredWhen is { } ongoing ? findLane(ongoing) : null;
     }
 
+    /// <summary>True if a weight, event or episode is a lane that shares the memory of another instance.</summary>
+    public bool ReadsOtherInstances => _ongoing?.IsBorrowed == true || _events.Any(e => e.Lane.IsBorrowed);
+
     /// <summary>Resets the accumulator.</summary>
     public void Clear()
     {
@@ -132,6 +135,24 @@ internal sealed class MeasureAccumulator
                 paths[path] /= _weights is null ? _duration : _counts[path];
             }
         }
+    }
+
+    /// <summary>
+    /// Returns the first path whose value is not finite although it is neither missing nor censored, or -1.
+    /// </summary>
+    /// <param name="paths">The values that <see cref="Read"/> has written.</param>
+    /// <param name="unpaddedCount">The number of paths before the padding, which is ignored.</param>
+    public int FindFault(ReadOnlySpan<double> paths, int unpaddedCount)
+    {
+        for (var path = 0; path < Math.Min(paths.Length, unpaddedCount); path++)
+        {
+            if (!double.IsFinite(paths[path]) && HasData(path) && !IsCensored(path))
+            {
+                return path;
+            }
+        }
+
+        return -1;
     }
 
     /// <summary>Adds the port's current value, or its running total if the port is summed over time.</summary>

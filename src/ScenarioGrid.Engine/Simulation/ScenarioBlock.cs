@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -19,13 +20,17 @@ public sealed class ScenarioBlock
     private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
     private readonly InboxSum[][] _quoteInboxes;
-    private readonly DelayedOutput[] _delays;
+    private readonly List<DelayedOutput> _delays = [];
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
     private readonly double[] _settings;
     private readonly MeasureAccumulator?[] _measures;
     private readonly WeightedEnsembleResampler? _resampler;
     private TickTime _time;
+    private SharedBlock? _lastShared;
+
+    /// <summary>The sharing of the current block of paths, or null if it is not shared.</summary>
+    private SharedBlock? _shared;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
@@ -36,24 +41,22 @@ public sealed class ScenarioBlock
         _instances = instances;
         CellPathCount = plan.Campaign.Paths;
         _factors = new CorrelatedFactors(plan, instances, settings);
-        var delays = new List<DelayedOutput>();
         var wiring = plan.WiringVariants.GetWiring(settings);
         _shocks = new ShockSchedule(plan.GetShocks(settings), instances,
             wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
         _startPasses = wiring.InitialisationPasses;
         foreach (var wire in wiring.Inputs)
         {
-            LaneAt(wire.To).Attach(GetSourceLane(wire, delays));
+            LaneAt(wire.To).Attach(GetSourceLane(wire));
         }
 
         var inboxes = wiring.Inboxes
             .Select(box => (box.To.Instance,
-                Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(w => GetSourceLane(w, delays))], box.Shares)))
+                Sum: new InboxSum(LaneAt(box.To), [.. box.Wires.Select(GetSourceLane)], box.Shares)))
             .ToLookup(b => b.Instance, b => b.Sum);
         _quoteInboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => IsReadByQuote(i, b)).ToArray())];
         _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
         Phases = [.. wiring.Phases];
-        _delays = [.. delays];
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
         _measures = [.. plan.Campaign.Measures.Select(m => m.IsSum ? null
             : CreateAccumulator(m.Port.Name, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
@@ -84,12 +87,26 @@ public sealed class ScenarioBlock
     /// <summary>The stepping of the markets on a finer grid, or null if they use the campaign's grid.</summary>
     internal MarketSubsteps? Substeps { get; init; }
 
+    /// <summary>
+    /// True to compute only the measures that objectives and limits use. The others are read as NaN. Set this before
+    /// the first tick of a block.
+    /// </summary>
+    public bool MeasuresOnlyCriteria { get; set; }
+
+    internal IReadOnlyList<Instance> Instances => _instances;
+
+    internal ShockSchedule Shocks => _shocks;
+
+    /// <summary>The outputs that are copied at the start of each tick, with their copies.</summary>
+    internal IEnumerable<(Lane Original, Lane Copy)> DelayedLanes => _delays.Select(d => (d.Original, d.Copied));
+
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
     /// <exception cref="ScenarioFaultException">An instance rejects its initial inputs.</exception>
     public void Start(int firstPath)
     {
         FirstPath = firstPath;
         TicksDone = 0;
+        _shared = null;
         _resampler?.Start(firstPath);
 
         foreach (var instance in _instances)
@@ -128,18 +145,51 @@ public sealed class ScenarioBlock
         }
     }
 
+    /// <summary>
+    /// Lets the current block of paths replay instances from earlier cases and record them for later ones. Call this
+    /// after <see cref="Start"/>, once all properties are set. Only the measures may then be read, after the last tick.
+    /// </summary>
+    /// <param name="store">The store of recordings, or null to step every instance.</param>
+    /// <exception cref="InvalidOperationException">A tick has already been simulated.</exception>
+    public void Share(RecordingStore? store)
+    {
+        if (TicksDone > 0)
+        {
+            throw new InvalidOperationException("A block can be shared only before its first tick.");
+        }
+
+        if (store is { Capacity: > 0 } && SharedBlock.Supports(_plan) && Substeps is null && AfterTick is null)
+        {
+            _shared = _lastShared?.Store == store ? _lastShared : new SharedBlock(_plan, _settings, this, store);
+            _lastShared = _shared;
+            _shared.Start();
+        }
+    }
+
     /// <summary>Simulates the given number of ticks.</summary>
     /// <exception cref="ScenarioFaultException">A lane is not finite, or an asset is not conserved.</exception>
     public void Run(int ticks)
     {
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
         {
+            if (_shared is { IsActive: true })
+            {
+                _shared.Step(TicksDone);
+                CheckFinite(_shared.Stepped);
+                continue;
+            }
+
             StepAll(TicksDone);
             CheckFinite(_instances);
             if (_resampler?.IsDue(TicksDone) == true)
             {
                 Resample();
             }
+        }
+
+        if (ticks > 0 && TicksDone == _plan.Campaign.Ticks)
+        {
+            _shared?.Complete();
         }
     }
 
@@ -158,7 +208,11 @@ public sealed class ScenarioBlock
         ArgumentNullException.ThrowIfNull(values);
         for (var measure = 0; measure < _measures.Length; measure++)
         {
-            if (_measures[measure] is not null)
+            if (!IsNeeded(measure))
+            {
+                values[measure].AsSpan(first, count).Fill(double.NaN);
+            }
+            else if (_measures[measure] is not null)
             {
                 Read(measure, values[measure].AsSpan(first, count));
             }
@@ -171,19 +225,27 @@ public sealed class ScenarioBlock
     /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
     internal void Read(int measure, Span<double> paths)
     {
-        var accumulator = _measures[measure]!;
-        accumulator.Read(paths);
-        var unpaddedCount = Math.Min(paths.Length, CellPathCount - FirstPath);
-        for (var path = 0; path < unpaddedCount; path++)
+        if (_shared?.FindReplayedValues(measure) is { } replayed)
         {
-            if (!double.IsFinite(paths[path]) && accumulator.HasData(path) && !accumulator.IsCensored(path))
-            {
-                var spec = _plan.Campaign.Measures[measure];
-                throw new ScenarioFaultException("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
-                    Locate(path, TicksDone - 1), FormattableString.Invariant($"measured value {paths[path]}"));
-            }
+            replayed.AsSpan(0, paths.Length).CopyTo(paths);
+            return;
+        }
+
+        var accumulator = GetAccumulator(measure);
+        accumulator.Read(paths);
+        if (accumulator.FindFault(paths, CellPathCount - FirstPath) is >= 0 and var path)
+        {
+            var spec = _plan.Campaign.Measures[measure];
+            throw new ScenarioFaultException("numeric-fault", _instances[spec.Instance].Name, spec.Port.Name,
+                Locate(path, TicksDone - 1), FormattableString.Invariant($"measured value {paths[path]}"));
         }
     }
+
+    /// <summary>Returns the accumulator of a measure that is not a sum.</summary>
+    internal MeasureAccumulator GetAccumulator(int measure) => _measures[measure]!;
+
+    /// <summary>Returns false for a measure that <see cref="MeasuresOnlyCriteria"/> excludes.</summary>
+    internal bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
 
     /// <summary>Writes the current value of the port behind a measure, or the weighted sum of several ports.</summary>
     public void ReadCurrent(int measure, Span<double> paths)
@@ -277,7 +339,10 @@ public sealed class ScenarioBlock
 
         for (var measure = 0; measure < _measures.Length; measure++)
         {
-            Measure(measure);
+            if (IsNeeded(measure))
+            {
+                Measure(measure);
+            }
         }
 
         AfterTick?.Invoke(index);
@@ -295,6 +360,9 @@ public sealed class ScenarioBlock
         CopyDelays();
         Substeps?.Step(clock, _shocks, _factors, _inboxes);
     }
+
+    /// <summary>Draws the markets' correlated random numbers for a tick.</summary>
+    internal void DrawFactors(int index) => _factors.Draw(CreateTick(0, index));
 
     /// <summary>Performs the action of a phase on one instance.</summary>
     internal void Advance(PhaseAction action, int instance, int index)
@@ -347,7 +415,7 @@ public sealed class ScenarioBlock
         TicksDone++;
     }
 
-    private Tick CreateTick(int instance, int index)
+    internal Tick CreateTick(int instance, int index)
     {
         if (_time.Index != index)
         {
@@ -362,7 +430,7 @@ public sealed class ScenarioBlock
     /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the
     /// tick.
     /// </summary>
-    private Lane GetSourceLane(Wire wire, List<DelayedOutput> delays)
+    internal Lane GetSourceLane(Wire wire)
     {
         var lane = LaneAt(wire.From);
         if (!wire.Delayed)
@@ -370,11 +438,11 @@ public sealed class ScenarioBlock
             return lane;
         }
 
-        var known = delays.Find(d => d.Original == lane);
+        var known = _delays.Find(d => d.Original == lane);
         if (known is null)
         {
             known = new DelayedOutput(lane);
-            delays.Add(known);
+            _delays.Add(known);
         }
 
         return known.Copied;

@@ -48,6 +48,7 @@ public sealed class ScenarioPlan
         _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Schedule);
         WiringVariants = new WiringVariants(campaign.Instances, Axes, withoutFeedback);
         _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
+        IsUsedByCriteria = FindMeasuresOfCriteria(campaign);
     }
 
     /// <summary>Returns true if the number is a valid block size (see <see cref="BlockSizeRule"/>).</summary>
@@ -89,6 +90,26 @@ public sealed class ScenarioPlan
 
     /// <summary>The ports that receive correlated normal variates, in the order of the correlation matrix.</summary>
     public LaneAddress[] FactorPorts { get; }
+
+    /// <summary>True if even the base case computes only the measures that objectives and limits use.</summary>
+    public bool MeasuresOnlyCriteria { get; init; }
+
+    /// <summary>
+    /// For each measure, true if an objective, a limit or the score of importance splitting depends on it.
+    /// </summary>
+    internal bool[] IsUsedByCriteria { get; }
+
+    private static bool[] FindMeasuresOfCriteria(Campaign campaign)
+    {
+        HashSet<int> used = [.. campaign.Objectives.Select(o => o.Measure), .. campaign.Limits.Select(l => l.Measure)];
+        if (campaign.RareEvent is { } rareEvent)
+        {
+            used.Add(rareEvent.Measure);
+        }
+
+        used.UnionWith([.. campaign.Measures.Where((_, m) => used.Contains(m)).SelectMany(sum => sum.Terms)]);
+        return [.. campaign.Measures.Select((_, measure) => used.Contains(measure))];
+    }
 
     /// <summary>Returns the Cholesky factor of a cell's correlation matrix.</summary>
     public double[][] GetCholeskyFactor(double[] settings)

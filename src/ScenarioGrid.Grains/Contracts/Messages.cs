@@ -23,7 +23,12 @@ namespace ScenarioGrid.Grains.Contracts;
 public sealed record Lease(
     [property: Id(0)] string Campaign, [property: Id(1)] int Shard, [property: Id(2)] long Token,
     [property: Id(3)] int Attempt, [property: Id(4)] long[] Cells, [property: Id(5)] bool IsHedge = false,
-    [property: Id(6)] string ContentHash = "");
+    [property: Id(6)] string ContentHash = "")
+{
+    /// <summary>True if the cells already have results, which must be checked by an independent computation.</summary>
+    [Id(16)]
+    public bool IsVerification { get; init; }
+}
 
 /// <summary>The serialised results of finished cells, and the number of path-ticks spent on them.</summary>
 [GenerateSerializer]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 
@@ -23,7 +24,8 @@ internal sealed class CaseGrain(PlanCache plans, ComputePool compute, TimeProvid
         {
             var sweep = await plans.GetAsync(campaign, contentHash);
             var parsed = JsonSerializer.Deserialize<CaseRequest>(request, RequestFormat)!;
-            await compute.RunAsync(() => _runner = CaseSimulator.CreateRunner(sweep.Campaign, parsed));
+            await compute.RunAsync(
+                () => _runner = CaseSimulator.CreateRunner(sweep.Campaign, parsed, RecordingStore.Shared));
         }
 
         var runner = _runner!;

@@ -1,6 +1,7 @@
 using Orleans.GrainDirectory;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 
@@ -64,7 +65,10 @@ internal sealed class ScenarioGrain(
         }
 
         var instances = await _instances!.CheckOutAsync();
-        var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues);
+        var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues)
+        {
+            Recordings = lease.IsVerification ? null : RecordingStore.Shared,
+        };
         if (!runner.UsesInstances(instances))
         {
             throw new GridException(

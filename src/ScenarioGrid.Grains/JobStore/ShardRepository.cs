@@ -85,7 +85,10 @@ internal sealed class ShardRepository(
             }
 
             return new Lease(campaign, shard, lease.Token, lease.Attempt,
-                [.. lease.Cells.Indices.Select(p => Shard.FirstCell(shard) + p)], lease.IsHedge, content);
+                [.. lease.Cells.Indices.Select(p => Shard.FirstCell(shard) + p)], lease.IsHedge, content)
+            {
+                IsVerification = lease.Cells.Indices.Any(record.Done.Contains),
+            };
         }, ifRemoved: null);
 
     /// <summary>Stores the results of a lease. Each cell is stored at most once.</summary>

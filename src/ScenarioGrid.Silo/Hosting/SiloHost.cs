@@ -9,6 +9,7 @@ using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Dashboard;
 using Orleans.Storage;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.Hosting;
@@ -63,6 +64,7 @@ internal static class SiloHost
         var authProbe = new RedisAuthProbe(options);
         builder.Services.AddSingleton<IJobStore>(
             new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", authProbe));
+        RecordingStore.Shared.Capacity = settings.SharingBytes;
         builder.Services.AddSingleton(settings.Limits);
         builder.Services.AddSingleton(settings);
         builder.Services.AddHostedService<RetentionService>();

@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Engine.Sharing;
 
 namespace ScenarioGrid.Silo.Settings;
 
@@ -74,6 +75,10 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Former = new("window-seconds", null, ""),
     };
 
+    public static Setting SharingMegabytes { get; } = new(
+        "sharing-megabytes", null, "MiB for sharing work between cells; 0: off; default: 1/8 of memory, at most 1024",
+        RecordingStore.EnvironmentVariable);
+
     public static Setting RetentionDays { get; } = new(
         "retention-days", "30", "days for which the results of an ended campaign are kept; 0: no limit");
 
@@ -113,6 +118,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
-        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin,
+        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, SharingMegabytes, Plugin,
     ];
 }
