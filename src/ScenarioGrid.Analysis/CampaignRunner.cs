@@ -48,14 +48,19 @@ public static class CampaignRunner
             throw new InsufficientMemoryException(shortage);
         }
 
+        if (workers < options.Workers)
+        {
+            workers += (int)Math.Min(options.Workers - workers, WorkerMemory.CountSpareWorkers(plan, workers));
+        }
+
+        var counter = new ProgressCounter(plan.Cells.Count, progress);
         var recordings = new RecordingStore(options.SharingBytes);
-        var queue = new CellQueue(plan, recordings, progress);
+        var results = await LocalWorkers.RunAsync(plan, workers, recordings, counter.Add, cancellationToken)
+            .ConfigureAwait(false);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
-        await Parallel.ForAsync(0, workers, parallel, (_, token) => queue.WorkAsync(token)).ConfigureAwait(false);
-        parallel.MaxDegreeOfParallelism = options.Workers;
-        var evidence = SweepDecision.Create(campaign, queue.Results)
+        var evidence = SweepDecision.Create(campaign, results)
             .GatherEvidence(new LocalCaseRunner(campaign, parallel) { Recordings = recordings }, parallel);
-        return new CampaignResult(campaign, queue.Results, evidence);
+        return new CampaignResult(campaign, results, evidence);
     }
 
     private static void Validate(CampaignRunOptions options)
@@ -76,44 +81,16 @@ public static class CampaignRunner
         }
     }
 
-    /// <summary>The cells of one run, which the workers take one at a time.</summary>
-    private sealed class CellQueue(ScenarioPlan plan, RecordingStore recordings, IProgress<RunProgress>? progress)
+    /// <summary>The progress of one run, to which all workers add.</summary>
+    private sealed class ProgressCounter(long cells, IProgress<RunProgress>? progress)
     {
         private readonly Lock _lock = new();
-        private RunProgress _total = new(plan.Cells.Count, Done: 0, Failed: 0, PathTicks: 0);
-        private long _lastTaken = -1;
+        private RunProgress _total = new(cells, Done: 0, Failed: 0, PathTicks: 0);
 
-        public CellResult[] Results { get; } = new CellResult[plan.Cells.Count];
-
-        /// <summary>Runs cells until none is left.</summary>
-        public async ValueTask WorkAsync(CancellationToken cancellationToken)
-        {
-            var instances = ScenarioFactory.CreateInstances(plan);
-            while (Interlocked.Increment(ref _lastTaken) is var cell && cell < Results.Length)
-            {
-                var runner = new CellRunner(plan, instances, [cell]) { Recordings = recordings };
-                while (!runner.IsDone)
-                {
-                    cancellationToken.ThrowIfCancellationRequested();
-                    var pathTicksBefore = runner.PathTicks;
-                    runner.RunTimeSlice(TimeProvider.System);
-                    Record(runner.TakeResults(), runner.PathTicks - pathTicksBefore);
-
-                    // Let the application's other work use this pool thread between time slices.
-                    await Task.Yield();
-                }
-            }
-        }
-
-        private void Record(IReadOnlyList<CellResult> finished, long pathTicks)
+        public void Add(IReadOnlyList<CellResult> finished, long pathTicks)
         {
             lock (_lock)
             {
-                foreach (var result in finished)
-                {
-                    Results[result.Cell] = result;
-                }
-
                 _total = _total with
                 {
                     Done = _total.Done + finished.Count,

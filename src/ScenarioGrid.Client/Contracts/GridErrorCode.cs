@@ -85,7 +85,7 @@ public enum GridErrorCode
     /// <summary>Downloaded results cannot be decoded.</summary>
     ResultsDamaged,
 
-    /// <summary>Downloaded results do not match the campaign's result hash.</summary>
+    /// <summary>Downloaded results do not match the campaign's result hash, or silos disagree on a block.</summary>
     ResultsDiffer,
 
     /// <summary>A component failed while a scenario was running.</summary>

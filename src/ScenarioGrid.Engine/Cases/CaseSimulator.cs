@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
@@ -15,20 +14,11 @@ public static class CaseSimulator
     /// is 0.
     /// </returns>
     public static CellResult Run(Campaign campaign, CaseRequest request, CancellationToken cancellationToken = default)
-        => CreateRunner(campaign, request).RunToEnd(cancellationToken)[0];
+        => CellRunner.Run(CreatePlan(campaign, request), cancellationToken: cancellationToken)[0];
 
-    /// <summary>Creates a runner that simulates a case in time slices, with the result of <see cref="Run"/>.</summary>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="request">The case.</param>
-    /// <param name="recordings">The store through which cases share identical work, or null.</param>
-    public static CellRunner CreateRunner(Campaign campaign, CaseRequest request, RecordingStore? recordings = null)
-    {
-        var plan = new ScenarioPlan(CreateCampaign(campaign, request))
-        {
-            MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
-        };
-        return new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = recordings };
-    }
+    /// <summary>Creates the plan whose cell 0 has the result of <see cref="Run"/>.</summary>
+    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request) =>
+        new(CreateCampaign(campaign, request)) { MeasuresOnlyCriteria = request.MeasuresOnlyCriteria };
 
     /// <summary>Returns the campaign whose only cell is the requested case.</summary>
     /// <remarks>

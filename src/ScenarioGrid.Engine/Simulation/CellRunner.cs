@@ -11,6 +11,9 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class CellRunner
 {
+    /// <summary>Number of parts of a time slice. The clock is read after each part.</summary>
+    internal const int ChunksPerSlice = 16;
+
     /// <summary>
     /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
     /// instances.
@@ -32,6 +35,7 @@ public sealed class CellRunner
     private StressCaseSequence? _stressCases;
     private ScenarioBlock? _block;
     private int _blockIndex;
+    private long _pathTicks;
 
     /// <summary>Creates a runner for the given cells.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -46,12 +50,14 @@ public sealed class CellRunner
         _pathCache = plan.Campaign.RareEvent is null ? pathCache : null;
         _instances = instances;
         _cells = new Queue<long>(cells);
-        _values = [.. Enumerable.Range(0, plan.Campaign.Measures.Count + (plan.Campaign.RareEvent is null ? 0 : 1))
-            .Select(_ => new double[plan.Campaign.Paths])];
+        _values = [.. Enumerable.Range(0, BlockRange.CountColumns(plan)).Select(_ => new double[plan.Campaign.Paths])];
     }
 
     /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
     public RecordingStore? Recordings { get; init; }
+
+    /// <summary>The splitter through which other workers take blocks, or null to simulate all blocks here.</summary>
+    public CellSplitter? Splitter { get; init; }
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -65,8 +71,8 @@ public sealed class CellRunner
     /// <summary>Number of ticks completed in the current block.</summary>
     public int TicksDone => _block?.TicksDone ?? 0;
 
-    /// <summary>Total number of path-ticks that this runner has simulated.</summary>
-    public long PathTicks { get; private set; }
+    /// <summary>Total number of path-ticks that this runner has simulated or received from other workers.</summary>
+    public long PathTicks => _pathTicks + (Splitter?.ReceivedPathTicks ?? 0);
 
     /// <summary>Returns true if the runner was created with these instances.</summary>
     public bool UsesInstances(Instance[] instances) => _instances.AsSpan().SequenceEqual(instances);
@@ -109,11 +115,10 @@ public sealed class CellRunner
     /// <summary>Runs one time slice.</summary>
     public void RunTimeSlice(TimeProvider time)
     {
-        const int Chunks = 16;
         var begin = time.GetTimestamp();
-        for (var chunk = 0; chunk < Chunks && time.GetElapsedTime(begin) < MaxTimeSliceDuration; chunk++)
+        for (var chunk = 0; chunk < ChunksPerSlice && time.GetElapsedTime(begin) < MaxTimeSliceDuration; chunk++)
         {
-            Advance(GetTimeSliceSize(_plan) / Chunks);
+            Advance(GetTimeSliceSize(_plan) / ChunksPerSlice);
         }
     }
 
@@ -161,6 +166,18 @@ public sealed class CellRunner
 
         var block = _block;
         var paths = Math.Max(block.Paths, 1);
+        if (Splitter?.WaitForOwnerBlock() == true)
+        {
+            return pathTicks;
+        }
+
+        if (Splitter?.IsOwnerBlockComplete() == true)
+        {
+            _pathTicks += (long)(_plan.Campaign.Ticks - block.TicksDone) * paths;
+            NextBlock();
+            return 0;
+        }
+
         var ticks = (int)Math.Clamp(pathTicks / paths, 1, _plan.Campaign.Ticks - block.TicksDone);
         block.Run(ticks);
         if (block.TicksDone == _plan.Campaign.Ticks)
@@ -169,14 +186,16 @@ public sealed class CellRunner
             NextBlock();
         }
 
-        PathTicks += (long)ticks * paths;
+        _pathTicks += (long)ticks * paths;
         return (long)ticks * paths;
     }
 
     private void NextBlock()
     {
-        if (_blockIndex == _stressCases!.Blocks - 1)
+        var next = _block is null || Splitter is null ? _blockIndex + 1 : Splitter.MoveToNextBlock();
+        if (next == _stressCases!.Blocks)
         {
+            Splitter?.End();
             EndCase(_stressCases.Advance());
             return;
         }
@@ -186,11 +205,14 @@ public sealed class CellRunner
             ScenarioFactory.CheckRules(_plan, _stressCases.Settings);
         }
 
-        _block = ScenarioFactory.StartBlock(_plan, _stressCases.Settings, _instances, ++_blockIndex, _block);
-        _block.CellPathCount = _stressCases.Paths;
-        var isStressCase = _stressCases.Settings.Length > _plan.Cells.Axes.Count;
-        _block.MeasuresOnlyCriteria = isStressCase || _plan.MeasuresOnlyCriteria;
-        _block.Share(Recordings);
+        var remaining = new BlockRange(_stressCases.Settings, _stressCases.Paths, next, _stressCases.Blocks);
+        if (_block is null)
+        {
+            Splitter?.Begin(remaining, _values, Recordings);
+        }
+
+        _blockIndex = next;
+        _block = remaining.StartFirstBlock(_plan, _instances, _block, Recordings);
     }
 
     private void EndCase(bool hasMore)
@@ -212,6 +234,7 @@ public sealed class CellRunner
     /// </summary>
     private void HandleFault(string error)
     {
+        Splitter?.End();
         if (_stressCases is not null && _stressCases.TrySkip(out var hasMore))
         {
             EndCase(hasMore);
@@ -224,6 +247,12 @@ public sealed class CellRunner
 
     private void ReadBlock()
     {
+        if (Splitter is not null)
+        {
+            Splitter.CompleteOwnerBlock(_block!);
+            return;
+        }
+
         var first = _blockIndex * _plan.BlockPaths;
         var count = Math.Min(_plan.BlockPaths, _stressCases!.Paths - first);
         _block!.Read(_values, first, count);

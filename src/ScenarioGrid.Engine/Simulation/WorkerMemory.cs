@@ -27,9 +27,15 @@ public static class WorkerMemory
     /// Estimates the bytes that a worker needs. A swept parameter can determine the number of rows in a lane, so the
     /// estimate is the larger of those for the lowest and the highest settings.
     /// </summary>
-    public static long Estimate(ScenarioPlan plan) =>
-        Math.Max(GetLaneBytes(plan, a => a.Bounds.Low), GetLaneBytes(plan, a => a.Bounds.High))
-        + GetBytesPerPath(plan) * plan.Campaign.Paths;
+    public static long Estimate(ScenarioPlan plan) => GetLaneBytes(plan) + GetBytesPerPath(plan) * plan.Campaign.Paths;
+
+    /// <summary>Estimates the bytes that a worker needs for a range of blocks of another worker's cell.</summary>
+    public static long EstimateRange(ScenarioPlan plan) =>
+        GetLaneBytes(plan) + Math.Max(CellSplitter.MaxRangeBytes, GetBytesPerPath(plan) * plan.BlockPaths);
+
+    /// <summary>Returns the number of workers that can simulate ranges beside the given owners of cells.</summary>
+    public static long CountSpareWorkers(ScenarioPlan plan, int owners) =>
+        Math.Max(0, GetBudget(workers: 1) - owners * Estimate(plan)) / EstimateRange(plan);
 
     /// <summary>
     /// Returns an error message with a remedy if a worker needs more than its budget. Otherwise returns null.
@@ -54,6 +60,9 @@ public static class WorkerMemory
     }
 
     private static long GetBytesPerPath(ScenarioPlan plan) => (plan.Campaign.Measures.Count + 1L) * sizeof(double);
+
+    private static long GetLaneBytes(ScenarioPlan plan) =>
+        Math.Max(GetLaneBytes(plan, a => a.Bounds.Low), GetLaneBytes(plan, a => a.Bounds.High));
 
     private static long GetLaneBytes(ScenarioPlan plan, Func<Axis, double> setting)
     {

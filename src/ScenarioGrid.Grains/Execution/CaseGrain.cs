@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
@@ -10,26 +7,28 @@ namespace ScenarioGrid.Grains.Execution;
 /// <inheritdoc cref="ICaseGrain"/>
 /// <remarks>An activation that replaces a lost one starts the case again, which gives the same result.</remarks>
 [GrainType("case")]
-internal sealed class CaseGrain(PlanCache plans, ComputePool compute, TimeProvider time) : Grain, ICaseGrain
+internal sealed class CaseGrain(PlanCache plans, SplitServices services) : Grain, ICaseGrain, IDisposable
 {
+    private SplitRun? _run;
     private CellRunner? _runner;
-
-    /// <summary>The JSON form of a <see cref="CaseRequest"/>. A limit of "none" is an infinite value.</summary>
-    public static JsonSerializerOptions RequestFormat { get; } =
-        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
 
     public async Task<byte[]?> Advance(string campaign, string contentHash, string request)
     {
         if (_runner is null)
         {
-            var sweep = await plans.GetAsync(campaign, contentHash);
-            var parsed = JsonSerializer.Deserialize<CaseRequest>(request, RequestFormat)!;
-            await compute.RunAsync(
-                () => _runner = CaseSimulator.CreateRunner(sweep.Campaign, parsed, RecordingStore.Shared));
+            var reference = new PlanReference(campaign, contentHash, request);
+            var plan = await plans.GetAsync(reference);
+            Dispose();
+            _run = new SplitRun(services, reference, plan);
+            _runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0])
+            {
+                Recordings = RecordingStore.Shared,
+                Splitter = _run.Splitter,
+            };
         }
 
-        var runner = _runner!;
-        await compute.RunAsync(() => runner.RunTimeSlice(time));
+        var runner = _runner;
+        await _run!.RunTimeSliceAsync(runner);
         if (!runner.IsDone)
         {
             return null;
@@ -38,5 +37,11 @@ internal sealed class CaseGrain(PlanCache plans, ComputePool compute, TimeProvid
         _runner = null;
         DeactivateOnIdle();
         return runner.TakeResults()[0].ToBytes();
+    }
+
+    public void Dispose()
+    {
+        _run?.Dispose();
+        _run = null;
     }
 }

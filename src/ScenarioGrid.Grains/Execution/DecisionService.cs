@@ -91,7 +91,7 @@ internal sealed class DecisionService(
     private async Task<CellResult> RunCaseAsync(
         CampaignRecord campaign, CaseRequest request, SiloAddress silo, CancellationToken stop)
     {
-        var json = JsonSerializer.Serialize(request, CaseGrain.RequestFormat);
+        var json = JsonSerializer.Serialize(request, PlanCache.CaseFormat);
         var grain = grains.GetGrain<ICaseGrain>(Guid.NewGuid());
         RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
         while (true)

@@ -1,10 +1,14 @@
 using System.Collections.Concurrent;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
 
@@ -22,12 +26,30 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
+    /// <summary>The JSON form of a <see cref="CaseRequest"/>. A limit of "none" is an infinite value.</summary>
+    internal static JsonSerializerOptions CaseFormat { get; } =
+        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
+
     /// <summary>Returns the plan of a campaign.</summary>
     /// <param name="campaign">The campaign's id.</param>
     /// <param name="contentHash">Hash of the submission.</param>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<ScenarioPlan> GetAsync(string campaign, string contentHash) =>
         (await FindAsync(campaign, contentHash)).Plan;
+
+    /// <summary>Returns the plan of a campaign, or creates the plan of one of its cases.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    internal async Task<ScenarioPlan> GetAsync(PlanReference reference)
+    {
+        var sweep = await GetAsync(reference.Campaign, reference.ContentHash);
+        if (reference.Case is null)
+        {
+            return sweep;
+        }
+
+        var request = JsonSerializer.Deserialize<CaseRequest>(reference.Case, CaseFormat)!;
+        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request));
+    }
 
     /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>

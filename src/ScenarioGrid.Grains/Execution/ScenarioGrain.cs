@@ -3,6 +3,7 @@ using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 
 namespace ScenarioGrid.Grains.Execution;
@@ -12,14 +13,17 @@ namespace ScenarioGrid.Grains.Execution;
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("scenario")]
 internal sealed class ScenarioGrain(
-    PlanCache plans, ComputePool compute, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
-    IPathValueCache? pathValues = null) : Grain, IScenarioGrain
+    PlanCache plans, SplitServices services, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
+    IPathValueCache? pathValues = null) : Grain, IScenarioGrain, IDisposable
 {
     private Lease? _lease;
     private ScenarioPlan _plan = null!;
     private InstanceCheckout? _instances;
     private CellRunner? _runner;
+    private SplitRun? _run;
     private PartitionedRunner? _partitioned;
+    private int _reportedCells;
+    private long _reportedPathTicks;
     private int _abandonedThreads;
 
     public async Task Begin(Lease lease)
@@ -36,7 +40,7 @@ internal sealed class ScenarioGrain(
         }
 
         _lease = lease;
-        _runner = null;
+        DropRunner();
     }
 
     public async Task End()
@@ -44,7 +48,7 @@ internal sealed class ScenarioGrain(
         _partitioned?.End();
         await (_instances?.EndAsync() ?? Task.CompletedTask);
         _lease = null;
-        _runner = null;
+        DropRunner();
         _partitioned = null;
         _instances = null;
         if (_abandonedThreads == 0)
@@ -65,9 +69,11 @@ internal sealed class ScenarioGrain(
         }
 
         var instances = await _instances!.CheckOutAsync();
+        _run ??= new SplitRun(services, new PlanReference(lease.Campaign, lease.ContentHash), _plan);
         var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues)
         {
             Recordings = lease.IsVerification ? null : RecordingStore.Shared,
+            Splitter = _run.Splitter,
         };
         if (!runner.UsesInstances(instances))
         {
@@ -76,10 +82,9 @@ internal sealed class ScenarioGrain(
                 "an instance was reactivated between time slices; the cell must be restarted");
         }
 
-        var pathTicksBefore = runner.PathTicks;
         try
         {
-            await compute.RunAsync(() => runner.RunTimeSlice(time));
+            await _run.RunTimeSliceAsync(runner);
         }
         catch (TimeoutException e)
         {
@@ -87,13 +92,36 @@ internal sealed class ScenarioGrain(
             // either for a new attempt or for other cells of this worker.
             _abandonedThreads++;
             _lease = null;
-            _runner = null;
+            DropRunner();
             _instances = null;
             throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
+        {
+            // Another attempt might run on the faulty silo alone, so the remaining cells end with the error.
+            await _instances.CheckInAsync(runner);
+            var errors = lease.Cells.Skip(_reportedCells).Select(cell => new CellResult(cell, [], e.Message).ToBytes());
+            return new WorkReport(new ResultBatch([.. errors], PathTicks: 0), Cell: -1, IsDone: true);
         }
 
         await _instances.CheckInAsync(runner);
         var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
-        return new WorkReport(new ResultBatch(results, runner.PathTicks - pathTicksBefore), runner.Cell, runner.IsDone);
+        _reportedCells += results.Length;
+
+        // Spare workers also add path-ticks between time slices.
+        var pathTicks = runner.PathTicks - _reportedPathTicks;
+        _reportedPathTicks += pathTicks;
+        return new WorkReport(new ResultBatch(results, pathTicks), runner.Cell, runner.IsDone);
+    }
+
+    public void Dispose() => DropRunner();
+
+    private void DropRunner()
+    {
+        _run?.Dispose();
+        _run = null;
+        _runner = null;
+        _reportedCells = 0;
+        _reportedPathTicks = 0;
     }
 }

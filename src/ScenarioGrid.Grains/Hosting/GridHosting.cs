@@ -49,6 +49,8 @@ public static class GridHosting
         services.AddSingleton<CampaignRepository>();
         services.AddSingleton<ClusterView>();
         services.AddSingleton<PartitionPlacement>();
+        services.AddSingleton<SpareWorkers>();
+        services.AddSingleton<SplitServices>();
         services.AddSingleton<CheckMemoryBudget>();
         services.AddSingleton<CheckRepository>();
         services.AddSingleton<CheckRunner>();
@@ -73,10 +75,12 @@ public static class GridHosting
         var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
         var time = services.GetRequiredService<TimeProvider>();
         var fence = services.GetRequiredService<SiloFence>();
+        var compute = services.GetRequiredService<ComputePool>();
         var log = services.GetRequiredService<ILogger<HeartbeatService>>();
         return new HeartbeatService(store, name, workers, ClusterVersion.Compute(catalog), time, fence, log)
         {
             WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.GetBudget(workers),
+            CountSpareThreads = () => compute.SpareThreads,
         };
     }
 }

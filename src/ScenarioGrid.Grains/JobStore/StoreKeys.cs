@@ -26,6 +26,9 @@ public static class StoreKeys
     /// <summary>Set of faulty silos, which were found to return wrong results.</summary>
     public const string FaultySilos = "wrong";
 
+    /// <summary>A key that never has a record. A change that deletes it only applies its effects.</summary>
+    public const string NoRecord = "none";
+
     /// <summary>The set of owners who have uploaded a table.</summary>
     public const string TableOwners = "table-owners";
 

@@ -77,12 +77,13 @@ public sealed class HeartbeatService(
     }
 
     /// <summary>
-    /// The content of a heartbeat, which is stored as JSON. The fields are those of <see cref="SiloSummary"/>, and
-    /// <c>WorkerBytes</c> is the memory that each worker may use.
+    /// The content of a heartbeat, which is stored as JSON. The fields are those of <see cref="SiloSummary"/>.
+    /// <c>WorkerBytes</c> is the memory that each worker may use, and <c>SpareThreads</c> is the number of compute
+    /// threads that are available for ranges of blocks.
     /// </summary>
     public sealed record HeartbeatPayload(
         string Engine, long StartedMs, string State, long Cells, double PathTicksPerSecond, WorkerActivity[] Slots,
-        string Host, long WorkerBytes = 0);
+        string Host, long WorkerBytes = 0, int SpareThreads = 0);
 
     /// <summary>Name of the silo.</summary>
     public string Silo => silo;
@@ -92,6 +93,9 @@ public sealed class HeartbeatService(
 
     /// <summary>Memory that each worker may use, in bytes.</summary>
     public long WorkerBytes { get; init; } = long.MaxValue;
+
+    /// <summary>Returns the number of compute threads that are available for ranges of blocks.</summary>
+    public Func<int> CountSpareThreads { get; init; } = () => 0;
 
     /// <inheritdoc cref="ISiloHealth.IsDraining"/>
     public bool IsDraining { get; private set; }
@@ -224,7 +228,8 @@ public sealed class HeartbeatService(
         var confirmedMs = _epochMonitor.LastHeartbeatMs;
         var host = $"{Environment.MachineName}/{Environment.ProcessId}";
         var payload = new HeartbeatPayload(
-            engine, _startedMs, state, _finishedCells, UpdateThroughput(), _slots, host, WorkerBytes);
+            engine, _startedMs, state, _finishedCells, UpdateThroughput(), _slots, host, WorkerBytes,
+            Math.Min(workers, CountSpareThreads()));
         var (storedMs, nowMs) = await store.WriteHeartbeatAsync(silo, JsonSerializer.SerializeToUtf8Bytes(payload));
         if (SinceHeartbeat > SuspectAfter)
         {

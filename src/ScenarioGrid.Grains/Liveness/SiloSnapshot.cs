@@ -31,6 +31,12 @@ public sealed class SiloSnapshot
     /// <summary>Total number of workers on all live silos.</summary>
     public int Workers => _silos.Values.Where(s => s.IsAlive).Sum(s => s.Payload.Slots.Length);
 
+    /// <summary>Total number of compute threads on all live silos that only ranges of blocks are using.</summary>
+    public int SpareThreads => _silos.Values.Where(s => s.IsAlive).Sum(s => s.Payload.SpareThreads);
+
+    /// <summary>Returns one silo's part of <see cref="SpareThreads"/>.</summary>
+    public int GetSpareThreads(string silo) => _silos.TryGetValue(silo, out var known) ? known.Payload.SpareThreads : 0;
+
     /// <summary>Returns true if a silo is dead or has left the cluster.</summary>
     public bool IsDeadOrRemoved(string silo) => !_silos.TryGetValue(silo, out var known) || known.IsDead;
 

@@ -1,0 +1,41 @@
+using ScenarioGrid.Engine.Sharing;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>Consecutive blocks of paths of one case. With importance splitting, a block is a whole group.</summary>
+/// <param name="Settings">The cell's settings. In a stress case, the values of the uncertainties follow.</param>
+/// <param name="CasePaths">The number of paths of the whole case. Its last block may be partial.</param>
+/// <param name="First">The index of the first block.</param>
+/// <param name="End">The index after the last block.</param>
+public sealed record BlockRange(double[] Settings, int CasePaths, int First, int End)
+{
+    /// <summary>Returns the number of paths in the range, without padding.</summary>
+    public int CountPaths(ScenarioPlan plan) => Math.Min(End * plan.BlockPaths, CasePaths) - First * plan.BlockPaths;
+
+    /// <summary>Returns the range that contains only the given block of the same case.</summary>
+    public BlockRange SelectBlock(int block) => this with { First = block, End = block + 1 };
+
+    /// <summary>Allocates the values of the range, indexed by measure and then by path within the range.</summary>
+    public double[][] CreateValues(ScenarioPlan plan) =>
+        [.. Enumerable.Range(0, CountColumns(plan)).Select(_ => new double[CountPaths(plan)])];
+
+    /// <summary>Returns the first block of the range, ready for its first tick.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="instances">The instances to bind, in tick order.</param>
+    /// <param name="last">The previous block of the same case and instances, or null.</param>
+    /// <param name="recordings">The store through which cases share identical work, or null.</param>
+    internal ScenarioBlock StartFirstBlock(
+        ScenarioPlan plan, Instance[] instances, ScenarioBlock? last, RecordingStore? recordings)
+    {
+        var block = ScenarioFactory.StartBlock(plan, Settings, instances, First, last);
+        block.CellPathCount = CasePaths;
+        var isStressCase = Settings.Length > plan.Cells.Axes.Count;
+        block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
+        block.Share(recordings);
+        return block;
+    }
+
+    /// <summary>Returns the number of values per path. Importance splitting adds a weight to the measures.</summary>
+    internal static int CountColumns(ScenarioPlan plan) =>
+        plan.Campaign.Measures.Count + (plan.Campaign.RareEvent is null ? 0 : 1);
+}
