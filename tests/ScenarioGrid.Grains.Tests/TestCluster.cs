@@ -31,14 +31,16 @@ public sealed class TestCluster : IAsyncDisposable
     /// <summary>The job store that all silos share.</summary>
     public MemoryStore Store { get; private init; } = null!;
 
-    /// <summary>Starts a cluster with one worker per silo.</summary>
+    /// <summary>Starts a cluster.</summary>
     /// <param name="silos">Number of silos.</param>
     /// <param name="sliceTimeout">Time after which a time slice counts as stuck.</param>
     /// <param name="limits">The admission limits, or null for none.</param>
     /// <param name="wrapStore">Wraps the store for each silo. Pass null to use the store directly.</param>
+    /// <param name="workers">Number of workers per silo.</param>
+    /// <param name="configure">Configures each silo further, or null.</param>
     public static async Task<TestCluster> Start(
         int silos, TimeSpan? sliceTimeout = null, AdmissionLimits? limits = null,
-        Func<IJobStore, IJobStore>? wrapStore = null)
+        Func<IJobStore, IJobStore>? wrapStore = null, int workers = 1, Action<ISiloBuilder>? configure = null)
     {
         var builder = new InProcessTestClusterBuilder((short)silos);
         var store = new MemoryStore(TimeProvider.System);
@@ -46,7 +48,8 @@ public sealed class TestCluster : IAsyncDisposable
         {
             silo.Services.AddSingleton(wrapStore?.Invoke(store) ?? store);
             silo.Services.AddSingleton(limits ?? new AdmissionLimits(int.MaxValue, long.MaxValue));
-            silo.AddScenarioGrid(Catalog, workers: 1, sliceTimeout);
+            silo.AddScenarioGrid(Catalog, workers, sliceTimeout);
+            configure?.Invoke(silo);
         });
         var cluster = builder.Build();
         await cluster.DeployAsync();
