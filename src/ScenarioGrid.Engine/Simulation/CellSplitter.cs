@@ -303,7 +303,8 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
 
     /// <summary>
     /// Finds the highest free blocks. Ranges shrink with the remaining work, so that all workers finish together
-    /// (guided self-scheduling, Polychronopoulos and Kuck 1987).
+    /// (guided self-scheduling, Polychronopoulos and Kuck 1987). The first ranges are small too, because the number of
+    /// workers is not known until each has taken one.
     /// </summary>
     private BlockRange? FindFreeRange()
     {
@@ -321,13 +322,14 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
         var workers = _leases.Count + 2;
         var byTime = MaxSlicesPerRange * CellRunner.GetTimeSliceSize(plan) / plan.BlockPaths / plan.Campaign.Ticks;
         var bySize = MaxRangeBytes / sizeof(double) / plan.BlockPaths / Math.Max(1, _values.Length);
-        var maxBlocks = Math.Min((_freeEnd - lowest) / (2 * workers), Math.Min(byTime, bySize));
+        var byProgress = Math.Min(lowest - _batch!.First, (_freeEnd - lowest) / (2 * workers));
+        var maxBlocks = Math.Min(byProgress, Math.Min(byTime, bySize));
         var first = _freeEnd - 1;
         while (_freeEnd - first < maxBlocks && _states[first - 1] == BlockState.Free)
         {
             first--;
         }
 
-        return _batch! with { First = first, End = _freeEnd };
+        return _batch with { First = first, End = _freeEnd };
     }
 }

@@ -125,7 +125,7 @@ public sealed class CellSplitterTests
     {
         var plan = new ScenarioPlan(ReferenceCampaign.Read(RandomWalk.CreateCampaign("1000000", ticks: 2)));
         var run = new SteppedRun(plan);
-        run.Runner.Advance(1);
+        run.Runner.Advance(pathTicks: 400_000);
 
         var values = run.Splitter.TryTake()!.Range.CreateValues(plan);
 
