@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -33,7 +34,7 @@ public sealed class CellSplitterTests
     {
         var plan = CreatePlan(campaign, blockPaths);
         var expected = CellRunner.Run(plan)[0];
-        var run = new SteppedRun(plan, verifiedShare: 0.1);
+        var run = new SteppedRun(plan, verifiedShare: 0.1) { Speed = 0.4 };
 
         var result = run.Finish(() => Array.ForEach(["", "a", "b"], source => run.SimulateRange(source)));
 
@@ -61,7 +62,7 @@ public sealed class CellSplitterTests
         var expected = unsplit.Finish(() => { }).ToBytes();
         Gen.Int[0, 5].Array[50].Sample(actions =>
         {
-            var run = new SteppedRun(plan, verifiedShare: 0.2);
+            var run = new SteppedRun(plan, verifiedShare: 0.2) { Speed = 0.3 };
             var held = new Queue<RangeLease>();
             var step = 0;
             var result = run.Finish(() => Disturb(run, held, actions[step++ % actions.Length], $"silo {step % 3}"));
@@ -152,7 +153,7 @@ public sealed class CellSplitterTests
         var plan = CreatePlan("base case", 64);
 
         var error = Assert.Throws<AggregateException>(
-            () => LocalWorkers.Run(2, index => index == 0 ? new(plan, 0) : throw new FormatException(), options));
+            () => LocalWorkers.Run(2, index => index == 0 ? plan : throw new FormatException(), null, options));
 
         Assert.IsType<FormatException>(error.InnerException);
     }
@@ -181,7 +182,7 @@ public sealed class CellSplitterTests
         }
     }
 
-    /// <summary>A run of cell 0 in which the owner simulates one block per round.</summary>
+    /// <summary>A run of cell 0 in which the owner and the spare workers take turns.</summary>
     private sealed class SteppedRun
     {
         private readonly ScenarioPlan _plan;
@@ -190,12 +191,19 @@ public sealed class CellSplitterTests
         {
             _plan = plan;
             Splitter = new CellSplitter(plan, verifiedShare);
-            Runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Splitter = Splitter };
+            Runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0])
+            {
+                Recordings = new RecordingStore(capacity: 1 << 24) { RecordsEverything = true },
+                Splitter = Splitter,
+            };
         }
 
         public CellSplitter Splitter { get; }
 
         public CellRunner Runner { get; }
+
+        /// <summary>The share of a block that the owner simulates in one round.</summary>
+        public double Speed { get; init; } = 1;
 
         public int RangeBlocks { get; private set; }
 
@@ -204,7 +212,7 @@ public sealed class CellSplitterTests
         {
             while (!Runner.IsDone)
             {
-                Runner.Advance((long)_plan.BlockPaths * _plan.Campaign.Ticks);
+                Runner.Advance((long)(Speed * _plan.BlockPaths * _plan.Campaign.Ticks));
                 afterRound();
             }
 
@@ -222,7 +230,7 @@ public sealed class CellSplitterTests
         public double[][]? Simulate(RangeLease lease)
         {
             RangeBlocks += lease.Range.End - lease.Range.First;
-            var runner = new RangeRunner(_plan, lease.Range);
+            var runner = lease.CreateRunner();
             while (!runner.IsDone)
             {
                 runner.RunTimeSlice(TimeProvider.System);

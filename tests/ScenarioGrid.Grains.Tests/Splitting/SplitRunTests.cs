@@ -17,10 +17,13 @@ namespace ScenarioGrid.Grains.Tests.Splitting;
 public sealed class SplitRunTests : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
-    private static readonly string Text = CreateCampaign();
-    private static readonly string ExpectedHash = CellResult.Hash(RunUnsplit(Text));
+    private static readonly string ExpectedHash = CellResult.Hash(RunUnsplit(CreateCampaign()));
+    private static int s_campaigns;
 
     private readonly ConcurrentDictionary<string, int> _ranges = new();
+
+    /// <summary>The campaign. The gated paths differ every time, so that no block is replayed without waiting.</summary>
+    private static string Text => CreateCampaign($", gatedPaths: {8000 + Interlocked.Increment(ref s_campaigns)}");
 
     public void Dispose() => RandomWalk.Gate.Set();
 
@@ -43,7 +46,7 @@ public sealed class SplitRunTests : IDisposable
             OpenGateAt(silos: 2);
             return Task.CompletedTask;
         });
-        var failing = CreateCampaign(", failsFrom: 12000");
+        var failing = CreateCampaign(", failsFrom: 12000, gatedPaths: 8000");
         var expectedError = RunUnsplit(failing)[0].Error;
 
         RandomWalk.Gate.Reset();
@@ -142,18 +145,19 @@ public sealed class SplitRunTests : IDisposable
             IsUrgent = true,
         };
 
-        var (_, values) = await client.SimulateAsync(range, CancellationToken.None);
+        var (_, values) = await client.SimulateAsync(range, mayReplay: false, CancellationToken.None);
 
-        var expected = await GetService<SpareWorkers>(silo).SimulateAsync(plan, range, isUrgent: true, default);
+        var runner = new RangeRunner(plan, range, recordings: null);
+        var expected = await GetService<SpareWorkers>(silo).SimulateAsync(runner, isUrgent: true, default);
         Assert.True(expected!.Length * Paths > RangeGrain.PageLength);
         Assert.True(new BlockVote("", expected).AgreesWith(values!));
     }
 
     private static string CreateCampaign(string parameters = "") =>
-        RandomWalk.CreateCampaign("16400", ticks: 1030, ", gatedPaths: 8000" + parameters);
+        RandomWalk.CreateCampaign("16400", ticks: 1030, parameters);
 
-    private static IReadOnlyList<CellResult> RunUnsplit(string text) => CellRunner.Run(
-        new ScenarioPlan(ReferenceCampaign.Read(text.Replace("gatedPaths: 8000", "gatedPaths: 0"))));
+    private static IReadOnlyList<CellResult> RunUnsplit(string text) =>
+        CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(text)));
 
     private static CampaignSubmission Submit(string text, int blockPaths = 64) =>
         new(text, blockPaths) { IsSweepOnly = true };
