@@ -72,6 +72,8 @@ watchdog=$!
 require_tools
 require_namespaces
 require_binaries
+# The recordings get the room that they have on a silo with 1 GB, for which the bounds on memory are stated.
+export SCENARIOGRID_SHARING_MEGABYTES=96
 write_reference_campaign
 create_operator_token
 case $case_id in

@@ -83,7 +83,8 @@ internal sealed class EffectConfirmation(ScreenedCase screened, EffectScale scal
         var campaign = screened.Campaign;
         var needsBaseline = trials.Length > 0 && paths < screened.Paths;
         var requests = trials.Select(trial => screened.CreateRequest([trial], paths));
-        var results = budget.Run(needsBaseline ? requests.Append(screened.CreateRequest([], paths)) : requests);
+        requests = needsBaseline ? requests.Append(screened.CreateRequest([], paths)) : requests;
+        var results = budget.Run(requests.Select(request => request with { MeasuresOnlyCriteria = true }));
         if (needsBaseline && results[^1].Error is not null)
         {
             return [];

@@ -29,4 +29,8 @@ internal readonly record struct CaseAddress(long Cell, int? StressCase)
     /// <summary>Creates the request that simulates this case with the random numbers of the sweep.</summary>
     public CaseRequest CreateRequest(Campaign campaign, CellGrid grid, CellResult result, int paths) =>
         new([.. grid.Settings(Cell), .. GetUncertainties(campaign, result)], paths);
+
+    /// <summary>Creates the same request for only the measures that the cell's result keeps of this case.</summary>
+    public CaseRequest CreateMinimalRequest(Campaign campaign, CellGrid grid, CellResult result, int paths) =>
+        CreateRequest(campaign, grid, result, paths) with { MeasuresOnlyCriteria = StressCase is not null };
 }

@@ -140,7 +140,7 @@ internal sealed class MorePathsStep : IDecisionStep
     {
         var campaign = state.Campaign;
         var simulated = runner.Run([.. batch.Select(
-            test => test.Address.CreateRequest(campaign, state.Grid, results[test.Address.Cell], test.Paths))]);
+            test => test.Address.CreateMinimalRequest(campaign, state.Grid, results[test.Address.Cell], test.Paths))]);
         var revised = new List<CellResult>();
         foreach (var ofCell in batch.Zip(simulated).GroupBy(pair => pair.First.Address.Cell))
         {

@@ -62,7 +62,7 @@ internal static class StressCaseCompletion
             for (var index = result.StressCases.Count; index < count; index++)
             {
                 owners.Add(owner);
-                requests.Add(new CaseAddress(result.Cell, index).CreateRequest(campaign, grid, result, paths));
+                requests.Add(new CaseAddress(result.Cell, index).CreateMinimalRequest(campaign, grid, result, paths));
             }
         }
 

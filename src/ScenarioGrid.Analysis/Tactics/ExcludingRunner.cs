@@ -54,7 +54,9 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
             return inner.Run(requests);
         }
 
-        CellResult[] results = [.. inner.Run([.. requests.Select(RemoveFromTrial)])];
+        // The profits of the attacks are needed even if the caller reads only the objectives and limits.
+        var complete = requests.Select(request => RemoveFromTrial(request) with { MeasuresOnlyCriteria = false });
+        CellResult[] results = [.. inner.Run([.. complete])];
         var repeats = requests.Index()
             .Select(entry => (entry.Index, Attacks: FindLosing(entry.Item, results[entry.Index])))
             .Where(entry => entry.Attacks.Length > 0)

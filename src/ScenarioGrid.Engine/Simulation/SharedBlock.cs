@@ -17,6 +17,9 @@ internal sealed class SharedBlock
     /// </summary>
     private const long MaxBlockSize = 1L << 26;
 
+    /// <summary>The number of path-ticks in a block below which stepping an instance is faster than its keys.</summary>
+    private const long MinPathTicks = 256;
+
     private readonly ScenarioPlan _plan;
     private readonly ScenarioBlock _block;
     private readonly RecordingStore _store;
@@ -63,8 +66,12 @@ internal sealed class SharedBlock
 
     /// <summary>Returns true if the blocks of a plan can be shared.</summary>
     /// <remarks>Importance splitting copies paths across all instances, so it needs the state of each.</remarks>
-    public static bool Supports(ScenarioPlan plan) => plan.Campaign.RareEvent is null
-        && (long)plan.Campaign.Instances.Count * plan.GetPaddedPathCount(0) * plan.Campaign.Ticks <= MaxBlockSize;
+    public static bool Supports(ScenarioPlan plan)
+    {
+        var pathTicks = (long)plan.GetPaddedPathCount(0) * plan.Campaign.Ticks;
+        return plan.Campaign.RareEvent is null && pathTicks >= MinPathTicks
+            && pathTicks * plan.Campaign.Instances.Count <= MaxBlockSize;
+    }
 
     /// <summary>Decides for each instance of a block that has just started whether to replay or record it.</summary>
     public void Start()

@@ -113,6 +113,17 @@ public sealed class ReplicaVerificationTests
     }
 
     [Fact]
+    public async Task Only_the_lease_of_a_finished_cell_is_marked_as_a_verification()
+    {
+        var grid = new JobStoreFixture();
+        var shard = new ShardRepository(grid.Store, await grid.Accept(cells: 1) with { VerifiedShare = 1 }, 0);
+        var first = (await JobStoreFixture.AcquireLease(shard, "ann"))!;
+        await shard.CommitAsync(first.Token, new ResultBatch([JobStoreFixture.Result(0).ToBytes()], 1), 5, "ann");
+        Assert.False(first.IsVerification);
+        Assert.True((await JobStoreFixture.AcquireLease(shard, "bob"))!.IsVerification);
+    }
+
+    [Fact]
     public async Task A_conflict_names_both_silos_even_after_their_leases_have_ended()
     {
         var grid = new JobStoreFixture();

@@ -10,13 +10,14 @@ write_reference_campaign() {
     tests/faults/reference.yaml >"$work/reference.yaml"
 }
 
-# Prints the result hash of a fault-free, single-process run. It is cached per build and campaign file.
+# Prints the result hash of a fault-free, single-process run without sharing. It is cached per build and campaign file.
 reference_hash() {
   local key folder=${TMPDIR:-/tmp}/scenariogrid-faults-$(id -u)
   key=$(cat "$work/reference.yaml" "$(dirname "$cli_dll")"/ScenarioGrid*.dll | sha256sum | cut -c1-32)
   mkdir -p "$folder"
   if ! [ -s "$folder/$key" ]; then
-    dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/runs" >"$work/baseline.log" 2>&1 ||
+    SCENARIOGRID_SHARING_MEGABYTES=0 \
+      dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/runs" >"$work/baseline.log" 2>&1 ||
       abort "the single-process run failed: $(tail -n 2 "$work/baseline.log")"
     jq -er .resultHash "$work/runs/baseline/manifest.json" >"$work/baseline"
     mv "$work/baseline" "$folder/$key"
