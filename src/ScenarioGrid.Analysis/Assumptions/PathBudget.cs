@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assumptions;
@@ -26,15 +27,12 @@ internal sealed class PathBudget(ICaseRunner runner)
     /// <summary>Returns the number of paths that the screening of a run may simulate.</summary>
     public static long GetTotal(Campaign campaign, IReadOnlyList<CellResult> results)
     {
-        var swept = results.Sum(result => result.Paths + result.StressCases.Sum(CountPaths));
+        var swept = Racing.CountExhaustivePaths(campaign, results);
         var floor = campaign.Paths < MinPathsForFloor
             ? 0
             : Math.Min((long)FloorMultiple * campaign.Paths, MaxFloorPathTicks / campaign.Ticks);
         return Math.Max(floor, (long)(ShareOfSweep * swept));
     }
-
-    /// <summary>Returns the number of paths behind the estimates of a case.</summary>
-    public static long CountPaths(Estimate[] estimates) => estimates.Select(e => e.Paths).DefaultIfEmpty().Max();
 
     /// <summary>Simulates a batch of cases.</summary>
     public IReadOnlyList<CellResult> Run(IEnumerable<CaseRequest> cases)

@@ -30,7 +30,7 @@ internal sealed record ScreenedCase(
                 && tightest.IsMilderThan(criteria))
             {
                 var uncertainties = StressCaseSettings.Get(campaign, index, baseCase, result.StressCases);
-                var paths = (int)Math.Max(1, PathBudget.CountPaths(criteria));
+                var paths = Math.Max(1, Estimate.CountPaths(criteria));
                 double[] settings = [.. cell.Settings, .. uncertainties];
                 tightest = new ScreenedCase(campaign, cell, cases.All[index].Name, settings, criteria, paths);
             }

@@ -15,6 +15,13 @@ public static class DiagnosticReruns
     private const int MaxMeasures = 8;
     private const int MaxFeedbackCells = 3;
 
+    /// <summary>The number of paths behind the time series and the feedback loops, unless a run is exhaustive.</summary>
+    private const int ShortPaths = 128;
+
+    /// <summary>Returns the number of paths behind the time series and the feedback loops of a campaign.</summary>
+    public static int GetPathCount(Campaign campaign) =>
+        Math.Min(campaign.Paths, campaign.IsExhaustive ? SeriesRecorder.MaxPaths : ShortPaths);
+
     /// <summary>
     /// Selects the cells for feedback attribution. In order of priority, they are the recommended cell, the current
     /// configuration, the first option and the cells next to the recommended one in the sweep.
@@ -52,13 +59,13 @@ public static class DiagnosticReruns
         var measures = SelectMeasures(plan.Campaign);
         int[] recorded = serviceMeasure < 0 ? measures : [.. measures, serviceMeasure];
         var noImpact = new ScenarioPlan(plan.Campaign, plan.BlockPaths, withoutFeedback: true);
-        var changes = CostBenefit.FindChanges(plan.Campaign, frontier);
         int[] GetRecordedMeasures(long cell) => charted.Contains(cell) ? recorded : [];
+        var paths = GetPathCount(plan.Campaign);
         CellPaths? Simulate((long Cell, bool HasImpact) run) => run.HasImpact
-            ? SeriesRecorder.Record(monitored, run.Cell, GetRecordedMeasures(run.Cell))
-            : TryRecord(noImpact, run.Cell);
+            ? SeriesRecorder.Record(monitored, run.Cell, GetRecordedMeasures(run.Cell), paths)
+            : TryRecord(noImpact, run.Cell, paths);
 
-        var cells = charted.Union(feedbackCells).Union(changes.SelectMany(c => new[] { c.From, c.To }));
+        var cells = charted.Union(feedbackCells);
         var requests = cells.Select(cell => (cell, true)).Concat(feedbackCells.Select(cell => (cell, false))).ToList();
         var runs = requests.AsParallel().Select(run => KeyValuePair.Create(run, Simulate(run))).ToDictionary();
         CellPaths GetPaths(long cell) => runs[(cell, true)]!;
@@ -67,8 +74,6 @@ public static class DiagnosticReruns
         var feedback = feedbackCells.SelectMany(cell => runs[(cell, false)] is { } withoutImpact
             ? FeedbackAttribution.Compute(plan.Campaign, cell, GetPaths(cell).FinalValues, withoutImpact.FinalValues)
             : []);
-        var costs = changes.Select(
-            c => CostBenefit.Compute(plan.Campaign, c.From, c.To, cell => GetPaths(cell).FinalValues));
         ServiceCurve? curve = null;
         if (charted is [var recommended, ..] && serviceMeasure >= 0)
         {
@@ -76,15 +81,25 @@ public static class DiagnosticReruns
             curve = ServiceCurve.Create(monitored.Campaign, levels, GetPaths(recommended));
         }
 
-        return new DiagnosticResults([.. series], [.. feedback], [.. costs], curve);
+        return new DiagnosticResults([.. series], [.. feedback], CompareCosts(plan, frontier), curve);
+    }
+
+    /// <summary>Computes the cost breakdowns. They use all paths, so that their totals agree with the results.</summary>
+    private static CostBenefit[] CompareCosts(ScenarioPlan plan, Frontier frontier)
+    {
+        var changes = CostBenefit.FindChanges(plan.Campaign, frontier);
+        var values = changes.SelectMany(change => new[] { change.From, change.To }).Distinct().AsParallel()
+            .Select(cell => KeyValuePair.Create(cell, SeriesRecorder.Record(plan, cell, []).FinalValues))
+            .ToDictionary();
+        return [.. changes.Select(c => CostBenefit.Compute(plan.Campaign, c.From, c.To, cell => values[cell]))];
     }
 
     /// <summary>Simulates a cell, or returns null if the simulation violates an invariant.</summary>
-    private static CellPaths? TryRecord(ScenarioPlan plan, long cell)
+    private static CellPaths? TryRecord(ScenarioPlan plan, long cell, int paths)
     {
         try
         {
-            return SeriesRecorder.Record(plan, cell, []);
+            return SeriesRecorder.Record(plan, cell, [], paths);
         }
         catch (ScenarioFaultException)
         {

@@ -186,8 +186,7 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// </summary>
     private (TimeGrid Grid, int Paths)? ChooseSize(int cases)
     {
-        var runPaths = results.Sum(result =>
-            result.Paths + result.StressCases.Sum(c => c.Select(e => (double)e.Paths).DefaultIfEmpty().Max()));
+        var runPaths = Racing.CountExhaustivePaths(campaign, results);
         var budget = Math.Clamp(BudgetShare * runPaths * campaign.Ticks, MinBudget, MaxBudget);
         TimeGrid? FindAffordable(int count) =>
             FineGrids.FindFinest(campaign, (long)(budget / count / cases) - campaign.Ticks);

@@ -36,7 +36,7 @@ public static class DecisionProcess
 
     /// <summary>Creates the steps that can change the verdict of a cell, in order of priority.</summary>
     internal static IDecisionStep[] CreateVerdictSteps() =>
-        [new LosingAttackStep(), new MorePathsStep(), new TacticStep()];
+        [new StoppedCellsStep(), new LosingAttackStep(), new MorePathsStep(), new TacticStep()];
 
     /// <summary>Applies steps until none has anything to add.</summary>
     internal static DecisionState Apply(
@@ -64,6 +64,7 @@ public static class DecisionProcess
     [
         .. CreateVerdictSteps(),
         new MissingCellsStep(),
+        new NeighbourPathsStep(),
         new ChangeCostStep(),
         new AssumptionStep(),
     ];

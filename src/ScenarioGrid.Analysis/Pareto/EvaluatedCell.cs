@@ -32,6 +32,11 @@ public sealed record EvaluatedCell(
     /// </summary>
     public IReadOnlyList<StressCaseResult> StressCases { get; init; } = [];
 
+    /// <summary>
+    /// True if racing ended the evaluation early (see <see cref="CellResult.IsStopped"/>). Such a cell never passes.
+    /// </summary>
+    public bool IsStopped { get; init; }
+
     /// <summary>The results of the tactics that searches found, as far as they were evaluated in this cell.</summary>
     /// <remarks>
     /// A result in the base case affects <see cref="Verdict"/> directly. One in a stress case affects that entry of
@@ -51,7 +56,7 @@ public sealed record EvaluatedCell(
     /// user-defined stress cases as the campaign requires, whichever known tactic an attacker uses. It is also true if
     /// there are no limits.
     /// </summary>
-    public bool Passes => PassesRequiredCases && AttackVerdict == Verdict.Pass
+    public bool Passes => !IsStopped && PassesRequiredCases && AttackVerdict == Verdict.Pass
         && Array.TrueForAll(Limits, limit => limit.Verdict == Verdict.Pass);
 
     /// <summary>The attacks that cannot take effect in this cell because of how the scenario is set up, for example a

@@ -73,7 +73,7 @@ internal sealed class MorePathsStep : IDecisionStep
 
         // A default stress case goes straight to the paths of the base case. A conditional measure can have fewer
         // values than there are paths.
-        var done = address.StressCase is null ? result.Paths : PathBudget.CountPaths(criteria);
+        var done = address.StressCase is null ? result.Paths : Estimate.CountPaths(criteria);
         var paths = Math.Max(2L * Math.Max(done, earlier?.Paths ?? 0), (isDefaultCase ? 1 : 2) * campaign.InitialPaths);
 
         // An estimate that breaches a limit can fail with any number of paths. To pass, every limit needs enough.

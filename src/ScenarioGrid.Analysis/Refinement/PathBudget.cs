@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Refinement;
@@ -29,12 +30,9 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
             return new PathBudget(total, fitsInMemory);
         }
 
-        var swept = results.Sum(result => result.Paths + result.StressCases.Sum(c => (long)CountPaths(c)));
+        var swept = Racing.CountExhaustivePaths(campaign, results);
         var perCase = campaign.InitialPaths < campaign.Paths ? campaign.Paths : MaxMultiplePerCase * campaign.Paths;
         return new PathBudget(
             Math.Max(swept / SweepDivisor, (long)MinMultiple * campaign.InitialPaths), Math.Min(perCase, fitsInMemory));
     }
-
-    /// <summary>Returns the largest number of paths behind any of the estimates of a case.</summary>
-    public static int CountPaths(Estimate[] criteria) => criteria.Select(e => e.Paths).DefaultIfEmpty().Max();
 }

@@ -61,7 +61,7 @@ public sealed class ReverseStressTest
             return null;
         }
 
-        var evaluated = cell is null ? campaign.WithoutSweep() : campaign;
+        var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithoutRacing();
         var results = await runRound(evaluated, [cell ?? 0], SearchPhase.RequiredStressCases);
         var grid = new CellGrid(evaluated.Sweep, evaluated.Seed);
         var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))

@@ -12,7 +12,8 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="Objectives">The objectives, in the order of the campaign.</param>
 /// <param name="Cells">Every cell that has a result, by number.</param>
 /// <param name="IsOnFrontier">
-/// For each of <see cref="Cells"/>, true if no other cell dominates it significantly.
+/// For each of <see cref="Cells"/>, true if no other cell dominates it significantly. Cells that racing has stopped
+/// are left out of the frontier, because their few paths would keep other cells from dominating them.
 /// </param>
 /// <param name="MembershipProbability">
 /// For each of <see cref="Cells"/>, the probability that it is on the frontier, given the sampling error.
@@ -61,7 +62,22 @@ public sealed record Frontier(
         int[] directed = [.. Enumerable.Range(0, objectives.Count).Where(o => !objectives[o].IsReportOnly)];
         List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
         frontier = frontier with { Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))] };
-        return directed.Length == 0 ? frontier : frontier.AddMembership(directed, campaign.Seed);
+        var complete = frontier with { Cells = [.. cells.Where(cell => !cell.IsStopped)] };
+        if (directed.Length == 0 || complete.Cells.Count == 0)
+        {
+            return frontier;
+        }
+
+        complete = complete.AddMembership(directed, campaign.Seed);
+        var isOnFrontier = new bool[cells.Count];
+        var probabilities = new double[cells.Count];
+        foreach (var (position, row) in Enumerable.Range(0, cells.Count).Where(row => !cells[row].IsStopped).Index())
+        {
+            isOnFrontier[row] = complete.IsOnFrontier[position];
+            probabilities[row] = complete.MembershipProbability[position];
+        }
+
+        return frontier with { IsOnFrontier = isOnFrontier, MembershipProbability = probabilities };
     }
 
     /// <summary>Finds the Pareto frontier over the objectives with the given indices.</summary>
@@ -170,6 +186,7 @@ public sealed record Frontier(
         {
             Name = campaign.GetCellName(result.Cell),
             IsSwept = result.Cell < grid.SweptCount,
+            IsStopped = result.IsStopped,
             StressCases = cases,
             SkippedCases = skipped,
             InfeasibleAttacks = AttackFeasibility.FindInfeasible(campaign, result),

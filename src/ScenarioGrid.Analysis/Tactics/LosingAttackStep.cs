@@ -52,19 +52,42 @@ internal sealed class LosingAttackStep : IDecisionStep
         // The combined worst case depends on the results of the others, so it comes last.
         while (SelectCases(state).GroupBy(open => open.IsCombined).MinBy(group => group.Key) is { } batch)
         {
-            OpenCase[] cases = [.. batch];
+            var isStopped = batch.ToLookup(open => open.CellResult.IsStopped);
+            OpenCase[] cases = [.. isStopped.Contains(true) ? isStopped[true] : isStopped[false]];
             foreach (var open in cases)
             {
                 _examined[open.Key] = open.Request.Paths;
             }
 
-            if (Exclude(state, FindLosingAttacks(state, cases, runner), runner) is { } evidence)
+            var evidence = isStopped.Contains(true)
+                ? CompleteLosingCells(state, cases, runner)
+                : Exclude(state, FindLosingAttacks(state, cases, runner), runner);
+            if (evidence is not null)
             {
                 return evidence;
             }
         }
 
         return null;
+    }
+
+    /// <summary>Completes the cells that racing may have stopped because of a losing attack.</summary>
+    /// <remarks>The few paths of a stopped cell cannot justify an exclusion.</remarks>
+    private DecisionEvidence? CompleteLosingCells(DecisionState state, OpenCase[] cases, ICaseRunner runner)
+    {
+        var stressCases = Array.FindAll(cases, open => open.Address.StressCase is not null);
+        var losing = stressCases.Zip(Run(runner, stressCases.Select(open => open.Request)))
+            .Where(pair => HasLoss(state.Campaign, pair.Second))
+            .Select(pair => pair.First)
+            .Concat(cases.Except(stressCases))
+            .Select(open => open.Address.Cell)
+            .ToHashSet();
+        foreach (var key in _examined.Keys.Where(key => losing.Contains(key.Address.Cell)).ToList())
+        {
+            _examined.Remove(key);
+        }
+
+        return StoppedCellsStep.Complete(state, losing, runner);
     }
 
     /// <summary>Returns true for a rational attack that is searched, and whose severity affects nothing else.</summary>
@@ -137,7 +160,7 @@ internal sealed class LosingAttackStep : IDecisionStep
                 continue;
             }
 
-            var paths = index < 0 ? result.Paths : PathBudget.CountPaths(criteria);
+            var paths = index < 0 ? result.Paths : Estimate.CountPaths(criteria);
             var request = address.CreateRequest(campaign, state.Grid, result, Math.Max(1, paths));
             var decidesVerdict = mustPass && limits.Any(limit => limit.Margin < 0);
             var isScreened = index >= 0 && !decidesVerdict && paths > SearchSize.MinPaths;

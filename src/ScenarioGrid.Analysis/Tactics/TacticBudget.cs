@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Tactics;
 
@@ -15,8 +16,7 @@ internal sealed class TacticBudget(DecisionState state)
     /// <summary>A search tries at least one tactic per path of the cell, up to this number.</summary>
     private const int GuaranteedTactics = 96;
 
-    private readonly long _total = (long)(ShareOfSweep * state.Results.Sum(result =>
-        result.Paths + result.StressCases.Sum(estimates => estimates.Select(e => (long)e.Paths).Append(0).Max())));
+    private readonly long _total = (long)(ShareOfSweep * Racing.CountExhaustivePaths(state.Campaign, state.Results));
 
     /// <summary>True if enough is left for a search on which the recommendation does not depend.</summary>
     public bool AllowsOptionalSearch

@@ -190,6 +190,7 @@ internal static class OutcomePrinter
             json.WriteNumber("stressCases", cell.StressCases.Count);
             var failedCases = cell.StressCases.Where(stressCase => !stressCase.IsAccepted);
             json.WriteStrings("failsIn", failedCases.Select(stressCase => stressCase.Name));
+            json.WriteBoolean("stoppedEarly", cell.IsStopped);
             json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();

@@ -43,6 +43,9 @@ public sealed record Campaign
     /// </summary>
     public long? ExtraPaths { get; init; }
 
+    /// <summary>True if configurations that clearly fail are still evaluated in full, without racing.</summary>
+    public bool IsExhaustive { get; init; }
+
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
 

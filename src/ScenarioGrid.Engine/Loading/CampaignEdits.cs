@@ -34,6 +34,9 @@ public static class CampaignEdits
         return Apply(campaign, isSwept ? $"sweep.only={list}" : $"sweep={{only: {list}}}");
     }
 
+    /// <summary>Returns the campaign with every cell evaluated in full.</summary>
+    public static Campaign WithoutRacing(this Campaign campaign) => Apply(campaign, "exhaustive=true");
+
     /// <summary>Returns the campaign without its sweep and presets.</summary>
     public static Campaign WithoutSweep(this Campaign campaign) => Apply(campaign, "sweep={}", "presets={}");
 

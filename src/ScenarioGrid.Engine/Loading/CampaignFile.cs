@@ -23,7 +23,7 @@ public static class CampaignFile
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
-        AssumptionBinder.Key, IncludedFiles.Key,
+        "exhaustive", AssumptionBinder.Key, IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -104,6 +104,7 @@ public static class CampaignFile
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
+        var isExhaustive = keys.Switch(map, "exhaustive");
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var description = keys.OptionalText(map, "description") ?? "";
         var assumptions = new AssumptionBinder(system, keys, values)
@@ -122,6 +123,7 @@ public static class CampaignFile
             Paths = paths,
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
+            IsExhaustive = isExhaustive,
             InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),

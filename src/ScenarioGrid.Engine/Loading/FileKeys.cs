@@ -13,11 +13,6 @@ internal static class FileKeys
             ? new NamedFile(name.Text, path)
             : null;
 
-    /// <summary>Reads an optional key that is true or false. The default is false.</summary>
-    public static bool ReadSwitch(SpecMap map, string key, KeyReader keys) =>
-        map.TryGet(key, out _) && keys.Text(map, key) is { } value
-        && NumberText.ParseBoolean(value.Text).TryGet(value, keys.Problems, out var isOn) && isOn;
-
     /// <summary>Reads an optional map from the standard names of columns to the file's headers.</summary>
     public static Dictionary<string, string> ReadHeaders(
         SpecMap map, string key, IReadOnlyList<string> names, KeyReader keys)

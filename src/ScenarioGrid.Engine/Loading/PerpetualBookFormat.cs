@@ -105,7 +105,7 @@ internal sealed class PerpetualBookFormat : IDataFormat
     {
         Market = keys.OptionalText(map, "market"),
         MarkPrice = ReadMarkPrice(map, keys),
-        AcceptUnderwater = ReadSwitch(map, "acceptUnderwater", keys),
+        AcceptUnderwater = keys.Switch(map, "acceptUnderwater"),
         Columns = new ColumnNames
         {
             Headers = ReadHeaders(map, "columns", PerpetualReader.ColumnNames, keys),

@@ -134,7 +134,7 @@ internal sealed class PositionBookFormat : IDataFormat
             AssetColumns = ReadHeaders(map, "assetColumns", PositionFileOptions.AssetColumnNames, keys),
             IgnoreColumns = ReadIgnoredColumns(map, keys),
             Units = ReadUnits(map, keys),
-            AcceptUnderwater = ReadSwitch(map, "acceptUnderwater", keys),
+            AcceptUnderwater = keys.Switch(map, "acceptUnderwater"),
         };
     }
 

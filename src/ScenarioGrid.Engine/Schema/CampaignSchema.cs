@@ -59,6 +59,7 @@ public sealed partial class CampaignSchema
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),
+            ("exhaustive", Switch("Evaluate every configuration in full, even if it clearly fails after few paths.")),
             (IncludedFiles.Key, Include()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),
@@ -273,6 +274,9 @@ public sealed partial class CampaignSchema
             ["examples"] = StringArray([unit.Example]),
         };
     }
+
+    private static JsonObject Switch(string description) =>
+        new() { ["type"] = "boolean", ["description"] = description, ["default"] = false };
 
     private static JsonObject Scalar() => new() { ["type"] = StringArray(["string", "number", "boolean"]) };
 

@@ -20,7 +20,8 @@ public static class SeriesRecorder
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cell">Number of the cell.</param>
     /// <param name="measures">The indices of the measures to record.</param>
-    public static CellPaths Record(ScenarioPlan plan, long cell, IReadOnlyList<int> measures)
+    /// <param name="maxPaths">The number of paths to record, if the campaign has as many.</param>
+    public static CellPaths Record(ScenarioPlan plan, long cell, IReadOnlyList<int> measures, int maxPaths = MaxPaths)
     {
         plan = plan.WithoutSplitting;
         var ticks = TickSampling.Select(plan.Campaign.Grid, plan.Campaign.Ticks, MaxPoints);
@@ -30,7 +31,7 @@ public static class SeriesRecorder
             pointByTick[ticks[point]] = point;
         }
 
-        var paths = Math.Min(plan.Campaign.Paths, MaxPaths);
+        var paths = Math.Min(plan.Campaign.Paths, maxPaths);
         var values = measures.Select(_ => ticks.Select(_ => new double[paths]).ToArray()).ToArray();
         var finalValues = plan.Campaign.Measures.Select(_ => new double[paths]).ToArray();
         var settings = plan.Cells.Settings(cell);

@@ -5,8 +5,15 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The sequence of cases in which one cell is evaluated: first the base case, then the stress cases.</summary>
 /// <remarks>
+/// <para>
 /// The stress cases are skipped if a limit fails in the base case. All cases use the same random numbers. The sequence
 /// depends only on the cell itself, not on other cells.
+/// </para>
+/// <para>
+/// With <see cref="Racing"/>, a case starts with few paths and doubles them, and the sequence ends as soon as the cell
+/// fails. If there are user-defined stress cases, a pilot run first tries all cases on the first paths, because a
+/// failure in the last case would otherwise be found only after the others are complete.
+/// </para>
 /// </remarks>
 public sealed class StressCaseSequence
 {
@@ -21,11 +28,15 @@ public sealed class StressCaseSequence
     private readonly List<Estimate[]> _stressResults = [];
     private readonly double[][] _values;
     private readonly IPathValueCache? _pathCache;
-    private readonly IReadOnlyList<StressCasePaths> _cachedCases;
+    private readonly List<StressCasePaths> _cachedCases;
     private readonly List<StressCasePaths> _pathsToCache = [];
+    private readonly bool _isRaced;
+    private bool _isPilot;
+    private bool _isStopped;
     private float[][] _baseResiduals = [];
     private CellResult? _baseResult;
     private int _pathsDone;
+    private int _failedCases;
 
     /// <summary>Creates the sequence, positioned at the base case.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -44,10 +55,12 @@ public sealed class StressCaseSequence
         _cellSettings = plan.Cells.Settings(cell);
         _values = values;
         _pathCache = pathCache;
-        _cachedCases = pathCache?.Read(cell) ?? [];
+        _cachedCases = [.. pathCache?.Read(cell) ?? []];
         _statistics = CellStatistics.FromNames(plan.Campaign.Statistics);
         _criteria = plan.Campaign.CriterionStatistics();
-        BeginCase(_cellSettings, plan.Campaign.InitialPaths);
+        _isRaced = Racing.AppliesTo(plan, cell);
+        BeginCase(_cellSettings);
+        _isPilot = IsInterim && StressCases.IsUserDefined;
     }
 
     /// <summary>
@@ -71,32 +84,53 @@ public sealed class StressCaseSequence
 
     private bool IsBaseline => _cell == _plan.Campaign.Current && StressCases.IsUserDefined;
 
+    /// <summary>The number of paths that the current case gets at least, unless racing stops it.</summary>
+    private int RequiredPaths =>
+        _baseResult is null ? _plan.Campaign.InitialPaths : StressCases.GetPathCount(_plan.Campaign.InitialPaths);
+
+    private bool IsInterim => Paths < RequiredPaths;
+
+    /// <summary>True if a raced cell fails whatever its remaining stress cases show.</summary>
+    private bool HasFailedStressCases => _isRaced && StressCases.IsUserDefined && _failedCases > StressCases.MaxFailures;
+
     /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
     /// <returns>True if another case, or more paths of this case, must be run.</returns>
     public bool Advance()
     {
         var (estimates, residuals) = EstimateCriteria();
-        if (NeedsMorePaths(estimates))
+        var isInterim = IsInterim;
+        var isBaseCase = _baseResult is null;
+        var fails = Fails(estimates);
+        if (isInterim ? !_isPilot && !fails : NeedsMorePaths(estimates))
         {
             _pathsDone = Math.Max(_pathsDone, Paths);
-            Paths = (int)Math.Min(2L * Paths, _plan.Campaign.Paths);
+            Paths = (int)Math.Min(2L * Paths, isInterim ? RequiredPaths : _plan.Campaign.Paths);
             return true;
         }
 
-        CachePaths();
-        if (_baseResult is null)
+        // The current configuration gets its stress cases even if it fails, because it is the baseline.
+        Record(estimates, residuals);
+        _failedCases += fails && !isBaseCase ? 1 : 0;
+        if (isBaseCase ? fails && !IsBaseline : HasFailedStressCases)
         {
-            _baseResiduals = residuals;
-            _baseResult = CellStatistics.Compute(
-                _cell, _plan.Campaign.Measures.Select((_, m) => _plan.CreateSample(m, _values, Paths)), _statistics);
-
-            // A cell that fails the base case skips the stress cases. The current configuration is an exception,
-            // because it is the baseline for all comparisons.
-            return (!EvaluateLimits(estimates).Any(v => v.Verdict == Verdict.Fail) || IsBaseline) && MoveNext();
+            _isStopped = isInterim || (!isBaseCase && _stressResults.Count < StressCases.All.Count);
+            return false;
         }
 
-        _stressResults.Add(estimates);
-        return MoveNext();
+        // A base case that breaches a limit will probably fail with more paths, so its stress cases are not tried yet.
+        var skipsPilot = _isPilot && isBaseCase && Array.Exists(EvaluateLimits(estimates), limit => limit.Margin < 0);
+        if (!skipsPilot && MoveNext())
+        {
+            return true;
+        }
+
+        if (!_isPilot)
+        {
+            return false;
+        }
+
+        EndPilot();
+        return true;
     }
 
     /// <summary>
@@ -110,6 +144,14 @@ public sealed class StressCaseSequence
     public bool TrySkip(out bool hasMore)
     {
         hasMore = false;
+        if (_isPilot && _baseResult is not null)
+        {
+            // The error only counts if the cell does not fail the base case, which the pilot run has not yet shown.
+            EndPilot();
+            hasMore = true;
+            return true;
+        }
+
         if (_baseResult is null || StressCases.IsUserDefined)
         {
             return false;
@@ -123,12 +165,32 @@ public sealed class StressCaseSequence
     /// <summary>Returns the cell's result. Call this after the last case.</summary>
     public CellResult Complete()
     {
-        if (_pathsToCache.Count > 0)
+        if (_pathsToCache.Count > 0 && _pathCache is not null)
         {
-            _pathCache!.Write(_cell, _pathsToCache);
+            _pathCache.Write(_cell, _pathsToCache);
         }
 
-        return _baseResult! with { StressCases = [.. _stressResults], Residuals = _baseResiduals };
+        return _baseResult! with
+        {
+            StressCases = [.. _stressResults],
+            Residuals = _baseResiduals,
+            IsStopped = _isStopped,
+        };
+    }
+
+    /// <summary>Stores the result of the current case.</summary>
+    private void Record(Estimate[] estimates, float[][] residuals)
+    {
+        CachePaths();
+        if (_baseResult is not null)
+        {
+            _stressResults.Add(estimates);
+            return;
+        }
+
+        _baseResiduals = residuals;
+        _baseResult = CellStatistics.Compute(
+            _cell, _plan.Campaign.Measures.Select((_, m) => _plan.CreateSample(m, _values, Paths)), _statistics);
     }
 
     /// <summary>
@@ -137,7 +199,7 @@ public sealed class StressCaseSequence
     /// </summary>
     private void CachePaths()
     {
-        if (_pathCache is { HasRoom: true })
+        if (_isPilot || _pathCache is { HasRoom: true })
         {
             _pathsToCache.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
                 _baseResult is null || _criteria.Any(j => j.Measure == m) ? v[..Paths] : null)]));
@@ -172,9 +234,7 @@ public sealed class StressCaseSequence
     /// more. Any other cell needs more until all its limits pass and its objectives are precise enough.
     /// </summary>
     /// <remarks>
-    /// Repeated testing raises the error rate. Every test before the maximum number of paths therefore widens the
-    /// intervals by 50 %, and treats an event that has not been observed yet as undetermined. Default stress cases only
-    /// help to rank cells, so they use the same number of paths for every cell.
+    /// Default stress cases only help to rank cells, so they use the same number of paths for every cell.
     /// </remarks>
     private bool NeedsMorePaths(Estimate[] estimates)
     {
@@ -183,21 +243,48 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        bool IsUnobserved(int j) => estimates[j] is { StandardError: 0, Value: var value }
-            && !_statistics[_criteria[j].Statistic].BoundsUnobservedEvents
-            && _plan.Campaign.GetBounds(_criteria[j].Measure) is var (lowest, highest)
-            && (value == 0 || value <= lowest || value >= highest);
-        var verdicts = EvaluateLimits([.. estimates.Select((e, j) =>
-            !e.HasData || IsUnobserved(j) ? Estimate.Unbounded(e.Value, e.Paths) : e.WidenForRepeatedTest())]);
-        if (verdicts.Any(v => v.Verdict == Verdict.Fail))
+        var verdicts = EvaluateInterim(estimates);
+        if (Array.Exists(verdicts, IsFailure))
         {
             return false;
         }
 
-        bool IsImprecise(int j) =>
-            IsUnobserved(j) || estimates[j].StandardError > TargetRelativeError * Math.Abs(estimates[j].Value);
+        bool IsImprecise(int j) => IsUnobserved(estimates[j], j)
+            || estimates[j].StandardError > TargetRelativeError * Math.Abs(estimates[j].Value);
         return verdicts.Any(v => v.Verdict == Verdict.Undecided)
             || Enumerable.Range(0, _plan.Campaign.Objectives.Count).Any(IsImprecise);
+    }
+
+    /// <summary>Returns true if the current case fails. With fewer than its required paths, it must do so clearly.
+    /// </summary>
+    private bool Fails(Estimate[] estimates) =>
+        Array.Exists(IsInterim ? EvaluateInterim(estimates) : EvaluateLimits(estimates), IsFailure);
+
+    /// <summary>Returns the verdicts of a test that is followed by further tests of the same case.</summary>
+    /// <remarks>
+    /// Repeated testing raises the error rate. Such a test therefore widens the intervals by 50 %, and treats an event
+    /// that has not been observed yet as undetermined.
+    /// </remarks>
+    private LimitVerdict[] EvaluateInterim(Estimate[] estimates) => EvaluateLimits([.. estimates.Select((e, j) =>
+        !e.HasData || IsUnobserved(e, j) ? Estimate.Unbounded(e.Value, e.Paths) : e.WidenForRepeatedTest())]);
+
+    private bool IsUnobserved(Estimate estimate, int criterion) => estimate is { StandardError: 0, Value: var value }
+        && !_statistics[_criteria[criterion].Statistic].BoundsUnobservedEvents
+        && _plan.Campaign.GetBounds(_criteria[criterion].Measure) is var (lowest, highest)
+        && (value == 0 || value <= lowest || value >= highest);
+
+    private static bool IsFailure(LimitVerdict limit) => limit.Verdict == Verdict.Fail;
+
+    /// <summary>Starts again with the base case. The paths of the pilot run are reused.</summary>
+    private void EndPilot()
+    {
+        _cachedCases.AddRange(_pathsToCache);
+        _pathsToCache.Clear();
+        _stressResults.Clear();
+        _failedCases = 0;
+        _baseResult = null;
+        _isPilot = false;
+        BeginCase(_cellSettings);
     }
 
     /// <summary>Moves to the next stress case. Returns false if there is none.</summary>
@@ -220,17 +307,20 @@ public sealed class StressCaseSequence
             return MoveNext();
         }
 
-        BeginCase([.. _cellSettings, .. settings], StressCases.GetPathCount(_plan.Campaign.InitialPaths));
+        BeginCase([.. _cellSettings, .. settings]);
         return true;
     }
 
     /// <summary>Starts a case and loads any cached values for it.</summary>
-    private void BeginCase(double[] settings, int paths)
+    private void BeginCase(double[] settings)
     {
+        // A case is only tested early if its failure would end the sequence, or in the pilot run.
+        var decidesFailure = _baseResult is null || _isPilot
+            || (StressCases.IsUserDefined && _failedCases >= StressCases.MaxFailures);
         Settings = settings;
-        Paths = paths;
+        Paths = _isRaced && decidesFailure ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
         _pathsDone = 0;
-        if (_cachedCases.FirstOrDefault(w => w.Settings.AsSpan().SequenceEqual(settings)) is { } cached)
+        if (_cachedCases.Where(c => c.Settings.AsSpan().SequenceEqual(settings)).MaxBy(c => c.Count) is { } cached)
         {
             _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
             foreach (var (known, values) in cached.Values.Zip(_values))

@@ -13,6 +13,9 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 {
     private const byte FormatVersion = 2;
 
+    /// <summary>The bit of the version byte that stores <see cref="IsStopped"/>.</summary>
+    private const byte StoppedFlag = 0x80;
+
     // The header is the format version (1 byte), the cell number (8 bytes) and the length of the error (4 bytes).
     private const int CellOffset = 1;
     private const int ErrorLengthOffset = CellOffset + sizeof(long);
@@ -33,8 +36,14 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     /// </summary>
     public IReadOnlyList<Estimate[]> StressCases { get; init; } = [];
 
+    /// <summary>
+    /// True if racing ended the evaluation because the cell fails. Its cases may then have fewer paths than the
+    /// campaign asks for, and its last stress cases may be missing.
+    /// </summary>
+    public bool IsStopped { get; init; }
+
     /// <summary>Number of paths that were run, or 0 if the cell could not be computed.</summary>
-    public int Paths => Estimates.Length == 0 ? 0 : Estimates.Max(e => e.Paths);
+    public int Paths => Estimate.CountPaths(Estimates);
 
     /// <summary>Returns the estimate of one statistic of one measure.</summary>
     /// <param name="measure">Position of the measure.</param>
@@ -61,7 +70,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         var bytes = new byte[GetByteCount(Estimates.Length, residuals: Residuals.Count) + error.Length
             + StressCases.Sum(w => GetListByteCount(w.Length))];
         var rest = bytes.AsSpan();
-        rest[0] = FormatVersion;
+        rest[0] = (byte)(FormatVersion | (IsStopped ? StoppedFlag : 0));
         BinaryPrimitives.WriteInt64LittleEndian(rest[CellOffset..], Cell);
         BinaryPrimitives.WriteInt32LittleEndian(rest[ErrorLengthOffset..], Error is null ? -1 : error.Length);
         error.CopyTo(rest[HeaderBytes..]);
@@ -94,7 +103,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     {
         // Every result also has the number of residuals and the number of estimates.
         const int CountBytes = 2 * sizeof(int);
-        if (bytes.Length < HeaderBytes + CountBytes || bytes[0] != FormatVersion)
+        if (bytes.Length < HeaderBytes + CountBytes || (bytes[0] & ~StoppedFlag) != FormatVersion)
         {
             throw new InvalidDataException("not a cell result of this version");
         }
@@ -122,7 +131,12 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             stressCases.Add(ReadList(cell, ref rest));
         }
 
-        return new CellResult(cell, estimates, error) { Residuals = residuals, StressCases = stressCases };
+        return new CellResult(cell, estimates, error)
+        {
+            Residuals = residuals,
+            StressCases = stressCases,
+            IsStopped = (bytes[0] & StoppedFlag) != 0,
+        };
     }
 
     /// <summary>Computes the hash of a campaign's results: SHA-256 over their canonical bytes, in cell order.</summary>

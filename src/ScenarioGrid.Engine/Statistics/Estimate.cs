@@ -38,6 +38,10 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     public static Estimate Unbounded(double value, int paths) =>
         new(value, double.NegativeInfinity, double.PositiveInfinity, double.PositiveInfinity, paths);
 
+    /// <summary>Returns the largest number of paths behind any of the estimates, or 0 if there is none.</summary>
+    public static int CountPaths(IEnumerable<Estimate> estimates) =>
+        estimates.Select(estimate => estimate.Paths).DefaultIfEmpty().Max();
+
     /// <summary>Returns the estimate with the wider interval that one of several tests of a limit must use.</summary>
     public Estimate WidenForRepeatedTest() => !double.IsFinite(Value) ? this : this with
     {

@@ -79,6 +79,10 @@ public sealed class KeyReader(DiagnosticBag problems)
             : min;
     }
 
+    /// <summary>Reads an optional key that is true or false. The default is false.</summary>
+    public bool Switch(SpecMap map, string key) => map.TryGet(key, out _) && Text(map, key) is { } value
+        && NumberText.ParseBoolean(value.Text).TryGet(value, problems, out var isOn) && isOn;
+
     /// <summary>Casts a node to a map, list or scalar. Returns null after reporting an error.</summary>
     public T? As<T>(SpecNode node, string key, string shape)
         where T : SpecNode

@@ -21,7 +21,8 @@ public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, 
             .. EffectCharts.Create(data),
             ParallelChart.Create(data, cells),
         ];
-        var offFrontierLabel = data.Recommendation is null ? "measured" : "dominated";
+        var dominated = data.StoppedCount > 0 ? "dominated or stopped early" : "dominated";
+        var offFrontierLabel = data.Recommendation is null ? "measured" : dominated;
         return new ChartSet(cells, [offFrontierLabel, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);
     }
 

@@ -52,7 +52,8 @@ internal static class FanChart
         {
             Id = $"fan-{position}",
             Title = $"{(isChosen ? Prose.Capitalise(data.ChoiceName) : "For comparison")}: cell {cell}",
-            About = $"{data.FormatSettings(data.Outcome.Grid.Settings(cell))}. Quantiles over the paths at each time: "
+            About = $"{data.FormatSettings(data.Outcome.Grid.Settings(cell))}. Quantiles over "
+                + $"{DiagnosticReruns.GetPathCount(data.Campaign)} paths at each time: "
                 + "median, and the bands that hold the middle 50, 90 and 98 % of the paths.",
             Option = CreateOption(data, time, horizon),
             Pickers = [new Picker("Measure", [.. series.Select(s => ChartOptions.Shorten(GetLabel(data, s)))])],

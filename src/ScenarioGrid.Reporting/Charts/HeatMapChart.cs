@@ -29,6 +29,15 @@ internal static class HeatMapChart
     /// <summary>The index of the colour position in the data of a square, after x, y and the value.</summary>
     private const int ColourDimension = 3;
 
+    /// <summary>The diagonal lines that mark a cell that racing has stopped.</summary>
+    private static readonly object Hatching = new
+    {
+        color = "rgba(160, 160, 160, 0.55)",
+        dashArrayX = new[] { 1, 0 },
+        dashArrayY = new[] { 2, 7 },
+        rotation = -Math.PI / 4,
+    };
+
     /// <summary>Creates the chart. Returns null unless at least two parameters span a full grid.</summary>
     public static Chart? Create(ReportData data)
     {
@@ -156,7 +165,8 @@ internal static class HeatMapChart
             from x in Enumerable.Range(0, xLevels.Length)
             from y in Enumerable.Range(0, yLevels.Length)
             let estimate = data.GetEstimate(GetCell(x, y), response.Measure, response.Statistic)
-            select new GridValue(x, y, estimate?.Value ?? double.NaN);
+            let isStopped = data.FindCell(GetCell(x, y)) is { IsStopped: true }
+            select new GridValue(x, y, estimate?.Value ?? double.NaN, isStopped);
         return [.. squares];
     }
 
@@ -233,6 +243,7 @@ internal static class HeatMapChart
         {
             value = new[] { square.X, square.Y, unit.Convert(square.Value), colour },
             label = isLabelled && colour is { } position ? new { color = Viridis.TextOn(position) } : null,
+            itemStyle = square.IsStopped ? new { decal = Hatching } : null,
         };
     }
 
@@ -257,5 +268,5 @@ internal static class HeatMapChart
         return [.. labels];
     }
 
-    private sealed record GridValue(int X, int Y, double Value);
+    private sealed record GridValue(int X, int Y, double Value, bool IsStopped);
 }

@@ -108,6 +108,12 @@ internal sealed class ChartContext
     /// <summary>Returns the overall verdict of a cell, with a footnote if the figure does not explain it.</summary>
     public VerdictLabel? GetVerdict(EvaluatedCell cell)
     {
+        var label = GetVerdictOfFigures(cell);
+        return label is null ? null : label with { IsStopped = cell.IsStopped };
+    }
+
+    private VerdictLabel? GetVerdictOfFigures(EvaluatedCell cell)
+    {
         if (Figure.LimitIndex is not { } limit)
         {
             return Data.Campaign.Limits.Count == 0 ? null : AddFootnote(cell, Verdict.Pass);

@@ -8,6 +8,8 @@ internal sealed record VerdictLabel(Verdict Verdict)
 {
     public const string OtherLimit = "\u2020 Because of a limit on another measure or statistic.";
 
+    private const string Stopped = "\u00b0 Stopped at its first clear failure, so the figure may be too favourable.";
+
     /// <summary>The label of a pass in a configuration in which an attack cannot take effect.</summary>
     public static VerdictLabel NotTested { get; } = new(Verdict.Undecided) { Word = "not tested" };
 
@@ -16,7 +18,10 @@ internal sealed record VerdictLabel(Verdict Verdict)
     /// <summary>An explanation whose first character is the mark that follows the word, or null.</summary>
     public string? Footnote { get; init; }
 
-    public string Text => Word + Footnote?[..1];
+    /// <summary>True if racing has stopped the configuration, so that its figure is rough.</summary>
+    public bool IsStopped { get; init; }
+
+    public string Text => Word + Footnote?[..1] + (IsStopped ? Stopped[..1] : "");
 
     public Paint TextPaint => Select(Paint.Good, Paint.Bad, Paint.Unsure);
 
@@ -24,7 +29,8 @@ internal sealed record VerdictLabel(Verdict Verdict)
 
     /// <summary>Returns the footnotes of the verdicts of a chart, each once.</summary>
     public static IEnumerable<string> ListFootnotes(IEnumerable<VerdictLabel?> labels) =>
-        labels.Select(label => label?.Footnote).OfType<string>().Distinct().Order(StringComparer.Ordinal);
+        labels.SelectMany(label => new[] { label?.Footnote, label?.IsStopped == true ? Stopped : null })
+            .OfType<string>().Distinct().Order(StringComparer.Ordinal);
 
     private Paint Select(Paint pass, Paint fail, Paint undecided) => Verdict switch
     {

@@ -58,7 +58,7 @@ public sealed class CsvReport : ReportFormat
         return
         [
             result.Cell.ToString(CultureInfo.InvariantCulture),
-            result.Error is null ? "measured" : "failed",
+            GetStatus(result),
             data.IsOnFrontier(result.Cell) ? "1" : "0",
             cell is null ? "" : Number(data.GetFrontierProbability(result.Cell)),
             data.Campaign.GetCellName(result.Cell) ?? "",
@@ -69,6 +69,13 @@ public sealed class CsvReport : ReportFormat
             result.Error ?? "",
         ];
     }
+
+    private static string GetStatus(CellResult result) => result switch
+    {
+        { Error: not null } => "failed",
+        { IsStopped: true } => "stopped",
+        _ => "measured",
+    };
 
     private static string AppendUnit(string name, string? unit) =>
         string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";

@@ -157,6 +157,7 @@ internal sealed class JsonReport : ReportFormat
         node["limits"] = ToArray(cell.Limits.Select(limit => ToCode(limit.Verdict)));
         node["passes"] = cell.Passes;
         node["verdict"] = ToCode(cell.Verdict);
+        node["stoppedEarly"] = cell.IsStopped;
         node["onFrontier"] = data.IsOnFrontier(result.Cell);
         node["frontierProbability"] = ToNumber(data.GetFrontierProbability(result.Cell));
         node["isRecommended"] = RecommendationJson.GetChoice(data) is { Action: not RecommendedAction.None } choice

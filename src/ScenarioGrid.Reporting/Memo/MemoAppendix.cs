@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -28,7 +29,8 @@ public static class MemoAppendix
     public static IEnumerable<FormattedTable> GetTables(ReportData data)
     {
         var feedback = new FormattedTable(
-            "Liquidation feedback loops", FeedbackText.Headings,
+            $"Liquidation feedback loops (means over {DiagnosticReruns.GetPathCount(data.Campaign)} paths)",
+            FeedbackText.Headings,
             [.. FeedbackText.GetRows(data).Select(row => row.Texts)], TextColumns: 2);
         FormattedTable[] tables =
             [CreateFrontier(new MemoContext(data, null)), .. PassiveBorrowerText.GetTables(data), feedback];
@@ -47,7 +49,9 @@ public static class MemoAppendix
             .DistinctBy(cell => cell.Index).Take(MaxFrontierRows).ToList();
         var hidden = members.Count - shown.Count(cell => data.IsOnFrontier(cell.Index));
         var caption = $"Pareto frontier (base case, ignoring limits): {members.Count} of "
-            + Prose.Count(data.Cells.Count, "configuration") + (hidden > 0 ? $", {hidden} of them not shown" : "");
+            + Prose.Count(data.Cells.Count - data.StoppedCount, "configuration")
+            + (hidden > 0 ? $", {hidden} of them not shown" : "")
+            + (data.StoppedCount > 0 ? $" ({data.StoppedCount} more stopped early)" : "");
 
         string[] CreateRow(EvaluatedCell cell)
         {

@@ -42,7 +42,10 @@ internal static class MethodBlock
         var method = campaign.RareEvent is null ? "Monte Carlo" : "Monte Carlo with importance splitting";
         var mostPaths = context.Cells.Select(cell => context.Data.Results[cell.Index].Paths).DefaultIfEmpty().Max();
         var refinement = mostPaths > campaign.Paths ? $" Close results received up to {mostPaths} paths." : "";
-        return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}.{refinement}";
+        var racing = context.Data.StoppedCount is > 0 and var stopped
+            ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early."
+            : "";
+        return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}.{racing}{refinement}";
     }
 
     private static string DescribeRule(MemoContext context)

@@ -91,6 +91,9 @@ public sealed class ReportData
     /// <summary>Returns true if a parameter is a choice or a switch rather than a quantity.</summary>
     public bool IsCategorical(int axis) => Axes[axis].Unit is null;
 
+    /// <summary>The number of cells that racing has stopped.</summary>
+    public int StoppedCount => Cells.Count(cell => cell.IsStopped);
+
     /// <summary>Returns true if a cell is on the frontier.</summary>
     public bool IsOnFrontier(long cell) => _rowByCell.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
 
@@ -109,8 +112,8 @@ public sealed class ReportData
         choice is { Passes: false } ? "nearest to passing" : "recommended";
 
     /// <summary>
-    /// Returns "recommended", "frontier" or "dominated", followed by the name of the cell if it has one. Without
-    /// objectives, every cell is "measured".
+    /// Returns "recommended", "frontier", "dominated" or "stopped early", followed by the name of the cell if it has
+    /// one. Without objectives, every cell is "measured".
     /// </summary>
     public string GetStanding(long cell)
     {
@@ -118,6 +121,7 @@ public sealed class ReportData
         {
             null => "measured",
             var choice when choice.Cell.Index == cell => ChoiceName,
+            _ when FindCell(cell) is { IsStopped: true } => "stopped early",
             _ => IsOnFrontier(cell) ? "frontier" : "dominated",
         };
         return Campaign.GetCellName(cell) is { } name ? $"{standing}, {name}" : standing;

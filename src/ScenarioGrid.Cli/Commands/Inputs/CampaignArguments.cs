@@ -36,6 +36,11 @@ internal sealed class CampaignArguments
         AllowMultipleArgumentsPerToken = false,
     };
 
+    public Option<bool> Exhaustive { get; } = new("--exhaustive")
+    {
+        Description = "Evaluate every cell in full, instead of stopping those that clearly fail",
+    };
+
     public Option<string?> Data { get; } = new("--data")
     {
         Description = "Additional folder from which the campaign may read input files", HelpName = "folder",
@@ -49,6 +54,7 @@ internal sealed class CampaignArguments
         command.Options.Add(Paths);
         command.Options.Add(Seed);
         command.Options.Add(Cells);
+        command.Options.Add(Exhaustive);
         command.Options.Add(Data);
     }
 
@@ -65,6 +71,11 @@ internal sealed class CampaignArguments
         if (parsed.GetValue(Seed) is { } seed)
         {
             overrides.Add(FormattableString.Invariant($"seed={seed}"));
+        }
+
+        if (parsed.GetValue(Exhaustive))
+        {
+            overrides.Add("exhaustive=true");
         }
 
         var campaign = await BindAsync(source, overrides);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
@@ -33,7 +34,8 @@ public sealed class ChartSectionView : SectionView<ChartSection, ChartSectionVie
         yield return new("response", "Response", "Response to the settings", [response])
         {
             EmptyText = ExplainMissingResponse(data),
-            Notes = ListResponseNotes(data, response),
+            Notes = ListResponseNotes(data, response)
+                .Concat(ListStoppedNote(data, response?.Id == "heat" ? " (hatched)" : "")),
         };
 
         var fanCharts = charts.Charts.Where(chart => chart.Id.StartsWith("fan-", StringComparison.Ordinal));
@@ -48,10 +50,21 @@ public sealed class ChartSectionView : SectionView<ChartSection, ChartSectionVie
         {
             EmptyText = "Sensitivity analysis needs a swept setting, at least two configurations, and objectives that "
                 + "are finite in all of them. It is not available for an adaptive search, which samples unevenly.",
-            Notes = omitsObjective ? ["Objectives that are infinite in some configuration are omitted."] : [],
+            Notes = ListStoppedNote(data, "").Concat(
+                omitsObjective ? ["Objectives that are infinite in some configuration are omitted."] : []),
         };
 
         yield return new("parallel", menuLabel: null, "All settings and outcomes", [charts.Find("parallel")]);
+    }
+
+    private static IEnumerable<string> ListStoppedNote(ReportData data, string marking)
+    {
+        if (data.StoppedCount > 0)
+        {
+            yield return $"{data.StoppedCount} of {data.Cells.Count} configurations clearly failed and stopped early"
+                + $"{marking}. Their figures may rest on as few as {Racing.GetFirstPaths(data.Campaign)} paths, which "
+                + "understate the tails. Run the campaign with --exhaustive to evaluate them in full.";
+        }
     }
 
     private static string ExplainMissingResponse(ReportData data)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
@@ -11,6 +12,8 @@ public sealed class FeedbackView(ReportData data) : SectionView<FeedbackSection,
     public override string Title => "Liquidation feedback loop";
 
     public override bool HasContent => Sentences.Count > 0;
+
+    public int Paths => DiagnosticReruns.GetPathCount(data.Campaign);
 
     public IReadOnlyList<string> Sentences => field ??= [.. FeedbackText.GetSentences(data)];
 

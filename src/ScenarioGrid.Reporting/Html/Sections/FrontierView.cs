@@ -15,6 +15,10 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
 
     public bool HasFrontier => data.Recommendation is not null;
 
+    public string StoppedNote => data.StoppedCount == 0
+        ? ""
+        : $"Configurations that clearly failed and stopped early ({data.StoppedCount}) are left out.";
+
     public int FrontierCount => data.Frontier.IsOnFrontier.Count(isOnFrontier => isOnFrontier);
 
     public int EvaluatedCount => data.Cells.Count;
