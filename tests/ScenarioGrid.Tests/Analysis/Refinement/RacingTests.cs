@@ -1,0 +1,199 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Refinement;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Tests.Analysis.Refinement;
+
+/// <summary>Tests on a price feed whose lag grows with its deviation threshold and with volatility.</summary>
+public sealed class RacingTests
+{
+    private const string Uncertain = "uncertainties: {eth.volatility: [40 %/yr, 400 %/yr]}";
+
+    [Theory]
+    [InlineData("uncertainties: {}", "512")]
+    [InlineData("", "512")]
+    [InlineData(Uncertain, "512")]
+    [InlineData(Uncertain, "100")]
+    [InlineData(Uncertain, "32")]
+    [InlineData(Uncertain, "{from: 128, to: 512}")]
+    [InlineData("uncertainties: {eth.volatility: [40 %/yr, 300 %/yr, 400 %/yr], minPassShare: 50 %}", "256")]
+    public void A_cell_is_either_stopped_with_a_failure_or_has_its_exhaustive_result(string rest, string paths)
+    {
+        var campaign = Create(rest, paths);
+
+        var raced = Sweep(campaign);
+        var exhaustive = Sweep(campaign with { IsExhaustive = true });
+
+        Assert.Contains(raced.Results, result => result.IsStopped);
+        Assert.DoesNotContain(exhaustive.Results, result => result.IsStopped);
+        foreach (var (cell, result) in raced.Results.Index())
+        {
+            Assert.Equal(exhaustive.Frontier.Cells[cell].Verdict, raced.Frontier.Cells[cell].Verdict);
+            Assert.True(result.IsStopped
+                ? raced.Frontier.Cells[cell].Verdict == Verdict.Fail
+                : result.ToBytes().SequenceEqual(exhaustive.Results[cell].ToBytes()));
+        }
+    }
+
+    [Fact]
+    public void A_clear_failure_in_a_stress_case_stops_a_cell_before_its_base_case_is_complete()
+    {
+        var state = Sweep(Create(Uncertain));
+
+        var stopped = state.Results.Where(result => result.IsStopped && result.StressCases.Count > 0).ToList();
+
+        Assert.Contains(stopped, result => result.Paths == Racing.FirstPaths);
+        Assert.All(stopped, result => Assert.True(CellResult.Read(result.ToBytes()).IsStopped));
+    }
+
+    [Theory]
+    [InlineData(8)]
+    [InlineData(24)]
+    [InlineData(256)]
+    public void Racing_does_not_depend_on_the_block_size(int blockPaths)
+    {
+        var campaign = Create(Uncertain);
+
+        var results = CellRunner.Run(new ScenarioPlan(campaign, blockPaths));
+
+        Assert.Equal(CellResult.Hash(Sweep(campaign).Results), CellResult.Hash(results));
+    }
+
+    [Theory]
+    [InlineData("current: {feed.deviation: 20 %}")]
+    [InlineData("presets: {wide: {feed.deviation: 20 %}}")]
+    [InlineData("exhaustive: true")]
+    public void Named_cells_and_exhaustive_campaigns_are_not_stopped(string rest)
+    {
+        var last = Sweep(Create($"{Uncertain}\n{rest}")).Results[^1];
+
+        Assert.Equal((false, 512), (last.IsStopped, last.Paths));
+    }
+
+    [Fact]
+    public void A_sweep_of_circumstances_is_not_raced()
+    {
+        var campaign = TestCampaigns.Parse(Create("").Text.Replace(
+            "sweep:", "sweep:\n  eth.volatility: [80 %/yr, 90 %/yr]", StringComparison.Ordinal));
+
+        Assert.False(Racing.AppliesTo(campaign));
+    }
+
+    [Fact]
+    public void Stopped_cells_are_not_on_the_frontier()
+    {
+        var state = Sweep(Create(Uncertain));
+
+        var frontier = Frontier.Compute(state.Campaign, state.Grid, state.Results);
+
+        var members = frontier.Cells.Where((_, row) => frontier.IsOnFrontier[row]).ToList();
+        Assert.NotEmpty(members);
+        Assert.DoesNotContain(members, cell => cell.IsStopped);
+    }
+
+    [Fact]
+    public void A_stopped_cell_does_not_pass_when_the_case_that_stopped_it_is_left_out()
+    {
+        var state = Sweep(Create(Uncertain));
+        var variation = new RuleVariation(0, [null], state.Campaign.StressCases.All.Select(c => c.Name).ToHashSet());
+
+        var (cells, _) = variation.Apply(state.Campaign, state.Grid, state.Frontier);
+
+        Assert.Contains(cells, cell => cell is { IsStopped: true, Verdict: Verdict.Undecided });
+        Assert.DoesNotContain(cells, cell => cell is { IsStopped: true, Passes: true });
+    }
+
+    [Fact]
+    public void The_budgets_after_the_sweep_are_those_of_an_exhaustive_run()
+    {
+        var campaign = Create(Uncertain);
+
+        var exhaustive = Sweep(campaign with { IsExhaustive = true }).Results;
+
+        Assert.Equal(
+            Racing.CountExhaustivePaths(campaign, exhaustive),
+            Racing.CountExhaustivePaths(campaign, Sweep(campaign).Results));
+    }
+
+    [Theory]
+    [InlineData("0.001 %")]
+    [InlineData("0.2 %")]
+    public void If_no_cell_passes_the_closest_one_has_its_exhaustive_result(string limit)
+    {
+        var campaign = Create(Uncertain, limit: limit, levels: "3 %, 4 %, 5 %, 10 %, 20 %");
+        var exhaustive = Sweep(campaign with { IsExhaustive = true });
+
+        var state = new StepRig(campaign).Apply(new StoppedCellsStep());
+
+        var closest = exhaustive.Frontier.Recommendation!;
+        Assert.Equal(DecisionReason.NonePasses, closest.Reason);
+        Assert.Equal(closest.Cell.Index, state.Frontier.Recommendation!.Cell.Index);
+        Assert.Equal(
+            exhaustive.Results[(int)closest.Cell.Index].ToBytes(), state.Results[(int)closest.Cell.Index].ToBytes());
+    }
+
+    [Fact]
+    public void The_neighbours_of_the_recommendation_get_all_paths_of_the_base_case()
+    {
+        var campaign = Create(Uncertain);
+        var rig = new StepRig(campaign);
+
+        var state = rig.Apply(new NeighbourPathsStep());
+
+        var neighbour = (int)state.Frontier.Recommendation!.Cell.Index + 1;
+        Assert.Equal(Racing.FirstPaths, rig.Swept.Results[neighbour].Paths);
+        Assert.Equal(
+            Sweep(campaign with { IsExhaustive = true }).Results[neighbour].Estimates,
+            state.Results[neighbour].Estimates);
+    }
+
+    /// <summary>The limit lies on the true value of the first cell, where a wrong stop is most likely.</summary>
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("mean")]
+    [InlineData("p90")]
+    public void Racing_changes_the_status_less_often_than_the_confidence_level_allows(string statistic)
+    {
+        const int Seeds = 300;
+        var campaign = Create("uncertainties: {}", statistic: statistic, levels: "3 %, 20 %");
+        var precise = campaign with { Paths = 100_000, InitialPaths = 100_000, Seed = 0, IsExhaustive = true };
+        var truth = CaseAddress.GetBaseCriteria(campaign, CellRunner.Run(new ScenarioPlan(precise), [0])[0])[^1].Value;
+        campaign = campaign with { Limits = [campaign.Limits[0] with { Limit = truth }] };
+        var changed = 0;
+        for (var seed = 1UL; seed <= Seeds; seed++)
+        {
+            var raced = Sweep(campaign with { Seed = seed });
+            var exhaustive = Sweep(campaign with { Seed = seed, IsExhaustive = true });
+            Assert.True(raced.Results[1].IsStopped);
+            Assert.True(exhaustive.Frontier.Cells[0].Passes || !raced.Frontier.Cells[0].Passes);
+            changed += raced.Frontier.Cells[0].Verdict == exhaustive.Frontier.Cells[0].Verdict ? 0 : 1;
+        }
+
+        // One side of a 95 % interval allows 2.5 %. Three early tests at three standard errors add about 0.4 %.
+        Assert.InRange(changed, 0, 0.025 * Seeds);
+    }
+
+    private static DecisionState Sweep(Campaign campaign) => new StepRig(campaign).Swept;
+
+    private static Campaign Create(
+        string rest, string paths = "512", string limit = "3 %", string statistic = "mean",
+        string levels = "0.5 %, 1 %, 2 %, 6 %, 20 %") => TestCampaigns.Parse($$"""
+        version: 1
+        campaign: racing
+        paths: {{paths}}
+        scenario:
+          horizon: 2d
+          tick: 4h
+          instances:
+            eth: {kind: gbm-market, spot: 1000 USD, volatility: 100 %/yr, drift: 0 /yr}
+            feed: {kind: push-feed, market: eth, heartbeat: 7d}
+        sweep:
+          feed.deviation: [{{levels}}]
+        objectives: {lag: maximise feed.lag.mean}
+        limits: [feed.lag.{{statistic}} < {{limit}}]
+        {{rest}}
+        """);
+}
