@@ -85,7 +85,7 @@ public static class StoredRun
         }
 
         var cells = context.CurrentAndReported
-            .Where(cell => PassiveBorrowers.FindUncalibrated(plan.Campaign, cell).Count > 0);
+            .Where(cell => PassiveBorrowers.FindUncalibrated(plan.Campaign, cell.Settings).Count > 0);
         return [.. cells.AsParallel().AsOrdered().Select(Compare).OfType<PassiveComparison>()];
     }
 

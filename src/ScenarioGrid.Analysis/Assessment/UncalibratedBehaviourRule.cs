@@ -10,7 +10,7 @@ internal sealed class UncalibratedBehaviourRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
         var lenders = context.CurrentAndReported
-            .SelectMany(cell => PassiveBorrowers.FindUncalibrated(context.Campaign, cell))
+            .SelectMany(cell => PassiveBorrowers.FindUncalibrated(context.Campaign, cell.Settings))
             .Distinct()
             .Select(name => new Finding(FindingCode.UncalibratedBehaviour, FindingSeverity.Info) { Subject = name });
         return context.Passive.SelectMany(comparison => Compare(context.Campaign, comparison)).Concat(lenders);

@@ -38,7 +38,7 @@ internal sealed class AssumptionStep : IDecisionStep
 
         ScreenedCase[] cases = [.. cells.Select(cell =>
             ScreenedCase.Find(campaign, cell, state.Results.First(result => result.Cell == cell.Index)))];
-        var paths = PathBudget.GetTotal(campaign, state.Results);
+        var paths = PathBudget.GetTotal(campaign, Racing.CountExhaustivePaths(campaign, state.Results));
         return state.Evidence with { Assumptions = Screen(campaign, cases, paths, runner) };
     }
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assumptions;
@@ -25,9 +24,10 @@ internal sealed class PathBudget(ICaseRunner runner)
     public long Spent { get; private set; }
 
     /// <summary>Returns the number of paths that the screening of a run may simulate.</summary>
-    public static long GetTotal(Campaign campaign, IReadOnlyList<CellResult> results)
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="swept">The number of paths in its sweep without racing.</param>
+    public static long GetTotal(Campaign campaign, long swept)
     {
-        var swept = Racing.CountExhaustivePaths(campaign, results);
         var floor = campaign.Paths < MinPathsForFloor
             ? 0
             : Math.Min((long)FloorMultiple * campaign.Paths, MaxFloorPathTicks / campaign.Ticks);

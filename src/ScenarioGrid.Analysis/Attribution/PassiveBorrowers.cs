@@ -20,8 +20,8 @@ public static class PassiveBorrowers
     private const string ShareParameter = "responsiveShare";
 
     /// <summary>Returns the names of the lenders whose borrowers act in a cell with the default behaviour.</summary>
-    public static IReadOnlyList<string> FindUncalibrated(Campaign campaign, EvaluatedCell cell) =>
-        [.. campaign.Instances.Where(lender => IsUncalibrated(campaign, lender, cell)).Select(lender => lender.Name)];
+    public static IReadOnlyList<string> FindUncalibrated(Campaign campaign, double[] settings) =>
+        [.. campaign.Instances.Where(spec => IsUncalibrated(campaign, spec, settings)).Select(lender => lender.Name)];
 
     /// <summary>Simulates a cell again with the same random numbers, and with passive borrowers.</summary>
     /// <remarks>User-defined stress cases are included, because they can decide whether the cell passes. Default
@@ -34,7 +34,7 @@ public static class PassiveBorrowers
         ScenarioPlan plan, EvaluatedCell cell, CellResult original, IReadOnlyList<ExcludedAttack>? excluded = null)
     {
         var campaign = plan.Campaign;
-        var lenders = FindUncalibrated(campaign, cell);
+        var lenders = FindUncalibrated(campaign, cell.Settings);
         var cases = campaign.StressCases.IsUserDefined ? campaign.StressCases : StressCaseSet.None;
         var paths = CountPaths(campaign, original);
 
@@ -88,7 +88,7 @@ public static class PassiveBorrowers
         .Append(campaign.InitialPaths)
         .Max();
 
-    private static bool IsUncalibrated(Campaign campaign, InstanceSpec lender, EvaluatedCell cell)
+    private static bool IsUncalibrated(Campaign campaign, InstanceSpec lender, double[] settings)
     {
         var passive = FindPassiveChoice(lender.Kind);
         if (passive < 0 || lender.WrittenParameters.Contains(ShareParameter)
@@ -97,7 +97,7 @@ public static class PassiveBorrowers
             return false;
         }
 
-        var policy = campaign.Sweep.Axes.Zip(cell.Settings)
+        var policy = campaign.Sweep.Axes.Zip(settings)
             .Where(setting => Varies(setting.First, lender.Name, PolicyParameter))
             .Select(setting => setting.Second)
             .FirstOrDefault(lender.Values[lender.Kind.IndexOf(PolicyParameter)]);

@@ -53,7 +53,8 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
         }
 
         Case[] cases = [.. SelectCells().SelectMany(SelectCases)];
-        if (ChooseSize(cases.Length) is not var (fineGrid, paths))
+        var budget = GetBudget(campaign, Racing.CountExhaustivePaths(campaign, results));
+        if (ChooseSize(campaign, budget, cases.Length) is not var (fineGrid, paths))
         {
             const string Reason = "no finer grid is affordable; use a tick that is a round multiple of the block time";
             return new TimeStepCheck(
@@ -75,6 +76,23 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
             Tactic = CheckTactic(fineGrid, paths, options),
         };
     }
+
+    /// <summary>Estimates the path-ticks of the check, given the paths of the sweep without racing.</summary>
+    internal static double EstimatePathTicks(Campaign campaign, double swept)
+    {
+        if (campaign.CriterionStatistics().Count == 0 || FineGrids.IsOneBlock(campaign, campaign.Grid.LongestTick))
+        {
+            return 0;
+        }
+
+        var cases = campaign.StressCases.IsUserDefined ? 4 : 2;
+        return ChooseSize(campaign, GetBudget(campaign, swept), cases) is var (grid, paths)
+            ? (double)cases * paths * (grid.Count + campaign.Ticks)
+            : 0;
+    }
+
+    private static double GetBudget(Campaign campaign, double swept) =>
+        Math.Clamp(BudgetShare * swept * campaign.Ticks, MinBudget, MaxBudget);
 
     /// <summary>Compares the only cell of a campaign on both grids.</summary>
     private static CheckedCase Simulate(
@@ -184,10 +202,8 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
     /// Returns the finest grid within the budget. If no grid is, the paths are reduced. If that is not enough, the
     /// coarsest grid exceeds the budget, because every run has to be checked.
     /// </summary>
-    private (TimeGrid Grid, int Paths)? ChooseSize(int cases)
+    private static (TimeGrid Grid, int Paths)? ChooseSize(Campaign campaign, double budget, int cases)
     {
-        var runPaths = Racing.CountExhaustivePaths(campaign, results);
-        var budget = Math.Clamp(BudgetShare * runPaths * campaign.Ticks, MinBudget, MaxBudget);
         TimeGrid? FindAffordable(int count) =>
             FineGrids.FindFinest(campaign, (long)(budget / count / cases) - campaign.Ticks);
 

@@ -35,6 +35,19 @@ public sealed record StressEvaluation(double[] Severities, CellResult Result, IR
 /// </param>
 public sealed record BreakingPoint(StressEvaluation Evaluation, double LastPassDistance, double FirstFailureDistance);
 
+/// <summary>The distances along a direction between which its breaking point lies.</summary>
+/// <param name="Low">The largest distance tried below <paramref name="High"/>, or 0.</param>
+/// <param name="High">The first distance at which a limit is violated, or infinity if there is none.</param>
+public readonly record struct Bracket(double Low, double High);
+
+/// <summary>The state of a reverse stress test after one of its rounds.</summary>
+/// <param name="Phase">The phase of the round.</param>
+/// <param name="Brackets">The bracket of each direction of this phase.</param>
+/// <param name="CasesDone">The number of stress cases that have been run.</param>
+/// <param name="MaxCasesLeft">An upper bound on the number of stress cases that remain.</param>
+public sealed record ReverseStressProgress(
+    SearchPhase Phase, IReadOnlyList<Bracket> Brackets, int CasesDone, int MaxCasesLeft);
+
 /// <summary>A reverse stress test, which finds the smallest stress at which a configuration violates a limit.</summary>
 /// <remarks>
 /// <para>
@@ -56,12 +69,6 @@ public sealed record BreakingPoint(StressEvaluation Evaluation, double LastPassD
 /// <param name="run">Runs the stress cases.</param>
 public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, StressCaseRun run)
 {
-    /// <summary>Initial step size for rotating the direction.</summary>
-    private const double InitialRotation = 0.5;
-
-    /// <summary>Smallest step size for rotating the direction.</summary>
-    private const double MinRotation = 0.1;
-
     /// <summary>Number of points that each round tries between the last pass and the first failure.</summary>
     private const int PointsPerBracket = 4;
 
@@ -70,10 +77,18 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
 
     private static readonly double[] ScanDistances = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];
 
+    /// <summary>The step sizes by which the direction of the combined stress is rotated, one after the other.</summary>
+    private static readonly double[] Rotations = [0.5, 0.25, 0.125];
+
+    private int _casesDone;
+
     /// <summary>
     /// Largest distance from the base case that is tried (see <see cref="StressEvaluation.Distance"/>).
     /// </summary>
     public static double MaxDistance => ScanDistances[^1];
+
+    /// <summary>Receives the state of the search after each round, or null.</summary>
+    public Action<ReverseStressProgress>? Progress { get; init; }
 
     /// <summary>Evaluates the configuration in the base case.</summary>
     public async Task<StressEvaluation> EvaluateBaseCaseAsync() =>
@@ -84,7 +99,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// </summary>
     public Task<BreakingPoint?[]> SearchSingleAsync() => SearchAlongAsync(
         [.. maxSeverities.Select((_, d) => maxSeverities.Select((_, i) => i == d ? 1.0 : 0).ToArray())],
-        SearchPhase.SingleStresses);
+        SearchPhase.SingleStresses, maxSeverities.Count > 1 ? 1 + CountRotated(Rotations.Length) : 0);
 
     /// <summary>Finds the mildest combined stress that violates a limit, or null if there is none.</summary>
     /// <param name="single">The result of <see cref="SearchSingleAsync"/>.</param>
@@ -92,16 +107,19 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     {
         double[] direction = [.. single.Select(p => p is null ? 0 : 1 / p.Evaluation.Distance)];
         direction = direction.Any(s => s > 0) ? direction : [.. maxSeverities.Select(_ => 1.0)];
-        var best = (await SearchAlongAsync([Normalise(direction)], SearchPhase.CombinedStress))[0];
-        for (var rotation = InitialRotation; best is not null && rotation >= MinRotation; rotation /= 2)
+        var later = CountRotated(Rotations.Length);
+        var best = (await SearchAlongAsync([Normalise(direction)], SearchPhase.CombinedStress, later))[0];
+        for (var index = 0; best is not null && index < Rotations.Length; index++)
         {
+            var rotation = Rotations[index];
             var current = Normalise(best.Evaluation.Severities);
             double[] Rotate(int axis, double step) =>
                 Normalise([.. current.Select((value, i) => i == axis ? Math.Max(0, value + step) : value)]);
             double[][] rotated = [.. Enumerable.Range(0, current.Length)
                 .SelectMany(axis => new[] { Rotate(axis, rotation), Rotate(axis, -rotation) })
                 .Where(l => l.All(double.IsFinite))];
-            var points = await SearchAlongAsync(rotated, SearchPhase.OtherCombinations);
+            later = CountRotated(Rotations.Length - index - 1);
+            var points = await SearchAlongAsync(rotated, SearchPhase.OtherCombinations, later);
             var nearer = points.OfType<BreakingPoint>()
                 .Where(p => p.Evaluation.Distance < best.Evaluation.Distance)
                 .MinBy(p => p.Evaluation.Distance);
@@ -117,7 +135,13 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
         return [.. direction.Select(s => s / length)];
     }
 
-    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] directions, SearchPhase phase)
+    private int CountRotated(int rotations) => 2 * maxSeverities.Count * rotations;
+
+    /// <summary>Finds the breaking point of each direction.</summary>
+    /// <param name="directions">The directions, each of length 1.</param>
+    /// <param name="phase">The phase of the search.</param>
+    /// <param name="later">The largest number of directions that the search may try afterwards.</param>
+    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] directions, SearchPhase phase, int later)
     {
         var tried = directions.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
         for (var round = 0; round < Rounds; round++)
@@ -141,6 +165,12 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
             {
                 tried[direction][distance] = evaluation;
             }
+
+            _casesDone += requests.Length;
+            Bracket[] brackets = [.. tried.Select(FindBracket)];
+            var refinements = brackets.Count(b => double.IsFinite(b.High)) * (Rounds - round - 1) * PointsPerBracket;
+            var casesPerDirection = ScanDistances.Length + (Rounds - 1) * PointsPerBracket;
+            Progress?.Invoke(new(phase, brackets, _casesDone, refinements + later * casesPerDirection));
         }
 
         return [.. tried.Select(FindBreakingPoint)];
@@ -160,12 +190,17 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
             return scan.Append(Math.Min(end, ScanDistances[^1])).Distinct();
         }
 
-        var failing = FindFirstFailure(tried)?.Key ?? 0;
-        var passing = tried.Keys.Where(distance => distance < failing).DefaultIfEmpty(0).Last();
-        return failing == 0
+        var (passing, failing) = FindBracket(tried);
+        return double.IsInfinity(failing)
             ? []
             : Enumerable.Range(1, PointsPerBracket)
                 .Select(i => passing + (failing - passing) * i / (PointsPerBracket + 1));
+    }
+
+    private static Bracket FindBracket(SortedDictionary<double, StressEvaluation> tried)
+    {
+        var failing = FindFirstFailure(tried)?.Key ?? double.PositiveInfinity;
+        return new Bracket(tried.Keys.Where(distance => distance < failing).DefaultIfEmpty(0).Last(), failing);
     }
 
     /// <summary>

@@ -32,9 +32,11 @@ public sealed class ReverseStressTest
     /// <param name="campaign">The campaign.</param>
     /// <param name="cell">The cell of the configuration, or null for the scenario without its sweep.</param>
     /// <param name="runRound">Runs the rounds of the test.</param>
+    /// <param name="progress">Receives the state of the search after each round, or null.</param>
     /// <returns>The result, or null if the campaign has no limits or no uncertainty that can be scaled.</returns>
     /// <exception cref="SearchException">The base case could not be computed.</exception>
-    public static async Task<ReverseStressResult?> RunAsync(Campaign campaign, long? cell, RoundRunner runRound)
+    public static async Task<ReverseStressResult?> RunAsync(
+        Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null)
     {
         var directions = StressDirection.FromCampaign(campaign);
         if (campaign.Limits.Count == 0 || directions.Count == 0)
@@ -43,7 +45,7 @@ public sealed class ReverseStressTest
         }
 
         var settings = cell is { } number ? new CellGrid(campaign.Sweep, campaign.Seed).Settings(number) : [];
-        return await new ReverseStressTest(campaign, directions, settings, runRound).SearchAsync();
+        return await new ReverseStressTest(campaign, directions, settings, runRound).SearchAsync(progress);
     }
 
     /// <summary>
@@ -53,9 +55,9 @@ public sealed class ReverseStressTest
     /// </summary>
     /// <inheritdoc cref="RunAsync"/>
     public static async Task<ReverseStressResult?> RunAndAssessAsync(
-        Campaign campaign, long? cell, RoundRunner runRound)
+        Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null)
     {
-        var result = await RunAsync(campaign, cell, runRound);
+        var result = await RunAsync(campaign, cell, runRound, progress);
         if (result is null)
         {
             return null;
@@ -105,9 +107,12 @@ public sealed class ReverseStressTest
         return StressCaseVerdict.Evaluate(round, [.. estimates]);
     }
 
-    private async Task<ReverseStressResult> SearchAsync()
+    private async Task<ReverseStressResult> SearchAsync(Action<ReverseStressProgress>? progress)
     {
-        var search = new ReverseStressSearch([.. _directions.Select(d => d.MaxSeverity)], EvaluateAsync);
+        var search = new ReverseStressSearch([.. _directions.Select(d => d.MaxSeverity)], EvaluateAsync)
+        {
+            Progress = progress,
+        };
         var baseCase = await search.EvaluateBaseCaseAsync();
         if (baseCase.Result.Error is { } error)
         {

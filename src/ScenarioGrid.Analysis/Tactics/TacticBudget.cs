@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Tactics;
@@ -34,6 +35,15 @@ internal sealed class TacticBudget(DecisionState state)
         }
     }
 
+    /// <summary>Estimates the paths of all searches of a run, given the paths of its sweep without racing.</summary>
+    public static double EstimatePaths(Campaign campaign, double swept)
+    {
+        var attacks = CountSearchedAttacks(campaign);
+        var cases = 1 + (campaign.StressCases.IsUserDefined ? campaign.StressCases.All.Count : 1);
+        var guaranteed = attacks * cases * (GetGuaranteedPaths(campaign.InitialPaths) + 2.0 * campaign.InitialPaths);
+        return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
+    }
+
     /// <summary>Returns the effort of a search in a further user-defined case: half of the guaranteed one.</summary>
     public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>
         SearchSize.Create(target.Space, GetGuaranteedPaths(cellPaths) / 2, cellPaths);
@@ -43,10 +53,12 @@ internal sealed class TacticBudget(DecisionState state)
     /// </summary>
     public SearchSize GetSize(AttackTarget target, int cellPaths)
     {
-        var attacks = state.Campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
-        var share = _total / (SearchesPerAttack * Math.Max(1, attacks));
+        var share = _total / (SearchesPerAttack * Math.Max(1, CountSearchedAttacks(state.Campaign)));
         return SearchSize.Create(target.Space, Math.Max(share, GetGuaranteedPaths(cellPaths)), cellPaths);
     }
+
+    private static int CountSearchedAttacks(Campaign campaign) =>
+        campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
 
     private static int GetGuaranteedPaths(int paths) => SearchSize.MinPaths * Math.Min(paths, GuaranteedTactics);
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Connection;
@@ -236,14 +237,17 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private async Task<CampaignStatus> CollectAsync(string id, string purpose, CancellationToken stop)
     {
         var progress = new ClusterProgress(terminal);
+        var clock = Stopwatch.StartNew();
         var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(current =>
         {
             _hasSeenFaultySilo |= current.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
             progress.ReportProblem(current);
             if (terminal.CanShowProgress)
             {
+                var seconds = clock.Elapsed.TotalSeconds * (current.Cells - current.Done) / Math.Max(1, current.Done);
+                var eta = current.Done == 0 ? "" : $"  ETA {Terminal.FormatDuration(seconds)}";
                 terminal.ShowProgress(
-                    FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells"),
+                    FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells{eta}"),
                     (double)current.Done / Math.Max(1, current.Cells));
             }
 

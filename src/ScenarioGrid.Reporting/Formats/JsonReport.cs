@@ -95,7 +95,7 @@ internal sealed class JsonReport : ReportFormat
     private static JsonObject ConvertPassive(ReportData data, PassiveComparison comparison)
     {
         var cell = comparison.Assumed;
-        var lenders = PassiveBorrowers.FindUncalibrated(data.Campaign, cell);
+        var lenders = PassiveBorrowers.FindUncalibrated(data.Campaign, cell.Settings);
         var node = new JsonObject
         {
             ["cell"] = cell.Index,

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -173,11 +174,10 @@ internal static class EditorRoutes
         text = problem.Message,
     };
 
-    /// <summary>Estimates the run time of a valid campaign on this machine by simulating two blocks of paths.</summary>
+    /// <summary>Estimates the run time of a valid campaign on this machine.</summary>
     private static string EstimateRunTime(Campaign campaign)
     {
-        var plan = new ScenarioPlan(campaign);
-        var seconds = RunCost.Measure(plan).EstimateSeconds(plan) / Environment.ProcessorCount;
+        var seconds = RunForecast.Measure(campaign).GetSeconds(Environment.ProcessorCount);
         return $"It takes about {QuantityFormatter.Format(Math.Max(1, seconds), Second.Info)} on this machine.";
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -11,7 +12,7 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
 /// <summary>
-/// The <c>plan</c> command: estimates the size and duration of a campaign by timing two blocks of paths.
+/// The <c>plan</c> command: estimates the size and duration of a campaign by timing a few of its cells.
 /// </summary>
 internal static class PlanCommand
 {
@@ -33,32 +34,31 @@ internal static class PlanCommand
             var campaign = await input.ReadAsync(parsed);
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
-            var cost = RunCost.Measure(plan);
+            var cost = RunForecast.Measure(campaign);
             Print(plan, cost, workerCount, parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
             return ExitCode.Ok;
         });
         return command;
     }
 
-    private static void Print(ScenarioPlan plan, RunCost cost, int workers, string output, Terminal terminal)
+    private static void Print(ScenarioPlan plan, RunForecast cost, int workers, string output, Terminal terminal)
     {
         var usedCores = Math.Min(workers, Environment.ProcessorCount);
-        var seconds = cost.EstimateSeconds(plan) / usedCores;
         if (output == "json")
         {
-            PrintJson(plan, cost, usedCores, seconds);
+            PrintJson(plan, cost, usedCores);
             return;
         }
 
         if (output == "table")
         {
-            PrintFacts(plan, cost, usedCores, seconds, terminal);
+            PrintFacts(plan, cost, usedCores, terminal);
         }
 
         PrintCells(plan, output, terminal);
     }
 
-    private static void PrintFacts(ScenarioPlan plan, RunCost cost, int usedCores, double seconds, Terminal terminal)
+    private static void PrintFacts(ScenarioPlan plan, RunForecast cost, int usedCores, Terminal terminal)
     {
         var campaign = plan.Campaign;
         var axisNames = string.Join(", ", plan.Cells.SweptAxes.Select(a => a.Name));
@@ -72,22 +72,28 @@ internal static class PlanCommand
             _ when axisNames.Length == 0 => "nothing is swept",
             _ => string.Join(" x ", plan.Cells.SweptAxes.Select(a => Text($"{a.Name} {a.Levels}"))),
         } + string.Concat(presetNames.Take(MaxCellsShown)) + (presetNames.Count > MaxCellsShown ? ", ..." : "");
-        var work = Text($"{Terminal.FormatCount(PathTicks(plan))} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns");
         var cores = Text($"{usedCores} of {Environment.ProcessorCount} cores");
         terminal.WriteParagraph(StyledText.Bold(campaign.Name));
         terminal.WriteItem("cells      ", Text($"{plan.Cells.Count:N0}  ({design})"));
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
-        Terminal.WriteLine($"memory     {FormatBytes(cost.Bytes)} per worker");
-        terminal.WriteItem("time       ", $"{Terminal.FormatDuration(seconds)} on {cores} ({work})");
+        Terminal.WriteLine($"memory     {FormatBytes(WorkerMemory.Estimate(plan))} per worker");
+        terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
+        terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(usedCores))} on {cores}");
         Terminal.WriteLine();
     }
 
-    private static void PrintJson(ScenarioPlan plan, RunCost cost, int usedCores, double seconds) =>
-        JsonOutput.Print(json => WriteJson(json, plan, cost, usedCores, seconds));
+    private static string DescribeCpuTime(RunForecast cost) =>
+        $"{Terminal.FormatDuration(cost.SweepSeconds)} for the sweep "
+        + Text($"({Terminal.FormatCount(cost.SweepPathTicks)} path-ticks of {cost.SecondsPerPathTick * 1e9:0} ns), ")
+        + $"{Terminal.FormatDuration(cost.CheckSeconds)} for the checks, "
+        + $"{Terminal.FormatDuration(cost.FixedSeconds)} for starting and reporting";
 
-    private static void WriteJson(Utf8JsonWriter json, ScenarioPlan plan, RunCost cost, int usedCores, double seconds)
+    private static void PrintJson(ScenarioPlan plan, RunForecast cost, int usedCores) =>
+        JsonOutput.Print(json => WriteJson(json, plan, cost, usedCores));
+
+    private static void WriteJson(Utf8JsonWriter json, ScenarioPlan plan, RunForecast cost, int usedCores)
     {
         json.WriteString("campaign", plan.Campaign.Name);
         json.WriteNumber("cells", plan.Cells.Count);
@@ -96,10 +102,11 @@ internal static class PlanCommand
         json.WriteString("timeGrid", plan.Campaign.Grid.Describe());
         json.WriteNumber("instances", plan.Campaign.Instances.Count);
         json.WriteNumber("shocks", plan.Campaign.Shocks.Count);
-        json.WriteNumber("memoryBytesPerWorker", cost.Bytes);
+        json.WriteNumber("memoryBytesPerWorker", WorkerMemory.Estimate(plan));
         json.WriteNumber("workers", usedCores);
-        json.WriteNumber("secondsEstimated", seconds);
-        json.WriteNumber("pathTicks", PathTicks(plan));
+        json.WriteNumber("secondsEstimated", cost.GetSeconds(usedCores));
+        json.WriteNumber("cpuSecondsEstimated", cost.CpuSeconds);
+        json.WriteNumber("pathTicks", Math.Round(cost.SweepPathTicks));
         json.WriteNumber("nanosecondsPerPathTick", cost.SecondsPerPathTick * 1e9);
         json.WriteStartObject("axes");
         foreach (var axis in plan.Cells.Axes)
@@ -109,10 +116,6 @@ internal static class PlanCommand
 
         json.WriteEndObject();
     }
-
-    /// <summary>Returns the total work: the number of ticks on all paths of all cells.</summary>
-    private static double PathTicks(ScenarioPlan plan) =>
-        (double)plan.Cells.Count * plan.Campaign.Paths * plan.Campaign.Ticks;
 
     private static void PrintCells(ScenarioPlan plan, string output, Terminal terminal)
     {

@@ -39,8 +39,9 @@ internal static class ReverseStressCommand
                 FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
+                var display = new ReverseStressDisplay(terminal, StressDirection.FromCampaign(campaign));
                 var found = await rounds.SearchAsync(
-                    runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound), stop);
+                    runRound => ReverseStressTest.RunAndAssessAsync(campaign, number, runRound, display.Show), stop);
                 CommonOptions.Require(found is not null,
                     "there is nothing to test: the campaign needs 'limits' and 'uncertainties'");
                 rounds.MarkSucceeded();

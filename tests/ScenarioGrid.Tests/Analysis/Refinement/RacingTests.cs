@@ -4,13 +4,17 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Tests.Analysis.Refinement;
 
-/// <summary>Tests on a price feed whose lag grows with its deviation threshold and with volatility.</summary>
+/// <summary>Tests on a loss that is proportional to a decision and to an uncertainty.</summary>
 public sealed class RacingTests
 {
-    private const string Uncertain = "uncertainties: {eth.volatility: [40 %/yr, 400 %/yr]}";
+    internal const string Uncertain = "uncertainties: {book.multiple: [0.5, 4, 1.2]}";
+
+    private static readonly ComponentCatalog Catalog = new(typeof(UniformLoss).Assembly);
 
     [Theory]
     [InlineData("uncertainties: {}", "512")]
@@ -19,7 +23,7 @@ public sealed class RacingTests
     [InlineData(Uncertain, "100")]
     [InlineData(Uncertain, "32")]
     [InlineData(Uncertain, "{from: 128, to: 512}")]
-    [InlineData("uncertainties: {eth.volatility: [40 %/yr, 300 %/yr, 400 %/yr], minPassShare: 50 %}", "256")]
+    [InlineData("uncertainties: {book.multiple: [3, 4, 1.2], minPassShare: 50 %}", "256")]
     public void A_cell_is_either_stopped_with_a_failure_or_has_its_exhaustive_result(string rest, string paths)
     {
         var campaign = Create(rest, paths);
@@ -63,8 +67,8 @@ public sealed class RacingTests
     }
 
     [Theory]
-    [InlineData("current: {feed.deviation: 20 %}")]
-    [InlineData("presets: {wide: {feed.deviation: 20 %}}")]
+    [InlineData("current: {book.size: 20 USD}")]
+    [InlineData("presets: {wide: {book.size: 20 USD}}")]
     [InlineData("exhaustive: true")]
     public void Named_cells_and_exhaustive_campaigns_are_not_stopped(string rest)
     {
@@ -76,8 +80,13 @@ public sealed class RacingTests
     [Fact]
     public void A_sweep_of_circumstances_is_not_raced()
     {
-        var campaign = TestCampaigns.Parse(Create("").Text.Replace(
-            "sweep:", "sweep:\n  eth.volatility: [80 %/yr, 90 %/yr]", StringComparison.Ordinal));
+        var campaign = TestCampaigns.Parse("""
+            version: 1
+            campaign: circumstances
+            scenario: {horizon: 1h, instances: {eth: {kind: gbm-market}}}
+            sweep: {eth.spot: [1 USD, 2 USD]}
+            limits: [eth.price.mean < 1 USD]
+            """);
 
         Assert.False(Racing.AppliesTo(campaign));
     }
@@ -119,11 +128,11 @@ public sealed class RacingTests
     }
 
     [Theory]
-    [InlineData("0.001 %")]
-    [InlineData("0.2 %")]
+    [InlineData("0.1 USD")]
+    [InlineData("3 USD")]
     public void If_no_cell_passes_the_closest_one_has_its_exhaustive_result(string limit)
     {
-        var campaign = Create(Uncertain, limit: limit, levels: "3 %, 4 %, 5 %, 10 %, 20 %");
+        var campaign = Create(Uncertain, limit: limit, levels: "3 USD, 4 USD, 5 USD, 10 USD, 20 USD");
         var exhaustive = Sweep(campaign with { IsExhaustive = true });
 
         var state = new StepRig(campaign).Apply(new StoppedCellsStep());
@@ -158,7 +167,7 @@ public sealed class RacingTests
     public void Racing_changes_the_status_less_often_than_the_confidence_level_allows(string statistic)
     {
         const int Seeds = 300;
-        var campaign = Create("uncertainties: {}", statistic: statistic, levels: "3 %, 20 %");
+        var campaign = Create("uncertainties: {}", statistic: statistic, levels: "3 USD, 20 USD");
         var precise = campaign with { Paths = 100_000, InitialPaths = 100_000, Seed = 0, IsExhaustive = true };
         var truth = CaseAddress.GetBaseCriteria(campaign, CellRunner.Run(new ScenarioPlan(precise), [0])[0])[^1].Value;
         campaign = campaign with { Limits = [campaign.Limits[0] with { Limit = truth }] };
@@ -178,22 +187,44 @@ public sealed class RacingTests
 
     private static DecisionState Sweep(Campaign campaign) => new StepRig(campaign).Swept;
 
-    private static Campaign Create(
-        string rest, string paths = "512", string limit = "3 %", string statistic = "mean",
-        string levels = "0.5 %, 1 %, 2 %, 6 %, 20 %") => TestCampaigns.Parse($$"""
+    internal static Campaign Create(
+        string rest, string paths = "512", string limit = "5 USD", string statistic = "mean",
+        string levels = "1 USD, 1.5 USD, 2 USD, 6 USD, 20 USD") => TestCampaigns.Parse($$"""
         version: 1
         campaign: racing
         paths: {{paths}}
         scenario:
-          horizon: 2d
-          tick: 4h
+          horizon: 1h
+          tick: 1h
           instances:
-            eth: {kind: gbm-market, spot: 1000 USD, volatility: 100 %/yr, drift: 0 /yr}
-            feed: {kind: push-feed, market: eth, heartbeat: 7d}
+            book: {kind: uniform-loss}
         sweep:
-          feed.deviation: [{{levels}}]
-        objectives: {lag: maximise feed.lag.mean}
-        limits: [feed.lag.{{statistic}} < {{limit}}]
+          book.size: [{{levels}}]
+        objectives: {income: maximise book.loss.mean}
+        limits: [book.loss.{{statistic}} < {{limit}}]
         {{rest}}
-        """);
+        """, Catalog);
+}
+
+/// <summary>A loss that is uniformly distributed between 0 and the size times the multiple.</summary>
+[Component("uniform-loss", Family.Lending)]
+public sealed class UniformLoss(UniformLoss.Parameters p) : Component
+{
+    public sealed record Parameters
+    {
+        [Bounds(0, 100)] public Quantity<Usd> Size { get; init; } = new(1);
+
+        [Bounds(0, 100), Uncertain("larger losses", AdverseDirection.Higher)]
+        public Quantity<Number> Multiple { get; init; } = new(1);
+    }
+
+    public Lane<Usd> Loss { get; } = Lane.Output<Usd>(Aggregation.Last);
+
+    public override void Step(in Tick tick)
+    {
+        for (var i = 0; i < tick.Vectors; i++)
+        {
+            Loss[i] = tick.Uniform(0, i) * (p.Size * p.Multiple);
+        }
+    }
 }

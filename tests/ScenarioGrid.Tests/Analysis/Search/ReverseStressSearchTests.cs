@@ -28,6 +28,21 @@ public class ReverseStressSearchTests
         Assert.InRange(fall, point.LastPassDistance / 10, point.FirstFailureDistance / 10);
     }
 
+    [Fact]
+    public async Task Progress_brackets_the_breaking_point_and_bounds_the_remaining_cases()
+    {
+        var reports = new List<ReverseStressProgress>();
+        var search = Search([10, 10], s => 2.3 - s[0] - 2 * s[1], reports.Add);
+
+        await search.SearchCombinedAsync(await search.SearchSingleAsync());
+
+        var brackets = reports.Where(r => r.Phase == SearchPhase.SingleStresses).Select(r => r.Brackets[0]).ToList();
+        Assert.Equal([1, 0.2, 0.04], brackets.Select(bracket => Math.Round(bracket.High - bracket.Low, 9)));
+        Assert.All(brackets, bracket => Assert.InRange(2.3, bracket.Low, bracket.High));
+        Assert.All(reports, r => Assert.InRange(reports[^1].CasesDone, r.CasesDone, r.CasesDone + r.MaxCasesLeft));
+        Assert.Equal(0, reports[^1].MaxCasesLeft);
+    }
+
     /// <summary>
     /// The nearest point of the plane a * x + b * y + c * z = 3 is at the distance 3 / sqrt(a^2 + b^2 + c^2).
     /// </summary>
@@ -67,7 +82,8 @@ public class ReverseStressSearchTests
     /// <summary>
     /// Creates a search whose only limit is that the equity, a function of the severities, is not negative.
     /// </summary>
-    private static ReverseStressSearch Search(double[] maxSeverities, Func<double[], double> getEquity)
+    private static ReverseStressSearch Search(double[] maxSeverities, Func<double[], double> getEquity,
+        Action<ReverseStressProgress>? progress = null)
     {
         StressEvaluation Evaluate(double[] severities)
         {
@@ -79,6 +95,9 @@ public class ReverseStressSearchTests
         }
 
         return new ReverseStressSearch(
-            maxSeverities, (cases, _) => Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(Evaluate)]));
+            maxSeverities, (cases, _) => Task.FromResult<IReadOnlyList<StressEvaluation>>([.. cases.Select(Evaluate)]))
+        {
+            Progress = progress,
+        };
     }
 }

@@ -1,0 +1,123 @@
+using System.Runtime;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Sharing;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Forecasting;
+
+/// <summary>A timed run of a few cells of a campaign on their first paths.</summary>
+/// <remarks>It measures the CPU time of the process, which other programs on a busy machine do not lengthen.</remarks>
+internal sealed class PilotRun
+{
+    private const int MaxCells = 24;
+
+    /// <summary>The bounds on the duration of the warm-up and of the pilot run, in CPU seconds.</summary>
+    private const double MaxWarmUpSeconds = 8;
+    private const double MinSeconds = 2;
+    private const double MaxSeconds = 20;
+
+    /// <summary>The share of the time of an exhaustive sweep that the pilot run may take.</summary>
+    private const double ShareOfSweep = 0.05;
+
+    /// <summary>The CPU seconds for which the JIT compiler must be almost idle to end the warm-up.</summary>
+    private const double QuietSeconds = 0.3;
+    private const int MaxQuietMethods = 5;
+
+    /// <summary>Steps of the golden ratio spread any number of cells evenly over a sweep.</summary>
+    private const double GoldenStep = 0.6180339887498949;
+
+    private readonly Campaign _campaign;
+    private readonly ScenarioPlan _plan;
+    private readonly Instance[] _instances;
+    private readonly List<CellResult> _results = [];
+    private readonly List<(double Seconds, double PathTicks)> _timings = [];
+
+    /// <summary>Warms up the code of a campaign and runs the cells.</summary>
+    public PilotRun(Campaign campaign)
+    {
+        var paths = Math.Min(Racing.FirstPaths, campaign.InitialPaths);
+        var stressCases = campaign.StressCases.IsUserDefined ? campaign.StressCases : StressCaseSet.None;
+        _campaign = campaign;
+        _plan = new ScenarioPlan(campaign with
+        {
+            Paths = paths,
+            InitialPaths = paths,
+            RareEvent = null,
+            StressCases = stressCases with { GroupSize = 1 },
+            Current = null,
+        });
+        _instances = ScenarioFactory.CreateInstances(_plan);
+        CompilationSeconds = WarmUp();
+        RunCells();
+    }
+
+    /// <summary>The results of the cells that were finished in time. There may be none.</summary>
+    public IReadOnlyList<CellResult> Results => _results;
+
+    /// <summary>The CPU seconds until the code was optimised.</summary>
+    public double CompilationSeconds { get; }
+
+    /// <summary>The CPU seconds for one tick of one path, if nothing can be shared with other cells.</summary>
+    public double FirstRate => GetRate(_timings.Take(1));
+
+    /// <summary>The mean CPU seconds for one tick of one path in the sweep, whose cells share work.</summary>
+    public double SweepRate => _timings.Count == 1
+        ? FirstRate
+        : (FirstRate + (_plan.Cells.Count - 1) * GetRate(_timings.Skip(1))) / _plan.Cells.Count;
+
+    private static double CpuSeconds => Environment.CpuUsage.TotalTime.TotalSeconds;
+
+    private static double GetRate(IEnumerable<(double Seconds, double PathTicks)> timings) =>
+        timings.Sum(timing => timing.Seconds) / Math.Max(1, timings.Sum(timing => timing.PathTicks));
+
+    private static void Advance(CellRunner runner, ScenarioPlan plan) =>
+        runner.Advance(CellRunner.GetTimeSliceSize(plan) / 64);
+
+    private long SelectCell(int position) => (long)((0.5 + position * GoldenStep) % 1 * _plan.Cells.Count);
+
+    /// <summary>Simulates until the JIT compiler has optimised the code, and returns the CPU seconds.</summary>
+    private double WarmUp()
+    {
+        var start = CpuSeconds;
+        var runner = new CellRunner(_plan, _instances, []);
+        var quietSince = start;
+        var methods = JitInfo.GetCompiledMethodCount();
+        while (CpuSeconds - quietSince < QuietSeconds && CpuSeconds - start < MaxWarmUpSeconds)
+        {
+            runner = runner.IsDone ? new CellRunner(_plan, _instances, [SelectCell(0)]) : runner;
+            Advance(runner, _plan);
+            if (JitInfo.GetCompiledMethodCount() > methods + MaxQuietMethods)
+            {
+                methods = JitInfo.GetCompiledMethodCount();
+                quietSince = CpuSeconds;
+            }
+        }
+
+        return quietSince - start;
+    }
+
+    private void RunCells()
+    {
+        var recordings = new RecordingStore(RecordingStore.Shared.Capacity);
+        var start = CpuSeconds;
+        foreach (var cell in Enumerable.Range(0, MaxCells).Select(SelectCell).Distinct())
+        {
+            var runner = new CellRunner(_plan, _instances, [cell]) { Recordings = recordings };
+            var cellStart = CpuSeconds;
+            while (!runner.IsDone && CpuSeconds - start < MaxSeconds)
+            {
+                Advance(runner, _plan);
+            }
+
+            _timings.Add((CpuSeconds - cellStart, runner.PathTicks));
+            _results.AddRange(runner.TakeResults());
+            var sweepSeconds = SweepRate * _plan.Cells.Count * _campaign.InitialPaths * _campaign.Ticks
+                * (1 + _plan.Campaign.StressCases.All.Count);
+            if (CpuSeconds - start >= Math.Clamp(ShareOfSweep * sweepSeconds, MinSeconds, MaxSeconds))
+            {
+                return;
+            }
+        }
+    }
+}
