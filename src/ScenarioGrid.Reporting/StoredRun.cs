@@ -30,9 +30,16 @@ public static class StoredRun
     /// <summary>Analyses a run that has all its results, and writes its reports.</summary>
     /// <param name="folder">The run.</param>
     /// <param name="disputedCells">The number of disputed cells, or null to use the number in the manifest.</param>
-    public static RunOutcome WriteReports(RunFolder folder, long? disputedCells = null)
+    public static RunOutcome WriteReports(RunFolder folder, long? disputedCells = null) =>
+        WriteReports(folder, disputedCells, new ParallelOptions());
+
+    /// <summary>Analyses a run that has all its results, and writes its reports.</summary>
+    /// <param name="folder">The run.</param>
+    /// <param name="disputedCells">The number of disputed cells, or null to use the number in the manifest.</param>
+    /// <param name="options">The workers for the simulation with passive borrowers, which uses all paths.</param>
+    public static RunOutcome WriteReports(RunFolder folder, long? disputedCells, ParallelOptions options)
     {
-        var outcome = Analyse(folder, withSeries: true);
+        var outcome = Analyse(folder, withSeries: true, options);
         outcome = outcome with { IsInProgress = false, DisputedCells = disputedCells ?? outcome.DisputedCells };
         RunWriter.Write(folder, outcome);
         return outcome;
@@ -45,7 +52,8 @@ public static class StoredRun
     /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop and the
     /// results with passive borrowers are then simulated too, unless the run has stored them.
     /// </param>
-    public static RunOutcome Analyse(RunFolder folder, bool withSeries)
+    /// <param name="options">The workers for the simulation with passive borrowers, or null for the defaults.</param>
+    public static RunOutcome Analyse(RunFolder folder, bool withSeries, ParallelOptions? options = null)
     {
         var state = StoredDecision.GetState(folder);
         var plan = new ScenarioPlan(state.Campaign, folder.Manifest.BlockPaths);
@@ -61,7 +69,7 @@ public static class StoredRun
         return new RunOutcome(state.Campaign, plan.Cells, results, frontier, reruns.Series, provenance)
         {
             Feedback = storedFeedback ?? reruns.Feedback,
-            Passive = ComparePassive(folder, plan, state, withSeries),
+            Passive = ComparePassive(folder, plan, state, withSeries, options),
             Evidence = state.Evidence,
             CostBenefits = reruns.CostBenefits,
             ReverseStressNotes = RunNotes.Read(folder),
@@ -73,20 +81,21 @@ public static class StoredRun
 
     /// <summary>Returns the results with passive borrowers of the cells that have uncalibrated behaviour.</summary>
     private static PassiveComparison[] ComparePassive(
-        RunFolder folder, ScenarioPlan plan, DecisionState state, bool maySimulate)
+        RunFolder folder, ScenarioPlan plan, DecisionState state, bool maySimulate, ParallelOptions? options)
     {
         var context = new AssessmentContext(plan.Campaign, plan.Cells, state.Frontier, state.Results);
         PassiveComparison? Compare(EvaluatedCell cell)
         {
             var excluded = state.Evidence.ExcludedAttacks;
+            var original = context.Results[cell.Index];
             var result = PassiveResults.Read(folder, cell.Index)
-                ?? (maySimulate ? PassiveBorrowers.Simulate(plan, cell, context.Results[cell.Index], excluded) : null);
+                ?? (maySimulate ? PassiveBorrowers.Simulate(plan, cell, original, excluded, options) : null);
             return result is null ? null : PassiveComparison.Create(plan.Campaign, plan.Cells, cell, result);
         }
 
         var cells = context.CurrentAndReported
             .Where(cell => PassiveBorrowers.FindUncalibrated(plan.Campaign, cell.Settings).Count > 0);
-        return [.. cells.AsParallel().AsOrdered().Select(Compare).OfType<PassiveComparison>()];
+        return [.. cells.Select(Compare).OfType<PassiveComparison>()];
     }
 
     private static ScenarioPlan CreatePlan(RunFolder folder) => new(folder.Campaign, folder.Manifest.BlockPaths);

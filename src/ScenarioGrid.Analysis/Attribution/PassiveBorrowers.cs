@@ -30,9 +30,12 @@ public static class PassiveBorrowers
     /// <param name="cell">The cell.</param>
     /// <param name="original">The cell's result, which determines the number of paths.</param>
     /// <param name="excluded">The attacks that the run excluded from its cases, or null for none.</param>
+    /// <param name="options">The number of workers and the cancellation token, or null for the defaults.</param>
     public static CellResult Simulate(
-        ScenarioPlan plan, EvaluatedCell cell, CellResult original, IReadOnlyList<ExcludedAttack>? excluded = null)
+        ScenarioPlan plan, EvaluatedCell cell, CellResult original, IReadOnlyList<ExcludedAttack>? excluded = null,
+        ParallelOptions? options = null)
     {
+        options ??= new ParallelOptions();
         var campaign = plan.Campaign;
         var lenders = FindUncalibrated(campaign, cell.Settings);
         var cases = campaign.StressCases.IsUserDefined ? campaign.StressCases : StressCaseSet.None;
@@ -59,22 +62,16 @@ public static class PassiveBorrowers
             InitialPaths = paths,
         };
         var result = excluded?.Any(entry => entry.Cell == cell.Index) == true
-            ? SimulateWithExclusions(passive, cell.Settings, excluded)
-            : RunOnlyCell(new ScenarioPlan(passive, plan.BlockPaths));
+            ? SimulateWithExclusions(passive, cell.Settings, excluded, options)
+            : LocalWorkers.Run(1, _ => new ScenarioPlan(passive, plan.BlockPaths), RecordingStore.Shared, options)[0];
         return result with { Cell = cell.Index };
     }
 
-    /// <summary>Simulates the only cell of a plan.</summary>
-    private static CellResult RunOnlyCell(ScenarioPlan plan) =>
-        new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = RecordingStore.Shared }
-            .RunToEnd()[0];
-
     /// <summary>Simulates the only cell of a campaign one case at a time, because exclusions differ by case.</summary>
     private static CellResult SimulateWithExclusions(
-        Campaign campaign, double[] settings, IReadOnlyList<ExcludedAttack> excluded)
+        Campaign campaign, double[] settings, IReadOnlyList<ExcludedAttack> excluded, ParallelOptions options)
     {
-        var sequential = new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 });
-        var runner = new ExcludingRunner(campaign, excluded, sequential);
+        var runner = new ExcludingRunner(campaign, excluded, new LocalCaseRunner(campaign, options));
         var baseCase = runner.Run([new CaseRequest(settings, campaign.Paths)]);
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         return StressCaseCompletion.Complete(campaign, grid, baseCase, runner)[0];

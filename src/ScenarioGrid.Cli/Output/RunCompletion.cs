@@ -13,7 +13,10 @@ internal static class RunCompletion
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
     {
         await DecideAsync(folder, workers, stop);
-        return folder.IsLarge ? null : await RunCancellableAsync(() => StoredRun.WriteReports(folder), stop);
+        var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
+        return folder.IsLarge
+            ? null
+            : await RunCancellableAsync(() => StoredRun.WriteReports(folder, disputedCells: null, options), stop);
     }
 
     /// <summary>Gathers and stores the evidence for the decision of a run, unless it is stored already.</summary>

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <param name="Values">The values, indexed by measure and then by path within the block.</param>
 public sealed record BlockVote(string Source, double[][] Values)
 {
-    /// <summary>Returns true if the values are equal. All NaNs are equal, because their bits depend on the CPU.</summary>
+    /// <summary>Returns true if the values are equal. NaNs are equal, as their bits depend on the CPU.</summary>
     public bool AgreesWith(double[][] other) =>
         Values.Zip(other).All(column => column.First.AsSpan().SequenceEqual(column.Second));
 }

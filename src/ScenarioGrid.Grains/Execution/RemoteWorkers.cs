@@ -26,7 +26,7 @@ internal sealed class RemoteWorkers(
 
     private Task _recruiting = Task.CompletedTask;
 
-    /// <summary>Starts workers on the silos that have spare threads. This never waits for the store or a silo.</summary>
+    /// <summary>Starts workers on the silos that have spare threads. This method does not wait.</summary>
     /// <remarks>
     /// The owner must have completed a block first. A scenario that crashes its process on every path then stops one
     /// silo per attempt, as it does without splitting.

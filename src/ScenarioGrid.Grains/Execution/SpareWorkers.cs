@@ -35,7 +35,7 @@ internal sealed class SpareWorkers(ComputePool compute, TimeProvider time, ILogg
         }
     }
 
-    /// <summary>Reserves capacity for a range of another silo. Success requires <see cref="EndForeignRange"/>.</summary>
+    /// <summary>Reserves capacity for a range of another silo. Returns false if there is none.</summary>
     public bool TryBeginForeignRange()
     {
         lock (_lock)

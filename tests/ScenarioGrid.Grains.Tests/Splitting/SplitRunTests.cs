@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.TestingHost;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
@@ -20,9 +22,10 @@ public sealed class SplitRunTests : IDisposable
     private static readonly string ExpectedHash = CellResult.Hash(RunUnsplit(CreateCampaign()));
     private static int s_campaigns;
 
+    /// <summary>The number of ranges that each silo has simulated for another.</summary>
     private readonly ConcurrentDictionary<string, int> _ranges = new();
 
-    /// <summary>The campaign. The gated paths differ every time, so that no block is replayed without waiting.</summary>
+    /// <summary>The campaign. The gated paths differ every time, so that the blocks are not replayed.</summary>
     private static string Text => CreateCampaign($", gatedPaths: {8000 + Interlocked.Increment(ref s_campaigns)}");
 
     public void Dispose() => RandomWalk.Gate.Set();
@@ -59,6 +62,33 @@ public sealed class SplitRunTests : IDisposable
         var (_, results) = await cluster.Run(Submit(failing));
         Assert.Contains("at path 12000,", expectedError, StringComparison.Ordinal);
         Assert.Equal(expectedError, results[0].Error);
+    }
+
+    [Fact]
+    public async Task A_large_case_after_the_sweep_is_divided_between_silos()
+    {
+        await using var cluster = await StartAsync(silos: 2, (_, _) =>
+        {
+            OpenGateAt(silos: 1);
+            return Task.CompletedTask;
+        });
+        var text = Text.Replace("paths: 16400", "paths: 8", StringComparison.Ordinal);
+        var request = new CaseRequest([], Paths: 16_400) { Overrides = [new InputOverride("walk", "scale", 2)] };
+        var expected = CaseSimulator.Run(ReferenceCampaign.Read(text), request).ToBytes();
+        var (status, _) = await cluster.Run(Submit(text));
+        var record = await GetService<CampaignRepository>(cluster.Cluster.Silos[0]).FindAsync(status.Campaign);
+        var json = JsonSerializer.Serialize(request, PlanCache.CaseFormat);
+        var grain = cluster.Grains.GetGrain<ICaseGrain>(Guid.NewGuid());
+        RandomWalk.Gate.Reset();
+
+        byte[]? result = null;
+        while (result is null)
+        {
+            result = await grain.Advance(status.Campaign, record!.ContentHash, json);
+        }
+
+        Assert.Equal(expected, result);
+        Assert.Single(_ranges);
     }
 
     [Theory]
@@ -131,7 +161,8 @@ public sealed class SplitRunTests : IDisposable
     public async Task A_block_that_exceeds_one_message_arrives_in_pages()
     {
         const int Paths = 65_536;
-        var sums = Enumerable.Range(2, 4).Select(n => $"m{n}: {string.Join(" + ", Enumerable.Repeat("walk.value", n))}");
+        var sums = Enumerable.Range(2, 4)
+            .Select(n => $"m{n}: {string.Join(" + ", Enumerable.Repeat("walk.value", n))}");
         var text = RandomWalk.CreateCampaign($"{Paths}", ticks: 2, lines: $"measures: {{{string.Join(", ", sums)}}}");
         await using var cluster = await TestCluster.Start(silos: 1);
         var silo = cluster.Cluster.Silos[0];
