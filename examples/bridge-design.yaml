@@ -23,9 +23,9 @@ scenario:
 measures:
   cost: bridge.expectedLoss + bridge.runningCost + bridge.livenessCost
 sweep:
-  bridge.threshold: {from: 7, to: 16, steps: 10}
+  bridge.threshold: {from: 9, to: 18, steps: 10}
   bridge.dailyLimit: [5M USD, 6M USD, 8M USD, 10M USD, 12M USD, 15M USD, 20M USD, 30M USD, 40M USD, 50M USD]
-  bridge.keyRotation: [0.25 /yr, 0.5 /yr, 0.75 /yr, 1 /yr, 1.5 /yr, 2 /yr, 3 /yr, 4 /yr, 6 /yr, 12 /yr]
+  bridge.keyRotation: [0.1 /yr, 0.25 /yr, 0.5 /yr, 0.75 /yr, 1 /yr, 1.5 /yr, 2 /yr, 3 /yr, 4 /yr, 6 /yr]
   bridge.confirmations: [2 blocks, 4 blocks, 8 blocks, 16 blocks, 32 blocks, 48 blocks, 64 blocks, 80 blocks,
                          128 blocks, 256 blocks]
 uncertainties:

@@ -25,7 +25,6 @@ scenario:
     vaults: {kind: cdp-lending, chain: ethereum, oracle: twap, router: router, debt: 400M USD, positionSize: 20k USD,
              cohorts: 32, borrowersAdapt: true}
     region: {kind: shared-host}
-    elsewhere: {kind: shared-host}
     dao: {kind: token-governance, treasury: 20M USD, detectionTime: 12h}
     guard: {kind: pause-guard, market: eth, oracle: twap, fall: 100 %, deviation: 10, reaction: 30m, targets: vaults}
     rollup: {kind: optimistic-rollup, chain: ethereum, host: region, tvl: 800M USD, window: 1d, airgap: 6h,
@@ -55,23 +54,24 @@ scenario:
     - {name: key-theft, at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 4d,
        spending: 100k USD/d}
 sweep:
-  twap.window: [15m, 30m, 1h]
-  vaults.liquidationThreshold: [70 %, 75 %, 80 %]
-  guard.fall: [20 %, 100 %]
-  bridge.secondHost: [region, elsewhere]
-current: {twap.window: 30m, vaults.liquidationThreshold: 80 %, guard.fall: 100 %, bridge.secondHost: region}
+  twap.window: [30m, 2h, 4h, 8h]
+  vaults.liquidationThreshold: [75 %, 80 %]
+  rollup.watchers: [2, 3, 4]
+current: {twap.window: 30m, vaults.liquidationThreshold: 80 %, rollup.watchers: 2}
+presets:
+  pause-on-fall: {twap.window: 30m, vaults.liquidationThreshold: 80 %, rollup.watchers: 3, guard.fall: 20 %}
 change:
   vaults.liquidationThreshold: {step: 3 points}
 labels:
   guard.fall: Price fall that pauses lending
-  bridge.secondHost: Second host of the bridge
 objectives:
   ltv: maximise vaults.capitalEfficiency.mean
   loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p99 < 25M USD
   - oracle-push.success.prob < 1 %
-  - rollup.fraudAccepted.prob < 5 %
+  # One accepted fraud can empty the rollup. The limit is the same as in challenge-window.yaml.
+  - rollup.fraudAccepted.prob < 2 %
   - dao.isCaptured.prob < 5 %
   - bridge.stolen.mean < 2M USD
   - bridge.delay.mean < 2d

@@ -7,6 +7,7 @@ description: >-
   resampled from historical hourly returns. The threshold should not depend on a single price model.
 seed: 20210519
 paths: 1024
+extraPaths: 32k # Large jumps are rare, so VaR 99 needs many paths in that stress case.
 scenario:
   horizon: 14d
   tick: 10m
@@ -38,4 +39,7 @@ objectives:
   ltv: maximise vaults.capitalEfficiency.mean
   loss: {report: vaults.badDebt.es99}
 limits:
+  # A reserve of 5 % of the debt must cover a bad fortnight.
   - vaults.badDebt.p99 < 10M USD
+  # Interest must cover the average loss. At 6.5 % a year, the debt earns 500k USD in 14 days (both shares assumed).
+  - vaults.badDebt.mean < 500k USD

@@ -6,6 +6,7 @@ description: >-
   days? A narrow range liquidates them on bad days, when hedging is expensive. A wide range ties up their capital.
 seed: 20200312
 paths: 4096
+extraPaths: 0 # A range of 20 % lies on the limit, and no affordable number of paths decides it.
 scenario:
   horizon: 1d
   tick: 10m
@@ -28,7 +29,7 @@ scenario:
 uncertainties:
   volatility.multiple: [2]
 sweep:
-  exchange.priceRange: [5 %, 8 %, 10 %, 12.5 %, 16 %, 20 %, 25 %, 35 %]
+  exchange.priceRange: [16 %, 20 %, 25 %, 35 %]
 current: {exchange.priceRange: 16 %}
 assumptions:
   venues.refillTime: [5m]

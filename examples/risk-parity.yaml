@@ -4,12 +4,13 @@ campaign: risk-parity
 description: >-
   Which weighting rule and lookback period minimise a fund's loss over a year in which all assets crash together, as in
   March 2020? The fund holds 20M USD in bitcoin, ether, a smaller token and tokenised gold, and has a volatility target
-  of 25 % a year.
+  of 25 % a year. It now gives each asset an equal share of the risk, estimated over 30 days.
 seed: 20200312
-paths: 512
+paths: 384
 scenario:
   horizon: 365d
-  tick: 8h
+  tick: 2h
+  stressTick: 1h # The fund trades once a day.
   instances:
     # Each asset's drift is half its volatility. With equal Sharpe ratios, risk parity should perform best.
     btc: {kind: merton-jump-market, spot: 60000 USD, volatility: 50 %/yr, drift: 25 %/yr}
@@ -55,7 +56,7 @@ scenario:
     - {at: 180d, shock: liquidity-flight, venue: gold-pool, fraction: 60 %, for: 21d, recovery: 5d}
 sweep:
   fund.weights: [equal-risk, inverse-volatility, equal-weight]
-  fund.lookback: [5d, 10d, 30d, 90d, 180d]
+  fund.lookback: [5d, 10d, 30d, 90d]
 uncertainties:
   # After an overnight crash, a fund with a short lookback period sells at the bottom.
   btc-fall.fall: [8h]
@@ -63,7 +64,7 @@ uncertainties:
   sol-fall.fall: [8h]
   gold-fall.size: [-25 %]
   gold-pool.liquidity: [50M USD]
-current: {fund.weights: equal-weight, fund.lookback: 180d}
+current: {fund.weights: equal-risk, fund.lookback: 30d}
 objectives:
   loss: minimise fund.lost.mean
   cost: {report: fund.tradingCost.mean}

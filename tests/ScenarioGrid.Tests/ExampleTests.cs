@@ -65,7 +65,7 @@ public class ExampleTests
             var shocks = campaign.Shocks
                 .Select(s => s.Name == "rush" ? s with { Time = s.Time with { Severity = severity } } : s)
                 .ToList();
-            var result = Run(campaign with { Shocks = shocks }, cells: [22]).Single();
+            var result = Run(campaign with { Shocks = shocks }, cells: [campaign.Current!.Value]).Single();
             var measure = campaign.IndexOfMeasure("vaults.lateLiquidations");
             var mean = campaign.Statistics.ToList().IndexOf("mean");
             return result.At(measure, mean, campaign.Statistics.Count).Value;

@@ -29,9 +29,6 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
         // Attackers drain the pool of the current configuration in repeated rounds, whose timing depends on the tick.
         // The mean open interest is 1.97M USD at the example's tick and 2.46M USD on the finer grid.
         "pool-perpetuals: perpetuals.openInterest",
-
-        // The cost is 216k USD at the example's tick and 184k USD on the finer grid. It is only reported.
-        "risk-parity: fund.tradingCost",
     ];
 
     [Theory]
