@@ -50,7 +50,9 @@ internal sealed class ChartContext
     public string Basis => ShowsWorstCase switch
     {
         false => "Figures are for the base case.",
-        true when Slice.All(cell => cell.StressCases.Count > 0) => "Figures are for the worst case, including stress.",
+        true when Slice.All(cell => cell.StressCases.Count > 0) => Slice.Any(HasTacticCase)
+            ? "Figures are for the worst case, including stress and attacks that may breach a limit."
+            : "Figures are for the worst case, including stress.",
         true => "Figures are for the worst case tested. Base case failures had no stress cases.",
     };
 
@@ -135,6 +137,9 @@ internal sealed class ChartContext
             _ => label,
         };
     }
+
+    private static bool HasTacticCase(EvaluatedCell cell) =>
+        AttackConstraints.FindWorst(cell.AttackCases, null) is not null;
 
     private IEnumerable<CaseFigure> ListRequiredCases(EvaluatedCell cell) =>
         ListCases(cell).Where(result => result.IsRequired);

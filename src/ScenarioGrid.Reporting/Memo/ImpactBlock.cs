@@ -101,7 +101,7 @@ internal sealed class ImpactBlock(MemoContext context)
         }
     }
 
-    /// <summary>Returns the row of a limit, and a second one if a tactic gives it a worse verdict.</summary>
+    /// <summary>Returns the row of a limit, and another if a tactic worsens its verdict or is its worst case.</summary>
     /// <remarks>A tactic that breaks one limit gets no more paths, so an undecided limit then means nothing.</remarks>
     private Row[] GetRows(Criterion limit)
     {
@@ -109,9 +109,17 @@ internal sealed class ImpactBlock(MemoContext context)
             result.Verdict == Verdict.Fail || result.Margin < 0 || attack.Verdict != Verdict.Fail;
         bool IsBroken(EvaluatedCell cell) => FindAttack(cell, limit) is { Verdict: not Verdict.Pass } attack
             && Evaluate(attack, limit) is var result && IsInformative(attack, result)
-            && MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict);
+            && (MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict)
+                || IsWorstCase(cell, limit, result));
         return context.Cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
     }
+
+    /// <summary>Returns true if a tactic breaches a limit by more than the base case and every stress case.</summary>
+    /// <remarks>A chart of worst cases then shows the tactic's figure, so the table must show it too.</remarks>
+    private static bool IsWorstCase(EvaluatedCell cell, Criterion limit, LimitVerdict underTactic) =>
+        underTactic.Verdict == Verdict.Fail && cell.StressCases.Count > 0
+        && cell.StressCases.Select(result => result.Limits).Append(cell.Limits)
+            .All(limits => underTactic.Margin < limits[limit.Position].Margin);
 
     private int Rank(Row row) => context.Cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value));
 

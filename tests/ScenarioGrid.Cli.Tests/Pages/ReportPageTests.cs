@@ -69,6 +69,10 @@ public sealed class ReportPageTests
             if (id === 'heat' && drawn < squares) problems.push(`heat: ${drawn} of ${squares} squares`);
             figure.querySelector('details').open = false;
           }
+          for (const box of document.querySelectorAll('.overview .table-box, #chart .scroll')) {
+            const hidden = box.scrollWidth - box.clientWidth;
+            if (innerWidth >= 1000 && hidden > 1) problems.push(`${box.closest('section').id}: ${hidden} px hidden`);
+          }
           const width = document.documentElement.scrollWidth;
           if (width > innerWidth) problems.push(`the page is ${width} px wide`);
           return [...new Set(problems)];
@@ -82,7 +86,7 @@ public sealed class ReportPageTests
     public static TheoryData<string, int, ColorScheme, string> Pages { get; } = new()
     {
         { "two-axes", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
+        { "two-axes", 1200, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
         { "two-axes", 420, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
         { "two-axes", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
         { "one-axis", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },

@@ -178,6 +178,20 @@ public class DecisionMemoTests
         Assert.EndsWith("|pass, no tactic search", GetRow(memo.Options), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(24e6, true)]
+    [InlineData(12e6, false)]
+    public void A_tactic_against_a_failing_configuration_has_a_row_if_it_is_the_worst_case(double loss, bool isShown)
+    {
+        var tactic = CreateTactic(cell: 2, loss, profit: 5e6, Verdict.Fail);
+        var evidence = new DecisionEvidence { AttackCases = [tactic] };
+
+        var memo = CreateMemo(Create([1e6, 2e6, 9e6], stressFactor: 2, evidence: evidence));
+
+        var rows = Enumerable.Range(0, memo.Impact.Tables[0].Rows.Count).Select(row => GetRow(memo.Impact, row));
+        Assert.Equal(isShown, rows.Any(row => row.Contains("best attack", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void A_pass_names_its_stress_cases_and_warns_if_no_tactic_was_searched()
     {
