@@ -64,8 +64,8 @@ public static class Philox
         {
             var p0 = Multiply(c0, Multiplier0);
             var p1 = Multiply(c2, Multiplier1);
-            c0 = (p1 >>> 32) ^ c1 ^ k0.As<uint, ulong>();
-            c2 = (p0 >>> 32) ^ c3 ^ k1.As<uint, ulong>();
+            c0 = (p1 >>> 32) ^ (c1 ^ k0.As<uint, ulong>());
+            c2 = (p0 >>> 32) ^ (c3 ^ k1.As<uint, ulong>());
             c1 = p1;
             c3 = p0;
             k0 += weyl0;

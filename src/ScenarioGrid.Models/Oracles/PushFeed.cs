@@ -381,26 +381,20 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     private Vec Report(in Tick tick, int i, Vec logPrice, in TickPath market, out Vec voters)
     {
         Span<Vec> votes = stackalloc Vec[(int)p.Nodes];
-        voters = 0;
-        for (var j = 0; j < votes.Length; j++)
-        {
-            if (j < (int)p.ByzantineNodes)
-            {
-                votes[j] = logPrice + p.ByzantineShift;
-                voters += 1;
-                continue;
-            }
+        Span<Vec> ages = stackalloc Vec[votes.Length];
+        var byzantineCount = Math.Min((int)p.ByzantineNodes, votes.Length);
+        votes[..byzantineCount].Fill(logPrice + p.ByzantineShift);
 
-            var draws = tick.Words(j, i);
-            var age = p.NodeDelay > 0 ? -p.NodeDelay.Value * LaneMath.Log(1 - draws.Coarse2) : 0;
+        // The processor overlaps the nodes of a short loop, so several passes are faster than one.
+        voters = byzantineCount + DrawNodes(tick, i, byzantineCount, ages, votes);
+        ToAges(ages[byzantineCount..]);
+        ToNoise(votes[byzantineCount..]);
+        for (var j = byzantineCount; j < votes.Length; j++)
+        {
+            var age = ages[j];
             var observed = Vec.Select(age < tick.Seconds, logPrice + market.OffsetAt(age), ObservedLogPrice[j, i]);
             ObservedLogPrice[j, i] = observed;
-            var upProbability = Vec.Select(NodeIsUp[j, i], 1.0 - _failureProbability, _recoveryProbability);
-            var isUp = upProbability > draws.Coarse3;
-            NodeIsUp[j, i] = isUp;
-            voters += isUp.ToIndicator();
-            var noise = p.NodeNoise > 0 ? p.NodeNoise * Gaussian.Inverse(draws.Uniform0) : 0;
-            votes[j] = Vec.Select(isUp, observed + Bias[j, i] + noise, SortLast);
+            votes[j] = Vec.Select(NodeIsUp[j, i], observed + Bias[j, i] + votes[j], SortLast);
         }
 
         SortingNetwork.Sort(votes, _sortComparisons);
@@ -414,6 +408,57 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         // The cap on the log price keeps the report finite if no node is up and the median is the sentinel.
         var report = InitialPrice[i] * LaneMath.Exp(Vec.Min(median, 40));
         return Vec.Min(Vec.Max(report, p.MinAnswer), p.MaxAnswer);
+    }
+
+    /// <summary>
+    /// Updates which honest nodes are up, and returns their number. Writes the uniform variates of each one's age and
+    /// noise.
+    /// </summary>
+    private Vec DrawNodes(in Tick tick, int i, int firstHonest, Span<Vec> ages, Span<Vec> noise)
+    {
+        var upCount = Vec.Zero;
+        for (var j = firstHonest; j < ages.Length; j++)
+        {
+            var draws = tick.Words(j, i);
+            ages[j] = draws.Coarse2;
+            noise[j] = draws.Uniform0;
+            var upProbability = Vec.Select(NodeIsUp[j, i], 1.0 - _failureProbability, _recoveryProbability);
+            var isUp = upProbability > draws.Coarse3;
+            NodeIsUp[j, i] = isUp;
+            upCount += isUp.ToIndicator();
+        }
+
+        return upCount;
+    }
+
+    /// <summary>Replaces uniform variates with the ages of the nodes' observations.</summary>
+    private void ToAges(Span<Vec> values)
+    {
+        if (p.NodeDelay == 0)
+        {
+            values.Clear();
+            return;
+        }
+
+        foreach (ref var value in values)
+        {
+            value = -p.NodeDelay.Value * LaneMath.Log(1 - value);
+        }
+    }
+
+    /// <summary>Replaces uniform variates with the errors of the nodes' votes.</summary>
+    private void ToNoise(Span<Vec> values)
+    {
+        if (p.NodeNoise == 0)
+        {
+            values.Clear();
+            return;
+        }
+
+        foreach (ref var value in values)
+        {
+            value = p.NodeNoise * Gaussian.Inverse(value);
+        }
     }
 
     /// <summary>Returns the path from the previous tick's report to this one.</summary>
@@ -436,48 +481,69 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     /// <summary>
     /// Sends and includes the tick's reports. Returns the largest log distance between a report and the included price.
     /// </summary>
+    [SkipLocalsInit]
     private Vec Transmit(in Tick tick, int i, Vec report, in TickPath path, Mask canSend, Mask isUp)
     {
         var canInclude = p.MaxGasPrice.IsNone ? isUp : isUp & (GasCost.GasPrice[i] <= p.MaxGasPrice);
         var wait = p.Latency + p.CongestionShare * ChainDelay[i];
         var block = Vec.Max(BlockInterval[i], 1e-3);
-        var blockDeviation = path.Volatility * Vec.Sqrt(block);
         var period = _substeps.Count > 1 ? MeanTimeBetweenPushes(path, wait, block) : double.MaxValue;
-        Vec bridge = 0;
-        Vec peakRatio = 1;
-        Pushes[i] = 0;
-        for (var index = 0; index < _substeps.Count; index++)
-        {
-            var step = _substeps[index];
-            var candidate = new Candidate(report, report, p.Deviation.Value, 1);
-            if (step.Age > 0)
-            {
-                var draws = tick.Words(FirstSubstepDraw + index, i);
-                var kept = step.Age / (step.Age + step.Seconds);
-                var spread = SqrtTwelve * Math.Sqrt(step.Seconds * kept);
-                bridge = kept * bridge + spread * path.Volatility * (draws.Uniform0 - 0.5);
-                var price = report * LaneMath.Exp(Vec.Clamp(path.OffsetAt(step.Age) + bridge, -100, 100));
-                price = Vec.Clamp(price, Vec.Min(report, p.MinAnswer), Vec.Max(report, p.MaxAnswer));
-
-                // Looking ahead by a random share of the skipped blocks makes a trend trigger on time on average.
-                var skippedMove = draws.Uniform1 * Vec.Max(step.Seconds - block, 0) * path.Rate;
-                var skippedNoise = Overshoot * Vec.Max(path.Volatility * Math.Sqrt(step.Seconds) - blockDeviation, 0);
-                var count = Vec.Max(Vec.Min(TimeSinceSent[i], wait) + step.Seconds, period) / period;
-                count = Vec.Select(step.Seconds > block, count, 1);
-                candidate = new Candidate(price, price * (1 + skippedMove), p.Deviation - skippedNoise, count);
-            }
-
-            Push(i, step.Seconds, candidate, wait, canSend, canInclude);
-            var ratio = Vec.Max(candidate.Price, IncludedPrice[i]) / Vec.Min(candidate.Price, IncludedPrice[i]);
-            peakRatio = Vec.Max(peakRatio, Vec.Where(canSend & (step.Seconds <= period), ratio));
-            if (p.OsmDelay > 0)
-            {
-                UpdateSecurityModule(i, tick.End - step.Age, step.Seconds, isUp);
-            }
-        }
-
+        Span<Candidate> candidates = stackalloc Candidate[_substeps.Count];
+        DrawSubsteps(tick, i, candidates[..^1]);
+        FindPrices(report, path, candidates[..^1]);
+        FindTriggers(path, block, candidates[..^1]);
+        candidates[^1] = new Candidate { Price = report, CheckedPrice = report, Threshold = p.Deviation.Value };
+        var conditions = new PushConditions(wait, block, period, canSend, canInclude, isUp);
+        var peakRatio = Push(tick, i, candidates, conditions);
         var jumpLag = Vec.Where(canSend & (wait > 0), Vec.Abs(path.Jump));
         return _substeps.Count > 1 ? Vec.Max(LaneMath.Log(peakRatio), jumpLag) : 0;
+    }
+
+    /// <summary>Draws the uniform variates of the substeps that end before the tick does.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void DrawSubsteps(in Tick tick, int i, Span<Candidate> candidates)
+    {
+        for (var index = 0; index < candidates.Length; index++)
+        {
+            var draws = tick.Words(FirstSubstepDraw + index, i);
+            candidates[index].BridgeDraw = draws.Uniform0;
+            candidates[index].LookAheadDraw = draws.Uniform1;
+        }
+    }
+
+    /// <summary>Sets the prices of earlier substeps from a Brownian bridge that ends at the report.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void FindPrices(Vec report, in TickPath path, Span<Candidate> candidates)
+    {
+        var lowest = Vec.Min(report, p.MinAnswer);
+        var highest = Vec.Max(report, p.MaxAnswer);
+        Vec bridge = 0;
+        for (var index = 0; index < candidates.Length; index++)
+        {
+            var step = _substeps[index];
+            var kept = step.Age / (step.Age + step.Seconds);
+            var spread = SqrtTwelve * Math.Sqrt(step.Seconds * kept);
+            bridge = kept * bridge + spread * path.Volatility * (candidates[index].BridgeDraw - 0.5);
+            var price = report * LaneMath.Exp(Vec.Clamp(path.OffsetAt(step.Age) + bridge, -100, 100));
+            candidates[index].Price = Vec.Clamp(price, lowest, highest);
+        }
+    }
+
+    /// <summary>Corrects the deviation checks of earlier substeps for the blocks that they skip.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void FindTriggers(in TickPath path, Vec block, Span<Candidate> candidates)
+    {
+        var blockDeviation = path.Volatility * Vec.Sqrt(block);
+        for (var index = 0; index < candidates.Length; index++)
+        {
+            // Looking ahead by a random share of the skipped blocks makes a trend trigger on time on average.
+            ref var candidate = ref candidates[index];
+            var seconds = _substeps[index].Seconds;
+            var skippedMove = candidate.LookAheadDraw * Vec.Max(seconds - block, 0) * path.Rate;
+            var skippedNoise = Overshoot * Vec.Max(path.Volatility * Math.Sqrt(seconds) - blockDeviation, 0);
+            candidate.CheckedPrice = candidate.Price * (1 + skippedMove);
+            candidate.Threshold = p.Deviation - skippedNoise;
+        }
     }
 
     /// <summary>Returns the mean time between the pushes of a feed that checks the price in every block.</summary>
@@ -490,29 +556,61 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         return Vec.Max(1 / Vec.Max(exitRate, 1 / p.Heartbeat), waitInBlocks * block);
     }
 
-    /// <summary>Lets time pass, in which the pending report may be included, and then sends a report if due.</summary>
-    private void Push(int i, double seconds, in Candidate candidate, Vec wait, Mask canSend, Mask canInclude)
+    /// <summary>
+    /// Lets each substep pass, in which the pending report may be included, and then sends a report if due. Returns the
+    /// largest ratio between a report and the included price.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private Vec Push(in Tick tick, int i, ReadOnlySpan<Candidate> candidates, in PushConditions conditions)
     {
-        TimeSinceSent[i] += seconds;
-        IncludedAge[i] += seconds;
-        TimeToInclusion[i] = Vec.Max(TimeToInclusion[i] - Vec.Where(canInclude, seconds), 0);
-        Include(i, canInclude);
-        var moved = Vec.Abs(candidate.CheckedPrice - Sent[i]) > candidate.Threshold * Sent[i];
-        var sends = canSend & !InFlight[i] & (moved | (TimeSinceSent[i] >= p.Heartbeat - TimeTolerance));
-        if (sends.None)
+        var wait = conditions.Wait;
+        var period = conditions.Period;
+        var includesAtOnce = (wait <= TimeTolerance).Any;
+        Vec peakRatio = 1;
+        Pushes[i] = 0;
+        for (var index = 0; index < candidates.Length; index++)
         {
-            return;
+            ref readonly var candidate = ref candidates[index];
+            var step = _substeps[index];
+            Vec seconds = step.Seconds;
+            var count = Vec.Max(Vec.Min(TimeSinceSent[i], wait) + seconds, period) / period;
+            count = Vec.Select((seconds > conditions.Block) & (step.Age > 0), count, 1);
+            TimeSinceSent[i] += seconds;
+            IncludedAge[i] += seconds;
+            TimeToInclusion[i] = Vec.Max(TimeToInclusion[i] - Vec.Where(conditions.CanInclude, seconds), 0);
+            Include(i, conditions.CanInclude);
+            Send(i, candidate, count, conditions);
+            if (includesAtOnce)
+            {
+                Include(i, conditions.CanInclude);
+            }
+
+            var ratio = Vec.Max(candidate.Price, IncludedPrice[i]) / Vec.Min(candidate.Price, IncludedPrice[i]);
+            peakRatio = Vec.Max(peakRatio, Vec.Where(conditions.CanSend & (seconds <= period), ratio));
+            if (p.OsmDelay > 0)
+            {
+                UpdateSecurityModule(i, tick.End - step.Age, step.Seconds, conditions.IsUp);
+            }
         }
 
+        return peakRatio;
+    }
+
+    /// <summary>Sends a report, which stands for a number of pushes, where it is due and none is pending.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Send(int i, in Candidate candidate, Vec count, in PushConditions conditions)
+    {
+        var moved = Vec.Abs(candidate.CheckedPrice - Sent[i]) > candidate.Threshold * Sent[i];
+        var sends = conditions.CanSend & !InFlight[i] & (moved | (TimeSinceSent[i] >= p.Heartbeat - TimeTolerance));
         Sent[i] = Vec.Select(sends, candidate.Price, Sent[i]);
-        SentCount[i] = Vec.Select(sends, candidate.Count, SentCount[i]);
+        SentCount[i] = Vec.Select(sends, count, SentCount[i]);
         TimeSinceSent[i] = Vec.Where(!sends, TimeSinceSent[i]);
-        TimeToInclusion[i] = Vec.Select(sends, wait, TimeToInclusion[i]);
+        TimeToInclusion[i] = Vec.Select(sends, conditions.Wait, TimeToInclusion[i]);
         InFlight[i] |= sends;
-        Include(i, canInclude);
     }
 
     /// <summary>Includes the pending report where its wait is over.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Include(int i, Mask canInclude)
     {
         var isIncluded = InFlight[i] & canInclude & (TimeToInclusion[i] <= TimeTolerance);
@@ -554,10 +652,32 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         NextPrice[i] = p.OsmDelay > 0 ? OsmNextPrice[i] : OracleAnswer.Price[i];
     }
 
+    /// <summary>The circumstances of the pushes in one tick.</summary>
+    /// <param name="Wait">Time from a report to its inclusion.</param>
+    /// <param name="Block">Time between blocks.</param>
+    /// <param name="Period">Mean time between pushes.</param>
+    /// <param name="CanSend">True where the nodes can send a report.</param>
+    /// <param name="CanInclude">True where the chain can include a report.</param>
+    /// <param name="IsUp">True where the chain is up and the feed is not halted.</param>
+    private readonly record struct PushConditions(
+        Vec Wait, Vec Block, Vec Period, Mask CanSend, Mask CanInclude, Mask IsUp);
+
     /// <summary>A report that the nodes may send at the end of a substep.</summary>
-    /// <param name="Price">The reported price.</param>
-    /// <param name="CheckedPrice">Price that is compared with the last report.</param>
-    /// <param name="Threshold">Relative difference above which the report is sent.</param>
-    /// <param name="Count">Number of pushes for which the report stands.</param>
-    private readonly record struct Candidate(Vec Price, Vec CheckedPrice, Vec Threshold, Vec Count);
+    private struct Candidate
+    {
+        /// <summary>Uniform variate for the step of the Brownian bridge.</summary>
+        public Vec BridgeDraw;
+
+        /// <summary>Share of the skipped blocks by which the check looks ahead.</summary>
+        public Vec LookAheadDraw;
+
+        /// <summary>The reported price.</summary>
+        public Vec Price;
+
+        /// <summary>Price that is compared with the last report.</summary>
+        public Vec CheckedPrice;
+
+        /// <summary>Relative difference above which the report is sent.</summary>
+        public Vec Threshold;
+    }
 }

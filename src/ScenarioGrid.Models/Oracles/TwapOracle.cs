@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Time;
 
@@ -223,6 +224,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
         _interpolationWeight = _windowStart / _cadence - startSample;
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void PublishAnswer(in Tick tick, int i, double secondsSinceLastMean)
     {
         var mean = ComputeAverage(i);
@@ -316,6 +318,7 @@ public sealed class TwapOracle(TwapOracle.Parameters p) : Component
     }
 
     /// <summary>Returns the mean or median price over the window.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private Vec ComputeAverage(int i)
     {
         var average = Sorted[Sorted.Rows / 2, i];

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>The Black-76 formula for undiscounted European options on a forward.</summary>
@@ -20,6 +22,7 @@ internal static class Black76
     /// <param name="stdDev">Standard deviation of the log of the price at expiry, positive.</param>
     /// <param name="callPutSign">w: 1 for a call, -1 for a put.</param>
     /// <param name="delta">Receives the forward delta, w * N(w * d1).</param>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public static Vec Price(Vec forward, Vec strike, Vec logMoneyness, Vec stdDev, Vec callPutSign, out Vec delta)
     {
         var d1 = logMoneyness / stdDev + 0.5 * stdDev;

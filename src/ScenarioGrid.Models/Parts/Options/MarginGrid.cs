@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Parts.Options;
 
 /// <summary>
@@ -107,7 +109,7 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         OptionBook book, int i, Vec price, double[][] options, ReadOnlySpan<Vec> tokens, Span<Vec> worst)
     {
         Span<Vec> profit = stackalloc Vec[worst.Length];
-        Span<Vec> value = stackalloc Vec[worst.Length];
+        Span<Vec> values = stackalloc Vec[book.Strikes];
         worst.Clear();
         for (var s = 0; s < points.Length; s++)
         {
@@ -118,12 +120,8 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
 
             for (var e = 0; e < book.Expiries; e++)
             {
-                value.Clear();
-                AddExpiryValue(book, i, price, options, s, e, value, profit);
-                for (var portfolio = 0; portfolio < worst.Length; portfolio++)
-                {
-                    profit[portfolio] += value[portfolio];
-                }
+                ValueExpiry(book, i, price, s, e, values);
+                AddProfits(book, i, options, e * book.Strikes, values, profit);
             }
 
             for (var portfolio = 0; portfolio < worst.Length; portfolio++)
@@ -133,24 +131,39 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         }
     }
 
-    /// <summary>
-    /// Adds the scenario value of one expiry to <paramref name="value"/> and subtracts its mark value from
-    /// <paramref name="profit"/>.
-    /// </summary>
-    private void AddExpiryValue(OptionBook book, int i, Vec price, double[][] options, int scenario, int expiry,
-        Span<Vec> value, Span<Vec> profit)
+    /// <summary>Writes the value of each contract of one expiry in a scenario.</summary>
+    private void ValueExpiry(OptionBook book, int i, Vec price, int scenario, int expiry, Span<Vec> values)
     {
         var movedPrice = price * (1 + points[scenario].Move);
         var (multiple, added, floor) = _shifts[scenario * MaxExpiries + expiry];
-        for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
+        Vec minStdDev = Math.Max(floor, 1e-6);
+        for (var strike = 0; strike < values.Length; strike++)
         {
-            var stdDev = Vec.Max(book.StdDev[c, i] * multiple + added, Math.Max(floor, 1e-6));
-            var scenarioValue = book.ValueAt(c, i, movedPrice, _logMoves[scenario], stdDev);
-            for (var portfolio = 0; portfolio < value.Length; portfolio++)
+            var contract = expiry * book.Strikes + strike;
+            var stdDev = Vec.Max(book.StdDev[contract, i] * multiple + added, minStdDev);
+            values[strike] = book.ValueAt(contract, i, movedPrice, _logMoves[scenario], stdDev);
+        }
+    }
+
+    /// <summary>Adds each portfolio's profit on the contracts of one expiry, given their scenario values.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void AddProfits(
+        OptionBook book, int i, double[][] options, int firstContract, ReadOnlySpan<Vec> values, Span<Vec> profit)
+    {
+        var marks = book.Mark;
+        for (var portfolio = 0; portfolio < profit.Length; portfolio++)
+        {
+            var held = options[portfolio].AsSpan(firstContract, values.Length);
+            var value = Vec.Zero;
+            var netProfit = profit[portfolio];
+            for (var strike = 0; strike < held.Length; strike++)
             {
-                value[portfolio] += options[portfolio][c] * scenarioValue;
-                profit[portfolio] -= options[portfolio][c] * book.Mark[c, i];
+                Vec size = held[strike];
+                value += size * values[strike];
+                netProfit -= size * marks[firstContract + strike, i];
             }
+
+            profit[portfolio] = netProfit + value;
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Models.Parts.Options;
@@ -54,6 +55,9 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     private readonly double[] _yearsToExpiry = new double[(int)p.Expiries];
     private readonly bool[] _endsInThisTick = new bool[(int)p.Expiries];
 
+    private readonly double[] _callPutSigns =
+        [.. Enumerable.Range(0, p.Contracts).Select(contract => contract % p.Strikes * 2 < p.Strikes ? -1.0 : 1.0)];
+
     /// <summary>Implied volatility.</summary>
     public Smile Smile { get; } = new();
 
@@ -84,7 +88,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         new(0.05 * (p.Tenor - p.RollTime), "its options expire or roll only at the end of a tick");
 
     /// <summary>Returns 1 for a call and -1 for a put.</summary>
-    public double CallPutSign(int contract) => contract % Strikes * 2 < Strikes ? -1 : 1;
+    public double CallPutSign(int contract) => _callPutSigns[contract];
 
     /// <summary>Returns the index of a contract's expiry.</summary>
     public int ExpiryOf(int contract) => contract / Strikes;
@@ -167,16 +171,26 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     public Vec ValueAt(int contract, int i, Vec price, double logMove, Vec stdDev) => Black76.Price(
         price, Strike[contract, i], LogMoneyness[contract, i] + logMove, stdDev, CallPutSign(contract), out _);
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void Value(int i, int expiry, Vec price, double years)
     {
-        var slice = Smile.At(i, years);
-        for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
+        // The processor overlaps the contracts of a short loop, so several passes are faster than one.
+        var first = expiry * Strikes;
+        for (var c = first; c < first + Strikes; c++)
         {
-            var logMoneyness = LaneMath.Log(price / Strike[c, i]);
-            LogMoneyness[c, i] = logMoneyness;
-            StdDev[c, i] = Vec.Sqrt(slice.Variance(-logMoneyness));
+            LogMoneyness[c, i] = LaneMath.Log(price / Strike[c, i]);
+        }
+
+        var slice = Smile.At(i, years);
+        for (var c = first; c < first + Strikes; c++)
+        {
+            StdDev[c, i] = Vec.Sqrt(slice.Variance(-LogMoneyness[c, i]));
+        }
+
+        for (var c = first; c < first + Strikes; c++)
+        {
             Mark[c, i] = Black76.Price(
-                price, Strike[c, i], logMoneyness, StdDev[c, i], CallPutSign(c), out Delta[c, i]);
+                price, Strike[c, i], LogMoneyness[c, i], StdDev[c, i], CallPutSign(c), out Delta[c, i]);
         }
     }
 

@@ -87,7 +87,10 @@ internal sealed record StandardMargin(
             var owed = Vec.Zero;
             for (var c = start; c < end; c++)
             {
-                owed -= held[c] * Vec.Max(book.CallPutSign(c) * (price - book.Strike[c, i]), 0);
+                if (held[c] != 0)
+                {
+                    owed -= held[c] * Vec.Max(book.CallPutSign(c) * (price - book.Strike[c, i]), 0);
+                }
             }
 
             maxOwed = Vec.Max(maxOwed, owed);
