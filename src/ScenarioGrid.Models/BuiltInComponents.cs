@@ -12,5 +12,5 @@ public static class BuiltInComponents
     /// <summary>A catalog of the built-in kinds only.</summary>
     public static ComponentCatalog Catalog => LazyCatalog.Value;
 
-    private static Lazy<ComponentCatalog> LazyCatalog { get; } = new(() => new ComponentCatalog(Assembly));
+    private static Lazy<ComponentCatalog> LazyCatalog { get; } = new(() => ComponentCatalog.FromValidated(Assembly));
 }

@@ -74,7 +74,7 @@ public static class PluginLoader
         var plugin = loaded.Plugin;
         if (Plugin.FindAll(catalog).FirstOrDefault(other => other.Id.Name == plugin.Id.Name) is not { } earlier)
         {
-            return new ComponentCatalog([.. catalog.Assemblies, loaded.MainAssembly]);
+            return ComponentCatalog.FromValidated([.. catalog.Assemblies, loaded.MainAssembly]);
         }
 
         return earlier.Id == plugin.Id

@@ -9,14 +9,21 @@ public sealed class ComponentCatalog
     private readonly Dictionary<string, ComponentKind> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ComponentKind> _shocks = new(StringComparer.Ordinal);
     private readonly List<string> _skipped = [];
+    private readonly bool _validatesKinds;
 
     /// <summary>Scans assemblies for public classes with a <see cref="ComponentAttribute"/> or a
     /// <see cref="ShockAttribute"/>.</summary>
     /// <exception cref="InvalidOperationException">Two classes declare the same kind name, or a class does not have the
     /// base class or the single public constructor that its attribute requires.</exception>
     public ComponentCatalog(params IReadOnlyList<Assembly> assemblies)
+        : this(assemblies, validatesKinds: true)
+    {
+    }
+
+    private ComponentCatalog(IReadOnlyList<Assembly> assemblies, bool validatesKinds)
     {
         ArgumentNullException.ThrowIfNull(assemblies);
+        _validatesKinds = validatesKinds;
         Assemblies = [.. assemblies.Distinct()];
         foreach (var type in Assemblies.SelectMany(assembly => assembly.GetExportedTypes()))
         {
@@ -47,7 +54,12 @@ public sealed class ComponentCatalog
     /// <summary>The classes that derive from a component or shock but were left out, each with the reason.</summary>
     public IReadOnlyList<string> Skipped => _skipped;
 
-    private static void Add(Dictionary<string, ComponentKind> kinds, Type type, Type baseType, Func<ComponentKind> read)
+    /// <summary>Scans assemblies whose kinds are known to be valid. Each kind is read when it is first used.</summary>
+    /// <remarks>Reading all built-in kinds takes about a second, and most campaigns use only a few of them.</remarks>
+    public static ComponentCatalog FromValidated(params IReadOnlyList<Assembly> assemblies) =>
+        new(assemblies, validatesKinds: false);
+
+    private void Add(Dictionary<string, ComponentKind> kinds, Type type, Type baseType, Func<ComponentKind> read)
     {
         if (!type.IsSubclassOf(baseType) || type.IsAbstract || type.GetConstructors().Length != 1)
         {
@@ -64,11 +76,17 @@ public sealed class ComponentCatalog
     }
 
     /// <summary>Reads a kind. This runs its constructor, whose exception would not name the class.</summary>
-    private static ComponentKind ReadKind(Type type, Func<ComponentKind> read)
+    private ComponentKind ReadKind(Type type, Func<ComponentKind> read)
     {
         try
         {
-            return read();
+            var kind = read();
+            if (_validatesKinds)
+            {
+                kind.Validate();
+            }
+
+            return kind;
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

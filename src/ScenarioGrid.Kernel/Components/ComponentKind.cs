@@ -12,8 +12,7 @@ public sealed class ComponentKind
 {
     private static readonly ConcurrentDictionary<Type, ParameterRecords> MultiAssetRecords = new();
 
-    private ParameterRecords _records;
-    private IInputData?[] _data;
+    private Lazy<Members> _members;
     private Dictionary<string, int> _addedIndices = [];
 
     private ComponentKind(string name, Family family, Type type)
@@ -21,20 +20,10 @@ public sealed class ComponentKind
         Name = name;
         Family = family;
         Type = type;
-        _records = new ParameterRecords(type);
-        _data = new IInputData?[DataInputs.Count];
-        Parameters = _records.Parameters;
-        var defaults = Parameters.Select(p => p.Default).ToArray();
-        if (typeof(Component).IsAssignableFrom(type))
-        {
-            Ports = ReadPorts((Component)CreateObject(defaults));
-        }
-
+        _members = new(ReadMembers);
         RequiredSlotGroups = [.. type.GetCustomAttributes<RequiresAnySlotAttribute>().Select(n => n.Slots)];
         MaxSlotCounts = type.GetCustomAttributes<MaxCountAttribute>()
             .ToDictionary(m => m.Slot, m => m.Count, StringComparer.Ordinal);
-        Slots = ReadSlots(Ports, RequiredSlotGroups);
-        CheckRedrawStreams();
         CheckQuotingFamily();
         SameInstances = [.. type.GetCustomAttributes<SameInstanceAttribute>()];
     }
@@ -60,22 +49,22 @@ public sealed class ComponentKind
     /// <summary>
     /// Parameters of the kind and of its parts, sorted by name, followed by those that were added for the data.
     /// </summary>
-    public IReadOnlyList<ParameterInfo> Parameters { get; private set; }
+    public IReadOnlyList<ParameterInfo> Parameters => _members.Value.Parameters;
 
     /// <summary>The keys through which an instance can be given data from files.</summary>
-    public IReadOnlyList<DataInputInfo> DataInputs => _records.DataInputs;
+    public IReadOnlyList<DataInputInfo> DataInputs => Records.DataInputs;
 
     /// <summary>
     /// The data given to <see cref="WithData"/>, in the order of <see cref="DataInputs"/>. An item is null if there is
     /// no data for that input.
     /// </summary>
-    public IReadOnlyList<IInputData?> Data => _data;
+    public IReadOnlyList<IInputData?> Data => _members.Value.Data;
 
     /// <summary>Ports, sorted by name.</summary>
-    public IReadOnlyList<PortInfo> Ports { get; private set; } = [];
+    public IReadOnlyList<PortInfo> Ports => _members.Value.Ports;
 
     /// <summary>Slots, sorted by name.</summary>
-    public IReadOnlyList<SlotInfo> Slots { get; private set; }
+    public IReadOnlyList<SlotInfo> Slots => _members.Value.Slots;
 
     /// <summary>Types of the parts that the component contains.</summary>
     public IEnumerable<Type> Parts =>
@@ -111,6 +100,8 @@ public sealed class ComponentKind
         ? [WellKnownNames.Onset, .. Parameters.Where(p => p.Role == ParameterRole.Tactic).Select(p => p.Name)]
         : [];
 
+    private ParameterRecords Records => _members.Value.Records;
+
     /// <summary>Returns the port with the given name, or null if there is none.</summary>
     public PortInfo? FindPort(string name) => IndexOfPort(name) is >= 0 and var port ? Ports[port] : null;
 
@@ -128,11 +119,11 @@ public sealed class ComponentKind
 
     /// <summary>Checks the constraints between parameters and returns those that the values violate.</summary>
     public IEnumerable<(string Parameter, string Message)> Check(double[] values) =>
-        _records.CreateConstrained(ToArguments(values)).SelectMany(r => r.Check());
+        Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.Check());
 
     /// <summary>Returns the warnings about values that are valid but can mislead.</summary>
     public IEnumerable<(string Parameter, string Message)> GetWarnings(double[] values) =>
-        _records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetWarnings());
+        Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetWarnings());
 
     /// <summary>
     /// Returns a copy of the kind for one instance. Its components receive the data, and its parameters are adapted to
@@ -145,16 +136,16 @@ public sealed class ComponentKind
         ArgumentNullException.ThrowIfNull(data);
         ArgumentOutOfRangeException.ThrowIfNotEqual(data.Count, DataInputs.Count, nameof(data));
         var copy = (ComponentKind)MemberwiseClone();
-        copy._data = [.. data];
-        var changes = new ParameterChanges(_records.Parameters);
-        double[] defaults = [.. _records.Parameters.Select(parameter => parameter.Default)];
+        IInputData?[] items = [.. data];
+        var changes = new ParameterChanges(Records.Parameters);
+        double[] defaults = [.. Records.Parameters.Select(parameter => parameter.Default)];
         if (data.Any(item => item is not null))
         {
-            var records = _records.CreateDataDependent(new(defaults, copy._data, AddedParameters.None));
+            var records = Records.CreateDataDependent(new(defaults, items, AddedParameters.None));
             Array.ForEach(records, record => record.Adapt(changes));
         }
 
-        copy.Parameters = [.. changes.Parameters];
+        copy._members = new(_members.Value with { Parameters = [.. changes.Parameters], Data = items });
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
         if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset
@@ -179,9 +170,29 @@ public sealed class ComponentKind
     private void UseImplementation(Type type)
     {
         Type = type;
-        _records = MultiAssetRecords.GetOrAdd(type, key => new ParameterRecords(key));
-        Ports = ReadPorts(Create([.. Parameters.Select(parameter => parameter.Default)]));
-        Slots = ReadSlots(Ports, RequiredSlotGroups);
+        var records = MultiAssetRecords.GetOrAdd(type, key => new ParameterRecords(key));
+        _members = new(ReadMembers(records, Parameters, _members.Value.Data));
+    }
+
+    /// <summary>Reads the parameters and ports now, so that a mistake in the class is not found at first use.</summary>
+    internal void Validate() => _ = _members.Value;
+
+    private Members ReadMembers()
+    {
+        var records = new ParameterRecords(Type);
+        var members = ReadMembers(records, records.Parameters, new IInputData?[records.DataInputs.Count]);
+        CheckRedrawStreams(members.Ports);
+        return members;
+    }
+
+    /// <summary>Reads the ports and slots from a component that has the default parameters.</summary>
+    private Members ReadMembers(ParameterRecords records, IReadOnlyList<ParameterInfo> parameters, IInputData?[] data)
+    {
+        double[] defaults = [.. parameters.Select(parameter => parameter.Default)];
+        var ports = typeof(Component).IsAssignableFrom(Type)
+            ? ReadPorts((Component)records.Create(ToArguments(defaults, data)))
+            : [];
+        return new Members(records, parameters, data, ports, ReadSlots(ports, RequiredSlotGroups));
     }
 
     internal static ComponentKind FromType(Type type, ComponentAttribute attribute) =>
@@ -203,12 +214,14 @@ public sealed class ComponentKind
         return -1;
     }
 
-    private object CreateObject(double[] values) => _records.Create(ToArguments(values));
+    private object CreateObject(double[] values) => Records.Create(ToArguments(values));
 
-    private ParameterRecords.Arguments ToArguments(double[] values)
+    private ParameterRecords.Arguments ToArguments(double[] values) => ToArguments(values, _members.Value.Data);
+
+    private ParameterRecords.Arguments ToArguments(double[] values, IInputData?[] data)
     {
         ArgumentNullException.ThrowIfNull(values);
-        return new(values, _data, new AddedParameters(_addedIndices, values));
+        return new(values, data, new AddedParameters(_addedIndices, values));
     }
 
     private static List<PortInfo> ReadPorts(Component sample) =>
@@ -264,10 +277,10 @@ public sealed class ComponentKind
             low, high, balanceAsset, inflowAsset, outflowAsset);
     }
 
-    private void CheckRedrawStreams()
+    private void CheckRedrawStreams(IReadOnlyList<PortInfo> ports)
     {
-        var streams = Ports.Where(port => port.IsMemoryless).GroupBy(port => port.RedrawStream);
-        if (streams.FirstOrDefault(ports => ports.Count() > 1) is { } shared)
+        var streams = ports.Where(port => port.IsMemoryless).GroupBy(port => port.RedrawStream);
+        if (streams.FirstOrDefault(stream => stream.Count() > 1) is { } shared)
         {
             var names = string.Join(" and ", shared.Select(port => port.Name));
             throw new InvalidOperationException(
@@ -302,4 +315,9 @@ public sealed class ComponentKind
 
     /// <summary>Converts a name to camel case, for example "ChallengeWindow" to "challengeWindow".</summary>
     internal static string ToCamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
+
+    /// <summary>The metadata that is slow to read, and is therefore read at first use.</summary>
+    private sealed record Members(
+        ParameterRecords Records, IReadOnlyList<ParameterInfo> Parameters, IInputData?[] Data,
+        IReadOnlyList<PortInfo> Ports, IReadOnlyList<SlotInfo> Slots);
 }

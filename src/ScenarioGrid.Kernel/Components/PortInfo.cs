@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using System.Reflection;
 using ScenarioGrid.Kernel.Units;
 
@@ -31,8 +30,6 @@ public sealed record PortInfo(
     Route? Route, double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset,
     string? InflowAsset, string? OutflowAsset)
 {
-    private readonly Lazy<Func<Component, int, object>> _read = new(() => CompileGetter(PropertyChain));
-
     /// <summary>Key of the part that has the port, or null if the part is not in a <see cref="PartMap"/>.</summary>
     public string? Key { get; private init; }
 
@@ -141,7 +138,17 @@ public sealed record PortInfo(
             : null;
 
     /// <summary>Returns the lane or lane list of this port on the given component.</summary>
-    public object Read(Component component) => _read.Value(component, KeyIndex);
+    public object Read(Component component)
+    {
+        object owner = component;
+        for (var level = 0; level < PropertyChain.Count; level++)
+        {
+            var value = PropertyChain[level].GetValue(owner)!;
+            owner = value is PartMap map ? map.At(KeyIndex) : value;
+        }
+
+        return owner;
+    }
 
     /// <summary>Returns the port of one part of a <see cref="PartMap"/>.</summary>
     internal PortInfo WithKey(string key, int index)
@@ -184,21 +191,5 @@ public sealed record PortInfo(
         var names = lane.Split('.');
         var first = chain[^1].ReflectedType!.GetProperty(names[0])!;
         return GetName([.. chain.SkipLast(1), first, .. names.Skip(1).Select(n => first.PropertyType.GetProperty(n)!)]);
-    }
-
-    private static Func<Component, int, object> CompileGetter(IReadOnlyList<PropertyInfo> chain)
-    {
-        var component = Expression.Parameter(typeof(Component));
-        var keyIndex = Expression.Parameter(typeof(int));
-        Expression ReadProperty(Expression owner, PropertyInfo property)
-        {
-            var value = Expression.Property(Expression.Convert(owner, property.DeclaringType!), property);
-            return IsPartMap(property)
-                ? Expression.Call(value, typeof(PartMap).GetMethod(nameof(PartMap.At))!, keyIndex)
-                : value;
-        }
-
-        var lane = Expression.Convert(chain.Aggregate((Expression)component, ReadProperty), typeof(object));
-        return Expression.Lambda<Func<Component, int, object>>(lane, component, keyIndex).Compile();
     }
 }

@@ -107,8 +107,10 @@ internal static class RunCommand
         var clock = Stopwatch.StartNew();
         try
         {
-            var cells = new EmbeddedCellSource(
-                folder.Campaign.Catalog, folder.Id, workers, new PathTable(folder, earlier));
+            var paths = new PathTable(folder, earlier);
+            ICellSource cells = SingleThreadCellSource.IsSuitable(folder.Campaign, folder.Grid.Count)
+                ? new SingleThreadCellSource(paths)
+                : new EmbeddedCellSource(folder.Campaign.Catalog, folder.Id, workers, paths);
             await StoredRun.RunMissingCellsAsync(folder, cells, progress, stop);
             var outcome = await RunCompletion.WriteAsync(folder, workers, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);

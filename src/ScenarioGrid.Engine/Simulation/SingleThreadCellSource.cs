@@ -1,0 +1,56 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Engine.Sharing;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>A source of results that runs cells on one thread, for campaigns too small to be worth a silo.</summary>
+/// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
+public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null) : ICellSource
+{
+    /// <summary>
+    /// Most steps of one instance on one path. At the usual 100 to 500 ns per step, they take less than the two
+    /// CPU-seconds that a silo needs to start.
+    /// </summary>
+    private const double MaxSteps = 2e6;
+
+    /// <summary>Most cells, because each also has a cost that does not depend on its steps.</summary>
+    private const int MaxCells = 64;
+
+    /// <summary>Returns true if one thread completes a campaign sooner than a silo would start.</summary>
+    /// <remarks>Campaigns with plug-ins need a silo, which detects a component that does not return.</remarks>
+    public static bool IsSuitable(Campaign campaign, long cells)
+    {
+        var paths = (double)cells * (1 + campaign.StressCases.All.Count) * campaign.Paths;
+        return cells <= MaxCells
+            && paths * campaign.Ticks * campaign.Instances.Count <= MaxSteps
+            && Plugin.FindAll(campaign.Catalog).Count == 0;
+    }
+
+    /// <inheritdoc/>
+    public async Task RunAsync(
+        ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
+        Action<RunProgress> progress, CancellationToken stop)
+    {
+        List<CellResult> results = [.. known];
+        var missing = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell)
+            .Except(known.Select(result => result.Cell));
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues)
+        {
+            Recordings = RecordingStore.Shared,
+        };
+        while (!runner.IsDone)
+        {
+            await Task.Run(() => runner.RunTimeSlice(TimeProvider.System), stop).ConfigureAwait(false);
+            if (runner.TakeResults() is { Count: > 0 } finished)
+            {
+                results.AddRange(finished);
+                arrived(finished);
+            }
+
+            var failed = results.Count(result => result.Error is not null);
+            progress(new RunProgress(plan.Cells.Count, results.Count, failed, runner.PathTicks));
+        }
+    }
+}
