@@ -218,7 +218,7 @@ public sealed class UniformLoss(UniformLoss.Parameters p) : Component
         public Quantity<Number> Multiple { get; init; } = new(1);
     }
 
-    public Lane<Usd> Loss { get; } = Lane.Output<Usd>(Aggregation.Final);
+    public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     public override void Step(in Tick tick)
     {

@@ -175,7 +175,7 @@ public sealed class SharingTests
             var before = store.Counts.Recorded;
             foreach (var seed in seeds)
             {
-                CaseSimulator.CreateRunner(Plan.Campaign, request with { SeedOffset = (uint)seed }, store).RunToEnd();
+                RunCase(request with { SeedOffset = (uint)seed }, store);
             }
 
             return store.Counts.Recorded - before;
@@ -193,15 +193,14 @@ public sealed class SharingTests
         var request = new CaseRequest(Plan.Cells.Settings(0), Paths: 8);
         var full = CaseSimulator.Run(campaign, request);
         var store = CreateStore();
-        var lean = CaseSimulator.CreateRunner(campaign, request with { MeasuresOnlyCriteria = true }, store)
-            .RunToEnd()[0];
+        var lean = RunCase(request with { MeasuresOnlyCriteria = true }, store);
         Estimate GetMean(CellResult result, string measure) => result.At(
             campaign.IndexOfMeasure(measure), campaign.Statistics.ToList().IndexOf("mean"), campaign.Statistics.Count);
         Assert.Equal(GetMean(full, "loss"), GetMean(lean, "loss"));
         Assert.False(GetMean(lean, "eth.volatility").HasData);
 
         // The recordings of that case still serve one that needs every measure.
-        Assert.Equal(Hash([full]), Hash(CaseSimulator.CreateRunner(campaign, request, store).RunToEnd()));
+        Assert.Equal(Hash([full]), Hash([RunCase(request, store)]));
         Assert.Equal(campaign.Instances.Count - 1, store.Counts.Replayed);
     }
 
@@ -228,6 +227,12 @@ public sealed class SharingTests
         }
 
         Assert.True(store.Counts is { Replayed: > 500, Forked: > 50 }, store.Counts.ToString());
+    }
+
+    private static CellResult RunCase(CaseRequest request, RecordingStore store)
+    {
+        var plan = CaseSimulator.CreatePlan(Plan.Campaign, request);
+        return new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = store }.RunToEnd()[0];
     }
 
     private static RecordingStore CreateStore(long capacity = AmpleCapacity) =>
