@@ -10,6 +10,9 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="Result">The result of the cell, which must not be an error.</param>
 public sealed record ComparedCell(Campaign Campaign, CellGrid Grid, CellResult Result)
 {
+    /// <summary>True if racing stopped the base case, whose few paths may have missed the losses.</summary>
+    public bool HasShortBaseCase => Result.IsStopped && Result.Paths < Campaign.InitialPaths;
+
     /// <summary>Returns the recommended cell of a run, or its only cell. Returns null if there is neither.</summary>
     public static long? FindDefault(DecisionState state) =>
         state.Frontier.Recommendation?.Cell.Index ?? (state.Grid.Count == 1 ? 0 : null);

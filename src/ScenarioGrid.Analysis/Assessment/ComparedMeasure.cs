@@ -35,6 +35,10 @@ public sealed record ComparedMeasure(
             ? BatchResiduals.Difference(
                 after, to.FindResiduals(measure, statistic), before, from.FindResiduals(measure, statistic))
             : BatchResiduals.Difference(after, null, before, null);
+        if (from.HasShortBaseCase || to.HasShortBaseCase)
+        {
+            difference = Estimate.Unbounded(difference.Value, difference.Paths);
+        }
 
         var campaign = to.Campaign;
         var index = campaign.IndexOfMeasure(measure);

@@ -65,6 +65,11 @@ public static class StressCaseSettings
         return worst;
     }
 
+    /// <summary>Returns true if every level that differs from its base value is known to be more adverse.</summary>
+    internal static bool HasKnownDirections(StressCaseSet cases, double[] levels) => cases.Axes.Index().All(axis =>
+        levels[axis.Index] == cases.BaseValues[axis.Index]
+        || IsMilder(axis.Item, cases.BaseValues[axis.Index], levels[axis.Index]));
+
     /// <summary>Returns true if a level is known to be less adverse than another.</summary>
     private static bool IsMilder(Axis axis, double level, double other) => axis switch
     {

@@ -27,8 +27,7 @@ public sealed record BlockRange(double[] Settings, int CasePaths, int First, int
     internal ScenarioBlock StartFirstBlock(
         ScenarioPlan plan, Instance[] instances, ScenarioBlock? last, RecordingStore? recordings)
     {
-        var block = ScenarioFactory.StartBlock(plan, Settings, instances, First, last);
-        block.CellPathCount = CasePaths;
+        var block = ScenarioFactory.StartBlock(plan, Settings, instances, First, last, CasePaths);
         var isStressCase = Settings.Length > plan.Cells.Axes.Count;
         block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
         block.Share(recordings);

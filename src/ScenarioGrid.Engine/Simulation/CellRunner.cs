@@ -274,9 +274,8 @@ public sealed class CellRunner
         try
         {
             var block = ScenarioFactory.StartBlock(
-                _plan, _stressCases!.Settings, _instances, Math.Max(_blockIndex, 0), null);
+                _plan, _stressCases!.Settings, _instances, Math.Max(_blockIndex, 0), null, _stressCases.Paths);
             block.FiniteCheckInterval = 1;
-            block.CellPathCount = _stressCases.Paths;
             block.Run(_plan.Campaign.Ticks);
             return fault;
         }

@@ -292,7 +292,8 @@ public sealed class CellSplitter(ScenarioPlan plan, double verifiedShare = 0)
         _states[block.First] = BlockState.Complete;
         if (block.First != _ownerBlock)
         {
-            Interlocked.Add(ref _receivedPathTicks, (long)plan.GetPaddedPathCount(block.First) * plan.Campaign.Ticks);
+            var paths = plan.GetPaddedPathCount(block.First, block.CasePaths);
+            Interlocked.Add(ref _receivedPathTicks, (long)paths * plan.Campaign.Ticks);
         }
     }
 

@@ -18,10 +18,12 @@ public static class ScenarioFactory
     /// <param name="last">
     /// The previous block of the same cell and instances, or null. It is reused if it has the same size.
     /// </param>
+    /// <param name="casePaths">The number of paths of the case, or null for the campaign's largest number.</param>
     public static ScenarioBlock StartBlock(
-        ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, ScenarioBlock? last)
+        ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, ScenarioBlock? last,
+        int? casePaths = null)
     {
-        var paddedPaths = plan.GetPaddedPathCount(blockIndex);
+        var paddedPaths = plan.GetPaddedPathCount(blockIndex, casePaths);
         if (last is null || last.Paths != paddedPaths)
         {
             Bind(plan, settings, instances, paddedPaths);
@@ -29,6 +31,7 @@ public static class ScenarioFactory
         }
 
         last.Start(blockIndex * plan.BlockPaths);
+        last.CellPathCount = casePaths ?? plan.Campaign.Paths;
         return last;
     }
 

@@ -133,9 +133,11 @@ public sealed class ScenarioPlan
         ?? throw new InvalidOperationException("the correlation matrix was not checked before the plan was made");
 
     /// <summary>Returns the number of paths in a block, rounded up to whole vectors.</summary>
-    public int GetPaddedPathCount(int block)
+    /// <param name="block">The index of the block.</param>
+    /// <param name="casePaths">The number of paths of the case, or null for the campaign's largest number.</param>
+    public int GetPaddedPathCount(int block, int? casePaths = null)
     {
-        var paths = Math.Min(BlockPaths, Campaign.Paths - block * BlockPaths);
+        var paths = Math.Min(BlockPaths, (casePaths ?? Campaign.Paths) - block * BlockPaths);
         return (paths + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
     }
 

@@ -165,7 +165,7 @@ public sealed class StressCaseSequence
     /// <summary>Returns the cell's result. Call this after the last case.</summary>
     public CellResult Complete()
     {
-        if (_pathsToCache.Count > 0 && _pathCache is not null)
+        if (_pathsToCache.Count > 0 && _pathCache is { HasRoom: true })
         {
             _pathCache.Write(_cell, _pathsToCache);
         }
@@ -243,7 +243,7 @@ public sealed class StressCaseSequence
             return false;
         }
 
-        var verdicts = EvaluateInterim(estimates);
+        var verdicts = EvaluateInterim(estimates, (estimate, _) => estimate.WidenForRepeatedTest());
         if (Array.Exists(verdicts, IsFailure))
         {
             return false;
@@ -257,16 +257,31 @@ public sealed class StressCaseSequence
 
     /// <summary>Returns true if the current case fails. With fewer than its required paths, it must do so clearly.
     /// </summary>
-    private bool Fails(Estimate[] estimates) =>
-        Array.Exists(IsInterim ? EvaluateInterim(estimates) : EvaluateLimits(estimates), IsFailure);
+    private bool Fails(Estimate[] estimates)
+    {
+        var verdicts = EvaluateLimits(estimates);
+        if (!IsInterim || !Array.Exists(verdicts, IsFailure))
+        {
+            return Array.Exists(verdicts, IsFailure);
+        }
+
+        Estimate Widen(Estimate estimate, int criterion)
+        {
+            var (measure, statistic) = _criteria[criterion];
+            return _statistics[statistic].WidenForEarlyTest(estimate, _plan.CreateSample(measure, _values, Paths));
+        }
+
+        return Array.Exists(EvaluateInterim(estimates, Widen), IsFailure);
+    }
 
     /// <summary>Returns the verdicts of a test that is followed by further tests of the same case.</summary>
     /// <remarks>
-    /// Repeated testing raises the error rate. Such a test therefore widens the intervals by 50 %, and treats an event
-    /// that has not been observed yet as undetermined.
+    /// Repeated testing raises the error rate. Such a test therefore widens the intervals, and treats an event that
+    /// has not been observed yet as undetermined.
     /// </remarks>
-    private LimitVerdict[] EvaluateInterim(Estimate[] estimates) => EvaluateLimits([.. estimates.Select((e, j) =>
-        !e.HasData || IsUnobserved(e, j) ? Estimate.Unbounded(e.Value, e.Paths) : e.WidenForRepeatedTest())]);
+    private LimitVerdict[] EvaluateInterim(Estimate[] estimates, Func<Estimate, int, Estimate> widen) =>
+        EvaluateLimits([.. estimates.Select((e, j) =>
+            !e.HasData || IsUnobserved(e, j) ? Estimate.Unbounded(e.Value, e.Paths) : widen(e, j))]);
 
     private bool IsUnobserved(Estimate estimate, int criterion) => estimate is { StandardError: 0, Value: var value }
         && !_statistics[_criteria[criterion].Statistic].BoundsUnobservedEvents
@@ -297,9 +312,16 @@ public sealed class StressCaseSequence
 
         Estimate[] baseCase = [.. _criteria.Select(j => _baseResult!.At(j.Measure, j.Statistic, _statistics.Length))];
         var settings = StressCaseSettings.Get(_plan.Campaign, _stressResults.Count, baseCase, _stressResults);
+        var isCombined = StressCases.All[_stressResults.Count].Settings is null;
+        if (_isPilot && isCombined && !StressCaseSettings.HasKnownDirections(StressCases, settings))
+        {
+            // All paths could select other levels than the first ones did, and those need not be worse.
+            return false;
+        }
+
         var equalCase = StressCases.All.ToList()
             .FindIndex(c => c.Settings is { } other && other.SequenceEqual(settings));
-        if (StressCases.All[_stressResults.Count].Settings is null && equalCase >= 0)
+        if (isCombined && equalCase >= 0)
         {
             // The combined worst case equals a case that has already been run. Its result is counted again, so that
             // every cell is evaluated in the same number of cases.

@@ -21,6 +21,9 @@ public readonly record struct Estimate(double Value, double Low, double High, do
     /// <summary>The normal quantile at 0.975: half the width of a normal 95 % interval, in standard errors.</summary>
     internal const double Z = 1.959963984540054;
 
+    /// <summary>The one-sided level of a normal interval after <see cref="WidenForRepeatedTest"/>.</summary>
+    internal const double RepeatedTestLevel = 0.99836;
+
     /// <summary>Factor by which a confidence interval is widened when a limit is tested repeatedly.</summary>
     /// <remarks>It gives the Haybittle-Peto boundary of about 3 standard errors.</remarks>
     private const double InterimWideningFactor = 1.5;

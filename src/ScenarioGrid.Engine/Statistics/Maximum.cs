@@ -10,5 +10,9 @@ internal sealed class Maximum() : Statistic("max")
 
     public override string GetLabel(string measure) => $"highest {measure} on any path";
 
+    /// <summary>Further paths can only raise the maximum.</summary>
+    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
+        estimate with { High = double.PositiveInfinity };
+
     protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Max, sample.Paths);
 }

@@ -10,5 +10,9 @@ internal sealed class Minimum() : Statistic("min")
 
     public override string GetLabel(string measure) => $"lowest {measure} on any path";
 
+    /// <summary>Further paths can only lower the minimum.</summary>
+    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
+        estimate with { Low = double.NegativeInfinity };
+
     protected override Estimate Compute(Sample sample) => Estimate.Exact(sample.Min, sample.Paths);
 }

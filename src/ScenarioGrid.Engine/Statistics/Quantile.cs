@@ -53,11 +53,18 @@ internal sealed class Quantile(string name, decimal percent) : Statistic(name), 
     Estimate IWeightedStatistic.EvaluateWeighted(Sample sample, WeightedSample weighted) =>
         weighted.UpperQuantile((double)(1 - percent / 100));
 
-    protected override Estimate Compute(Sample sample)
+    /// <summary>Uses the ranks of a stricter level, because tied values give an interval with no width to scale.
+    /// </summary>
+    internal override Estimate WidenForEarlyTest(Estimate estimate, Sample sample) =>
+        Compute(sample, Estimate.RepeatedTestLevel);
+
+    protected override Estimate Compute(Sample sample) => Compute(sample, Estimate.OneSidedLevel);
+
+    private Estimate Compute(Sample sample, double oneSidedLevel)
     {
         var n = sample.Paths;
-        var lowerRank = FirstRank(n, 1 - Estimate.OneSidedLevel, strict: true) - 1;
-        var upperRank = FirstRank(n, Estimate.OneSidedLevel, strict: false);
+        var lowerRank = FirstRank(n, 1 - oneSidedLevel, strict: true) - 1;
+        var upperRank = FirstRank(n, oneSidedLevel, strict: false);
         var lower = lowerRank >= 1 ? sample.Sorted[lowerRank - 1] : double.NegativeInfinity;
         var upper = upperRank <= n ? sample.Sorted[upperRank - 1] : double.PositiveInfinity;
         var error = upper == lower ? 0 : (upper - lower) / (2 * Estimate.Z);

@@ -44,6 +44,11 @@ public abstract class Statistic(string name)
     public virtual bool BoundsUnobservedEvents => false;
 
     /// <summary>
+    /// Returns an estimate with the interval for an early test, which stops a case if it fails on its first paths.
+    /// </summary>
+    internal virtual Estimate WidenForEarlyTest(Estimate estimate, Sample sample) => estimate.WidenForRepeatedTest();
+
+    /// <summary>
     /// Returns the influence function, which maps the value of one path to its first-order effect on the statistic, up
     /// to an offset and a scale factor. It is 0 for statistics without sampling error.
     /// </summary>

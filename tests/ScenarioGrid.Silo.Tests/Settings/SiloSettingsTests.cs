@@ -68,7 +68,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_CAMPAIGNS_PER_OWNER", "SCENARIOGRID_CELLS_WAITING", "SCENARIOGRID_VERIFIED_PERCENT",
                 "SCENARIOGRID_LOG_FORMAT", "SCENARIOGRID_KUBERNETES",
                 "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL",
-                "SCENARIOGRID_TABLE_MEGABYTES_PER_OWNER", "SCENARIOGRID_PLUGINS",
+                "SCENARIOGRID_TABLE_MEGABYTES_PER_OWNER", "SCENARIOGRID_SHARING_MEGABYTES", "SCENARIOGRID_PLUGINS",
             ],
             Setting.All.Select(s => s.Environment));
         Assert.Equal("redisPasswordFile", Setting.RedisPasswordFile.Key);

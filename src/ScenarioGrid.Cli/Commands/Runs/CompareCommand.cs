@@ -116,10 +116,21 @@ internal static class CompareCommand
         var results = state?.Results ?? folder.Read();
         var result = results.FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
             ExitCode.NotFound, FormattableString.Invariant($"cell {number} of {folder.Id} has no result yet"));
-        return result.Error is null
-            ? new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result)
-            : throw new CommandException(
+        if (result.Error is not null)
+        {
+            throw new CommandException(
                 ExitCode.Failed, FormattableString.Invariant($"cell {number} of {folder.Id} failed: {result.Error}"));
+        }
+
+        var compared = new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result);
+        if (compared.HasShortBaseCase)
+        {
+            Terminal.WriteError(string.Create(CultureInfo.InvariantCulture,
+                $"warning: cell {number} of {folder.Id} clearly fails and was stopped after {result.Paths} paths, so "
+                + $"every difference is undecided; run the campaign with --exhaustive, or make this cell a preset"));
+        }
+
+        return compared;
     }
 
     private static string Title(string run, ComparedCell cell) =>

@@ -1,7 +1,9 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -66,6 +68,67 @@ public sealed class RacingTests
         Assert.Equal(CellResult.Hash(Sweep(campaign).Results), CellResult.Hash(results));
     }
 
+    [Fact]
+    public void A_large_block_simulates_only_the_paths_that_a_test_needs()
+    {
+        var plan = new ScenarioPlan(Create("uncertainties: {}", "4096"), blockPaths: 4096);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [plan.Cells.Count - 1]);
+
+        Assert.True(runner.RunToEnd()[0].IsStopped);
+        Assert.Equal(Racing.FirstPaths * plan.Campaign.Ticks, runner.PathTicks);
+    }
+
+    [Theory]
+    [InlineData("max", ">", 0.9999)]
+    [InlineData("min", "<", 0.0001)]
+    public void An_extreme_that_further_paths_can_reach_stops_no_cell(string statistic, string sign, double limit)
+    {
+        var campaign = Create("uncertainties: {}", "64k", statistic: statistic, levels: "1 USD, 1.00001 USD");
+        campaign = campaign with { Limits = [campaign.Limits[0] with { Sign = sign, Limit = limit }] };
+
+        Assert.All(Sweep(campaign).Frontier.Cells, cell => Assert.True(cell.Passes));
+    }
+
+    [Theory]
+    [InlineData("multiple", true)]
+    [InlineData("scale", false)]
+    public void The_pilot_run_combines_only_levels_that_are_known_to_be_adverse(string uncertainty, bool isCombined)
+    {
+        // The mean loss of the last cell is 2 USD. Either uncertainty doubles it, so only their combination fails.
+        var campaign = Create(
+            $"uncertainties: {{book.weakness: [2], book.{uncertainty}: [2]}}", limit: "5 USD", levels: "1 USD, 4 USD");
+
+        var state = Sweep(campaign);
+
+        Assert.Equal(Verdict.Fail, state.Frontier.Cells[1].Verdict);
+        Assert.Equal(isCombined ? Racing.FirstPaths : campaign.Paths, state.Results[1].Paths);
+    }
+
+    [Fact]
+    public void A_stopped_cell_writes_no_paths_to_a_cache_without_room()
+    {
+        var cache = new FullCache();
+
+        var results = CellRunner.Run(new ScenarioPlan(Create(Uncertain)), pathCache: cache);
+
+        Assert.Contains(results, result => result.IsStopped);
+        Assert.Equal(0, cache.Writes);
+    }
+
+    [Fact]
+    public void A_comparison_with_a_stopped_cell_is_undecided()
+    {
+        var state = Sweep(Create(Uncertain));
+        var limit = ChangeLimit.Parse("book.loss.mean > +100 USD", state.Campaign, new DiagnosticBag())!;
+        ComparedCell GetCell(int cell) => new(state.Campaign, state.Grid, state.Results[cell]);
+        Verdict Compare(int from, int to) =>
+            ChangeAssessment.Compute(GetCell(from), GetCell(to), [limit], haveSameSettings: false).Verdict;
+
+        Assert.Equal(Verdict.Pass, Compare(0, 1));
+        Assert.Equal(Verdict.Undecided, Compare(0, 4));
+        Assert.Equal(Verdict.Undecided, Compare(4, 0));
+    }
+
     [Theory]
     [InlineData("current: {book.size: 20 USD}")]
     [InlineData("presets: {wide: {book.size: 20 USD}}")]
@@ -83,6 +146,7 @@ public sealed class RacingTests
         var campaign = TestCampaigns.Parse("""
             version: 1
             campaign: circumstances
+            paths: 128
             scenario: {horizon: 1h, instances: {eth: {kind: gbm-market}}}
             sweep: {eth.spot: [1 USD, 2 USD]}
             limits: [eth.price.mean < 1 USD]
@@ -204,9 +268,20 @@ public sealed class RacingTests
         limits: [book.loss.{{statistic}} < {{limit}}]
         {{rest}}
         """, Catalog);
+
+    private sealed class FullCache : IPathValueCache
+    {
+        public int Writes { get; private set; }
+
+        public bool HasRoom => false;
+
+        public IReadOnlyList<StressCasePaths> Read(long cell) => [];
+
+        public void Write(long cell, IReadOnlyList<StressCasePaths> cases) => Writes++;
+    }
 }
 
-/// <summary>A loss that is uniformly distributed between 0 and the size times the multiple.</summary>
+/// <summary>A loss that is uniformly distributed between 0 and the product of its parameters.</summary>
 [Component("uniform-loss", Family.Lending)]
 public sealed class UniformLoss(UniformLoss.Parameters p) : Component
 {
@@ -216,6 +291,12 @@ public sealed class UniformLoss(UniformLoss.Parameters p) : Component
 
         [Bounds(0, 100), Uncertain("larger losses", AdverseDirection.Higher)]
         public Quantity<Number> Multiple { get; init; } = new(1);
+
+        [Bounds(0, 100), Uncertain("a weaker market", AdverseDirection.Higher)]
+        public Quantity<Number> Weakness { get; init; } = new(1);
+
+        /// <summary>A factor whose adverse direction is not declared.</summary>
+        [Bounds(0, 100)] public Quantity<Number> Scale { get; init; } = new(1);
     }
 
     public Lane<Usd> Loss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -224,7 +305,7 @@ public sealed class UniformLoss(UniformLoss.Parameters p) : Component
     {
         for (var i = 0; i < tick.Vectors; i++)
         {
-            Loss[i] = tick.Uniform(0, i) * (p.Size * p.Multiple);
+            Loss[i] = tick.Uniform(0, i) * (p.Size * p.Multiple * p.Weakness * p.Scale);
         }
     }
 }
