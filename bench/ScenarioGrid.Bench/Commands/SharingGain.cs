@@ -38,10 +38,10 @@ public static class SharingGain
             var plain = Time(campaign, cells, decides, store: null);
             var shared = Time(campaign, cells, decides, store);
             exitCode = plain.Hash == shared.Hash ? exitCode : 1;
+            var comparison = plain.Hash == shared.Hash ? "equal" : "DIFFERENT";
             Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"{campaign.Name,-24} {plain.Seconds,8:0.00} {shared.Seconds,7:0.00} "
-                + $"{plain.Seconds / shared.Seconds,6:0.00} {Describe(store)}  "
-                + $"{(plain.Hash == shared.Hash ? "equal" : "DIFFERENT")}"));
+                + $"{plain.Seconds / shared.Seconds,6:0.00} {Describe(store)}  {comparison}"));
         }
 
         return exitCode;

@@ -15,7 +15,7 @@ public static class DiagnosticReruns
     private const int MaxMeasures = 8;
     private const int MaxFeedbackCells = 3;
 
-    /// <summary>The number of paths behind the time series and the feedback loops, unless a run is exhaustive.</summary>
+    /// <summary>The number of paths behind the time series and feedback loops, unless a run is exhaustive.</summary>
     private const int ShortPaths = 128;
 
     /// <summary>Returns the number of paths behind the time series and the feedback loops of a campaign.</summary>
@@ -84,7 +84,7 @@ public static class DiagnosticReruns
         return new DiagnosticResults([.. series], [.. feedback], CompareCosts(plan, frontier), curve);
     }
 
-    /// <summary>Computes the cost breakdowns. They use all paths, so that their totals agree with the results.</summary>
+    /// <summary>Computes the cost breakdowns from all paths, so that their totals agree with the results.</summary>
     private static CostBenefit[] CompareCosts(ScenarioPlan plan, Frontier frontier)
     {
         var changes = CostBenefit.FindChanges(plan.Campaign, frontier);

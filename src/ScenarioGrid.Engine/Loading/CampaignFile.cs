@@ -96,11 +96,7 @@ public static class CampaignFile
         var stressCases = new UncertaintyBinder(system, sweep, keys, values)
             .Read(keys.OptionalMap(map, "uncertainties"), criteria, limits.Count > 0);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
-        if (!problems.HasErrors)
-        {
-            CheckConsistency(system, sweep, stressCases, clock, problems);
-        }
-
+        CheckConsistency(system, sweep, stressCases, clock, problems);
         var name = ReadName(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
@@ -172,6 +168,11 @@ public static class CampaignFile
     private static void CheckConsistency(
         BoundScenario system, Sweep sweep, StressCaseSet stressCases, GridBinder clock, DiagnosticBag problems)
     {
+        if (problems.HasErrors)
+        {
+            return;
+        }
+
         Axis[] axes = [.. sweep.Axes, .. stressCases.Axes];
         CrossChainChecks.Warn(system, axes, problems);
         SeriesBinder.CheckAlignment(system, axes, problems);

@@ -29,7 +29,7 @@ internal sealed class Recorder(RecordingStore store, BlockRecordings block)
     /// <summary>Releases the memory of a recording that will not be published.</summary>
     public void Release(long bytes) => store.Release(block, bytes);
 
-    /// <summary>Stores a snapshot and returns its number, or <see cref="Signal.Unknown"/> if there is no room.</summary>
+    /// <summary>Stores a snapshot. Returns its number, or <see cref="Signal.Unknown"/> if there is no room.</summary>
     public int AddSnapshot(ReadOnlySpan<double> values)
     {
         if (_space.Length < values.Length)

@@ -81,7 +81,7 @@ public sealed class RecordingStore(long capacity)
 
     /// <summary>Returns the recordings of a block, or null if there are none and none can be added.</summary>
     /// <param name="key">The seed, time grid and paths of the block.</param>
-    /// <param name="blocksPerCase">The number of blocks that a case simulates before the next case returns here.</param>
+    /// <param name="blocksPerCase">The number of blocks that a case simulates before the next one starts.</param>
     /// <param name="creates">True if the caller would add recordings.</param>
     internal BlockRecordings? Open(ContentKey key, int blocksPerCase, bool creates)
     {

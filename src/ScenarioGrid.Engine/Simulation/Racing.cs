@@ -5,8 +5,8 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The rules by which the sweep stops configurations that clearly fail. See docs/racing.md.</summary>
 /// <remarks>
-/// Racing only ever ends the evaluation of a cell with a failure. A cell that is not stopped has exactly the result that
-/// an exhaustive run gives it.
+/// Racing only ever ends the evaluation of a cell with a failure. A cell that is not stopped has exactly the result
+/// that an exhaustive run gives it.
 /// </remarks>
 public static class Racing
 {
@@ -15,8 +15,8 @@ public static class Racing
 
     /// <summary>Returns true if a campaign may stop cells early.</summary>
     /// <remarks>
-    /// Only a choice between configurations is raced. In a sweep of circumstances or a sensitivity analysis, the figures
-    /// of failing cells are part of the answer.
+    /// Only a choice between configurations is raced. In a sweep of circumstances or a sensitivity analysis, the
+    /// figures of failing cells are part of the answer.
     /// </remarks>
     public static bool AppliesTo(Campaign campaign) => !campaign.IsExhaustive && campaign.Limits.Count > 0
         && campaign.Sweep.Design != Design.Saltelli && campaign.Sweep.Cells > 1 && campaign.VariesOnlyDecisions;
@@ -30,7 +30,7 @@ public static class Racing
         campaign.RareEvent is null ? Math.Min(FirstPaths, campaign.InitialPaths) : campaign.InitialPaths;
 
     /// <summary>Returns the number of paths that the cells would have simulated without racing.</summary>
-    /// <remarks>The budgets of the checks after the sweep follow from it, so that racing does not weaken them.</remarks>
+    /// <remarks>The budgets of the checks after the sweep follow from it, so racing does not weaken them.</remarks>
     public static long CountExhaustivePaths(Campaign campaign, IEnumerable<CellResult> results) => results.Sum(result =>
     {
         if (!result.IsStopped)

@@ -91,7 +91,8 @@ public sealed class StressCaseSequence
     private bool IsInterim => Paths < RequiredPaths;
 
     /// <summary>True if a raced cell fails whatever its remaining stress cases show.</summary>
-    private bool HasFailedStressCases => _isRaced && StressCases.IsUserDefined && _failedCases > StressCases.MaxFailures;
+    private bool HasFailedStressCases =>
+        _isRaced && StressCases.IsUserDefined && _failedCases > StressCases.MaxFailures;
 
     /// <summary>Evaluates the case that has just been run and moves to the next step.</summary>
     /// <returns>True if another case, or more paths of this case, must be run.</returns>

@@ -160,13 +160,17 @@ internal static class HeatMapChart
     {
         var xLevels = slice.Levels(pair.X);
         var yLevels = slice.Levels(pair.Y);
-        long GetCell(int x, int y) => slice.At(slice.At(slice.Centre, pair.X, xLevels[x]), pair.Y, yLevels[y]);
+        GridValue CreateSquare(int x, int y)
+        {
+            var cell = slice.At(slice.At(slice.Centre, pair.X, xLevels[x]), pair.Y, yLevels[y]);
+            var estimate = data.GetEstimate(cell, response.Measure, response.Statistic);
+            return new GridValue(x, y, estimate?.Value ?? double.NaN, data.FindCell(cell) is { IsStopped: true });
+        }
+
         var squares =
             from x in Enumerable.Range(0, xLevels.Length)
             from y in Enumerable.Range(0, yLevels.Length)
-            let estimate = data.GetEstimate(GetCell(x, y), response.Measure, response.Statistic)
-            let isStopped = data.FindCell(GetCell(x, y)) is { IsStopped: true }
-            select new GridValue(x, y, estimate?.Value ?? double.NaN, isStopped);
+            select CreateSquare(x, y);
         return [.. squares];
     }
 

@@ -251,7 +251,7 @@ public sealed class SharingTests
     }
 }
 
-/// <summary>A plug-in that shifts a market's price from a given tick on. It counts its ticks outside its lanes.</summary>
+/// <summary>A plug-in that shifts a market's price from a given tick on, and counts ticks in a field.</summary>
 [Component("test-pulse", Family.Defences)]
 public sealed class TestPulse(TestPulse.Parameters p) : Component
 {
