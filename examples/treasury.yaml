@@ -4,7 +4,8 @@ campaign: treasury
 description: >-
   How much of its own token should a protocol's treasury sell, and how much runway should it hold in dollars? It spends
   17M USD a year and holds 39M USD of ether, 230M USD of its own token and no dollars. The token is illiquid and falls
-  with ether, so late sales fetch low prices.
+  with ether, so late sales fetch low prices. The cost of selling is the fee and the slippage of each sale. It excludes
+  the lasting fall in price that the sales cause, and any later rise that the treasury forgoes.
 seed: 20220706
 paths: 512
 scenario:

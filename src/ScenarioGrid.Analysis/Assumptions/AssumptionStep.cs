@@ -123,6 +123,7 @@ internal sealed class AssumptionStep : IDecisionStep
             .OrderByDescending(measured => measured.Effect is { OverturnsVerdict: true, VerdictAfter: Verdict.Fail })
             .ThenByDescending(measured => measured.Effect.OverturnsVerdict)
             .ThenByDescending(measured => measured.Effect.WeakensPass)
+            .ThenBy(measured => measured.Effect is { VerdictBefore: Verdict.Fail, VerdictAfter: Verdict.Fail })
             .ThenByDescending(measured => measured.Size);
         var leaders = ranked.DistinctBy(measured => measured.Trial.Assumption).Take(AssumptionScreening.MaxEffects);
         return [.. leaders.Select(measured => measured.Effect)];

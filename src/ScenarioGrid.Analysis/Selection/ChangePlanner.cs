@@ -24,6 +24,11 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
         var nextStep = nextSettings is null ? null : ranking.Find(nextSettings);
         var missing = changes.Where(change => change.Reverted is null).Select(c => ranking.Revert(choice, c.Axis));
         var newAxes = rule.CurrentSettings is null ? Enumerable.Range(0, rule.Axes.Count) : changes.Select(c => c.Axis);
+
+        // If a change costs something and is made only to meet a limit, a larger one would not be better.
+        var costlyAxes = changes.Where(c => c.Reverted is { } reverted && rule.Goal.IsClearlyBetter(reverted, choice))
+            .Select(change => change.Axis);
+        var openAxes = newAxes.Except(costlyAxes).Where(axis => IsAtEndOfRange(rule.Axes[axis], choice.Settings[axis]));
         return recommendation with
         {
             Changes = changes,
@@ -31,7 +36,7 @@ internal sealed class ChangePlanner(DecisionRule rule, CellRanking ranking)
             NextStepSettings = nextSettings,
             NextStep = nextStep,
             MissingSettings = nextSettings is not null && nextStep is null ? [.. missing, nextSettings] : [.. missing],
-            ProvisionalAxes = [.. newAxes.Where(axis => IsAtEndOfRange(rule.Axes[axis], choice.Settings[axis]))],
+            ProvisionalAxes = [.. openAxes],
         };
     }
 

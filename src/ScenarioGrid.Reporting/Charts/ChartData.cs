@@ -20,10 +20,11 @@ public sealed record ObjectiveColumn(string Name, string Axis, string Unit, bool
 
 /// <summary>The cell data that all charts of a page share.</summary>
 /// <remarks>
-/// A row contains the cell number, its standing (0 dominated, 1 frontier, 2 recommended), whether it passes (1 or 0),
-/// one setting per axis, and the value and confidence bounds of each objective. With more than <see cref="MaxCells"/>
-/// cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced dominated cells, the
-/// current configuration and the presets. <see cref="Omitted"/> is then a note that describes the sample.
+/// A row contains the cell number, its standing (0 dominated, 1 frontier, 2 recommended, 3 stopped early), whether it
+/// passes (1 or 0), one setting per axis, and the value and confidence bounds of each objective. With more than
+/// <see cref="MaxCells"/> cells, the rows are a deterministic sample: the frontier (most probable first), evenly spaced
+/// dominated cells, the current configuration and the presets. <see cref="Omitted"/> is then a note that describes the
+/// sample.
 /// </remarks>
 public sealed record ChartData(
     IReadOnlyList<SettingColumn> Settings, IReadOnlyList<ObjectiveColumn> Objectives, IReadOnlyList<double?[]> Rows,
@@ -67,22 +68,19 @@ public sealed record ChartData(
     private static double?[] CreateRow(ReportData data, EvaluatedCell cell, List<Column> columns) =>
     [
         cell.Index,
-        GetStanding(data, cell.Index),
+        GetStanding(data, cell),
         cell.Passes ? 1 : 0,
         .. columns.Select((c, i) => c.Place(cell.Settings[i])),
         .. cell.Objectives.SelectMany(
             (e, i) => new[] { e.Value, e.Low, e.High }.Select(data.ObjectiveUnits[i].Convert)),
     ];
 
-    private static int GetStanding(ReportData data, long cell)
+    private static int GetStanding(ReportData data, EvaluatedCell cell) => cell switch
     {
-        if (data.Recommendation?.Cell.Index == cell)
-        {
-            return 2;
-        }
-
-        return data.IsOnFrontier(cell) ? 1 : 0;
-    }
+        _ when data.Recommendation?.Cell.Index == cell.Index => 2,
+        { IsStopped: true } => 3,
+        _ => data.IsOnFrontier(cell.Index) ? 1 : 0,
+    };
 
     private static (IReadOnlyList<EvaluatedCell> Drawn, string? Note) SelectCells(ReportData data)
     {

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Reporting.Charts;
 
 /// <summary>The charts of a report and their shared data, which the page embeds as JSON.</summary>
 /// <param name="Cells">The cells that are drawn.</param>
-/// <param name="Standings">The labels for a cell that is dominated, on the frontier or recommended.</param>
+/// <param name="Standings">The labels for a cell that is dominated, on the frontier, recommended or stopped.</param>
 /// <param name="Charts">The charts that apply to the run.</param>
 public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, IReadOnlyList<Chart> Charts)
 {
@@ -21,9 +21,9 @@ public sealed record ChartSet(ChartData Cells, IReadOnlyList<string> Standings, 
             .. EffectCharts.Create(data),
             ParallelChart.Create(data, cells),
         ];
-        var dominated = data.StoppedCount > 0 ? "dominated or stopped early" : "dominated";
-        var offFrontierLabel = data.Recommendation is null ? "measured" : dominated;
-        return new ChartSet(cells, [offFrontierLabel, "frontier", data.ChoiceName], [.. charts.OfType<Chart>()]);
+        var offFrontierLabel = data.Recommendation is null ? "measured" : "dominated";
+        string[] standings = [offFrontierLabel, "frontier", data.ChoiceName, "stopped early"];
+        return new ChartSet(cells, standings, [.. charts.OfType<Chart>()]);
     }
 
     /// <summary>Returns the chart with a given ID, or null.</summary>

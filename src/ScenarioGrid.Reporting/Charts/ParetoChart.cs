@@ -21,7 +21,7 @@ internal static class ParetoChart
             return null;
         }
 
-        var withCrosses = cells.Rows.Count(row => row[ChartData.StandingColumn] > 0) <= MaxCrosses;
+        var withCrosses = cells.Rows.Count(row => row[ChartData.StandingColumn] is 1 or 2) <= MaxCrosses;
         var names = cells.Objectives.Select(o => ChartOptions.Shorten(o.Name)).ToList();
         var patches = new Dictionary<string, object>();
         foreach (var x in Enumerable.Range(0, names.Count))
@@ -104,11 +104,12 @@ internal static class ParetoChart
         double[] values = [.. cells.Rows.Select(r => r[columnIndex]).OfType<double>().DefaultIfEmpty(0)];
         var isLog = values.Min() > 0 && values.Max() > LogRatio * values.Min();
         var column = cells.Objectives[objective];
+        var direction = column.IsMaximised ? "  \u2191 better" : "  \u2193 better";
         return new
         {
             name = data.ObjectiveUnits[objective].Label(ChartOptions.Shorten(column.Name))
                 + (isLog ? ", log scale" : "")
-                + (column.IsMaximised ? "  \u2191 better" : "  \u2193 better"),
+                + (data.Campaign.Objectives[objective].IsReportOnly ? "" : direction),
             type = isLog ? "log" : "value",
             min = isLog ? ChartOptions.PowerBelow(values.Min()) : (double?)null,
         };

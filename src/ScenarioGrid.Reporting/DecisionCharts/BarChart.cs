@@ -240,5 +240,6 @@ internal sealed class BarChart
         return _left + (_right - _left) * share;
     }
 
-    private string FormatValue(Bar bar) => bar.Estimate is { } estimate ? _figure.Format(estimate.Value) : "not run";
+    private string FormatValue(Bar bar) =>
+        bar.Estimate is { } estimate ? _figure.Format(estimate.Value) : bar.MissingText;
 }

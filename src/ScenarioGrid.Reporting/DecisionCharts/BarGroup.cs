@@ -9,4 +9,8 @@ internal sealed record BarGroup(string Label, IReadOnlyList<Bar> Bars);
 /// <param name="Role">The role of the configuration, such as "current". It may be empty.</param>
 /// <param name="Estimate">The value and its interval, or null if it was not simulated.</param>
 /// <param name="Verdict">The verdict, or null if no limit applies.</param>
-internal sealed record Bar(string Role, Estimate? Estimate, VerdictLabel? Verdict);
+internal sealed record Bar(string Role, Estimate? Estimate, VerdictLabel? Verdict)
+{
+    /// <summary>The text in place of a missing estimate.</summary>
+    public string MissingText { get; init; } = "not run";
+}

@@ -88,6 +88,12 @@ internal static class StressCaseChart
         var ofLimits = Judge(context, StressCaseVerdict.Evaluate(context.Data.Campaign, tactic.Criteria));
         const string Deterred = "\u00a7 The attacker would lose more than the accepted loss.";
         var isDeterred = tactic.Verdict == Verdict.Pass && ofLimits?.Verdict == Verdict.Fail;
+        if (tactic is { Verdict: Verdict.Pass, Profit.Value: <= 0 } && ofLimits?.Verdict == Verdict.Undecided)
+        {
+            // The trial of a losing tactic has few paths. Its pass rests on the attacker's loss, not on the figure.
+            return new Bar("", null, label) { MissingText = "no attack" };
+        }
+
         var estimate = context.Figure.GetEstimate(tactic.Criteria);
         if (isDeterred && (tactic.Profit.Value >= 0 || Judge(context, cell.Limits)?.Verdict == Verdict.Fail))
         {

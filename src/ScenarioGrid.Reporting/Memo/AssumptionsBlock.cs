@@ -33,6 +33,7 @@ internal static partial class AssumptionsBlock
 
         List<MemoNote> notes = [new("Inputs", $"{DescribeOrigins(inputs)} {DescribeScreening(screening)}")];
         notes.AddRange(DescribeEffects(context, screening?.Effects ?? []));
+        notes.AddRange(ShockSummary.GetNotes(context.Campaign));
         var behaviour = FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.UncalibratedBehaviour));
         notes.AddRange(behaviour.Select(sentence => new MemoNote("Behaviour", sentence)));
         notes.AddRange((screening?.Effects ?? []).Select(effect => Define(inputs, effect)));

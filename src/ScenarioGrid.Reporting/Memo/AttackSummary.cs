@@ -73,7 +73,7 @@ internal sealed class AttackSummary
         var settings = string.Join(". Also: ", chunks.Select(chunk => string.Join(", ", chunk)));
         var text = $"Attack by {response.Name} on {_context.Name(response.Cell)}: "
             + $"{(settings.Length > 0 ? settings : "as in the file")}.{DescribeBudget(response.Attack)} "
-            + "Its figures are means over separate paths.";
+            + "Its figures are means over separate paths, and its capital includes any collateral.";
         return new MemoNote("Tactic", text)
         {
             Command = GetReplayCommand(response.Best),
@@ -84,7 +84,8 @@ internal sealed class AttackSummary
     public IEnumerable<string> GetWarnings()
     {
         var passing = Reported.Where(response => response.Cell.Passes);
-        if (passing.Select(r => r.CheapestGriefing).OfType<AttackCaseResult>().MaxBy(t => t.Profit.Value) is { } tactic)
+        var griefing = passing.Select(response => response.CheapestGriefing).OfType<AttackCaseResult>();
+        if (griefing.MaxBy(t => (t.StressCase is null, t.Profit.Value)) is { } tactic)
         {
             yield return $"An attacker who accepts a loss of {Figures.FormatDollars(-tactic.Profit.Value)} can break "
                 + $"{_context.Name(_context.Cells[^1])} in {_context.NameCase(tactic.StressCase)}.";
@@ -155,9 +156,11 @@ internal sealed class AttackSummary
     {
         var loss = -tactic.Profit.Value;
         var factor = Figures.Format(tactic.VictimLoss / loss, Number.Info);
+        var harm = tactic.VictimLoss > 0
+            ? $" and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor})."
+            : ". The attack takes nothing from its target, so the breach is a side effect.";
         var text = $"An attack by {response.Name} can break {_context.Name(response.Cell)} in "
-            + $"{_context.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)} "
-            + $"and victims lose {Figures.FormatDollars(tactic.VictimLoss)} (griefing factor {factor}).";
+            + $"{_context.NameCase(tactic.StressCase)}. The attacker loses {Figures.FormatDollars(loss)}{harm}";
         var limits = tactic.Criteria.Length > 0 ? StressCaseVerdict.Evaluate(_context.Campaign, tactic.Criteria) : [];
         var breach = limits.Length > 0 ? $" {_context.DescribeTightestLimit(limits)}." : "";
         return new MemoNote("Griefing", text + breach) { Command = GetReplayCommand(tactic) };

@@ -142,7 +142,8 @@ internal sealed class MemoVerdict(MemoContext context)
                 $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
             { Passes: false } => $"{subject} neither passes nor fails at 95 % confidence.",
             { IsTested: false } => $"{subject} meets {AllLimits}, but {ListAttacks(cell)} cannot take effect.",
-            _ when failedCases > 0 => $"{subject} meets {AllLimits} in the base case, but fails {failures}.",
+            _ when failedCases > 0 =>
+                $"{subject} meets {AllLimits} in the base case, but fails {failures}{CountOpenCases(cell)}.",
             { StressCases.Count: 0 } => $"{subject} meets {AllLimits} in the base case.",
             _ => $"{subject} meets {AllLimits} in the base case{DescribeSurvival(cell)}.",
         };
@@ -163,6 +164,14 @@ internal sealed class MemoVerdict(MemoContext context)
             (_, > 0) => $" and, by estimate, in {all} ({unconfirmed} with too few paths to confirm)",
             _ => $" and in {all}",
         };
+    }
+
+    /// <summary>Counts the stress cases that neither fail nor pass, so that they are not taken for passes.</summary>
+    private static string CountOpenCases(EvaluatedCell cell)
+    {
+        var open = cell.StressCases.Count(
+            result => !result.Fails && (result.IsInconclusive || ConfigurationText.IsUnconfirmed(result)));
+        return open == 0 ? "" : $" ({open} more unconfirmed)";
     }
 
     /// <summary>Returns, for example, "2 of 6 stress cases" or "all 6 stress cases".</summary>

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -23,6 +24,7 @@ internal static class MemoWarnings
         .. DescribeWorstCircumstance(context),
         .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
+        .. DescribeUndecidedOption(context),
         .. new AttackSummary(context).GetWarnings(),
         .. GetSentences(context, finding => IsWarning(context, finding)),
         .. TimeStepText.GetUnresolved(context.Campaign, context.Data.Assessment),
@@ -57,6 +59,18 @@ internal static class MemoWarnings
         {
             yield return $"{Prose.Capitalise(context.Name(cell))} fails {context.NameCase(worst.Name)}. "
                 + $"{context.DescribeTightestLimit(worst.Limits)}.";
+        }
+    }
+
+    /// <summary>Describes an undecided configuration that would be clearly better than the recommended one.</summary>
+    private static IEnumerable<string> DescribeUndecidedOption(MemoContext context)
+    {
+        var options = context.RecommendsChange ? context.Data.Recommendation!.Options : [];
+        var option = options.FirstOrDefault(o => o is { Kind: OptionKind.Undecided, Gain.Low: > 0 });
+        if (option is { Gain: { } gain } && option.Cell.Index != context.Current?.Index)
+        {
+            yield return $"An option with a gain of {Figures.FormatChange(gain.Value, context.Primary!.Unit)} is "
+                + "undecided, and would be recommended if it passed. More paths (extraPaths) may decide it.";
         }
     }
 

@@ -4,7 +4,7 @@
   const root = document.documentElement;
   const page = JSON.parse(document.getElementById('report-data').textContent);
   const cells = page.cells;
-  const standings = ['dominated', 'frontier', 'recommended'];
+  const standings = ['dominated', 'frontier', 'recommended', 'stopped'];
   const rowOf = new Map(cells.rows.map(row => [row[0], row]));
   const views = [];
   const maxTableRows = 2000;
@@ -34,6 +34,7 @@
   const setting = (column, value) =>
     column.labels ? column.labels[value] : withUnit(number(value), column.unit);
 
+  const stoppedMark = square => square.itemStyle?.decal ? ' (stopped early)' : '';
   const nameOf = row => cells.names[row[0]];
   const statusOf = row => [page.standings[row[1]], nameOf(row)].filter(Boolean).join(', ');
 
@@ -67,7 +68,7 @@
     grid: (hit, option) => createTooltip(option.series[0].name, [
       [option.xAxis.name, option.xAxis.data[hit.value[0]]],
       [option.yAxis.name, option.yAxis.data[hit.value[1]]],
-      ['value', number(hit.value[2])],
+      ['value', number(hit.value[2]) + stoppedMark(hit.data)],
     ]),
     category: hits => {
       const lines = hits.filter(h => h.value !== undefined)
@@ -276,7 +277,7 @@
       head: [view.option.xAxis.name, view.option.yAxis.name, view.option.series[0].name],
       rows: view.option.series[0].data.map(item => {
         const [x, y, value] = item.value || item;
-        return [view.option.xAxis.data[x], view.option.yAxis.data[y], number(value)];
+        return [view.option.xAxis.data[x], view.option.yAxis.data[y], number(value) + stoppedMark(item)];
       }),
     }),
   };

@@ -54,7 +54,10 @@ public sealed class ChartSectionView : SectionView<ChartSection, ChartSectionVie
                 omitsObjective ? ["Objectives that are infinite in some configuration are omitted."] : []),
         };
 
-        yield return new("parallel", menuLabel: null, "All settings and outcomes", [charts.Find("parallel")]);
+        yield return new("parallel", menuLabel: null, "All settings and outcomes", [charts.Find("parallel")])
+        {
+            Notes = ListStoppedNote(data, " (not drawn)"),
+        };
     }
 
     private static IEnumerable<string> ListStoppedNote(ReportData data, string marking)

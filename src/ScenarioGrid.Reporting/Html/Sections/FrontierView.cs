@@ -21,7 +21,7 @@ public sealed class FrontierView(ReportData data, ChartSet charts)
 
     public int FrontierCount => data.Frontier.IsOnFrontier.Count(isOnFrontier => isOnFrontier);
 
-    public int EvaluatedCount => data.Cells.Count;
+    public int EvaluatedCount => data.Cells.Count - data.StoppedCount;
 
     public FigureView? Chart => FigureView.Find(charts, "pareto");
 

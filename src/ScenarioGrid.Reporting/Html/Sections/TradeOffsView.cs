@@ -21,9 +21,9 @@ public sealed class TradeOffsView(ReportData data)
     private static bool IsSignificant(ObjectiveChange change) => change.Change != Change.NotSignificant;
 
     /// <summary>Formats a difference, such as "5 points", "0.5 /yr" or "240k USD".</summary>
-    private static string FormatAmount(double value, UnitInfo unit, UnitSuffix suffix)
+    private static string FormatAmount(double value, UnitInfo unit, UnitSuffix suffix, int digits = 2)
     {
-        var rounded = QuantityFormat.Rounded(Math.Abs(value), 2);
+        var rounded = QuantityFormat.Rounded(Math.Abs(value), digits);
         return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or ""
             ? DisplayUnit.FormatDifference(rounded, unit)
             : QuantityFormat.Text(rounded, unit, suffix);
@@ -58,7 +58,7 @@ public sealed class TradeOffsView(ReportData data)
         var changes = step.Changes.Index().Where(entry => IsSignificant(entry.Item))
             .Select(entry => DescribeChange(entry.Index, entry.Item.Difference.Value));
         var direction = distance > 0 ? "more" : "less";
-        return $"{FormatAmount(distance, unit, data.Axes[axis].Suffix)} {direction} changes "
+        return $"{FormatAmount(distance, unit, data.Axes[axis].Suffix, digits: 6)} {direction} changes "
             + Prose.List(changes);
     }
 

@@ -49,6 +49,15 @@ public class DecisionRuleTests
     }
 
     [Fact]
+    public void A_costly_change_that_a_limit_forces_to_the_end_of_its_range_is_not_provisional()
+    {
+        var advice = Decide([0, 2], CreateGrid((x, _) => 100 + 10 * x, (x, _) => x < 4 ? Failing : Passing));
+
+        Assert.Equal([4, 2], advice.Cell.Settings);
+        Assert.False(advice.IsProvisional);
+    }
+
+    [Fact]
     public void A_second_change_is_made_if_it_clearly_improves_the_goal_and_is_provisional_at_the_end_of_its_range()
     {
         var advice = Decide([0, 1], CreateGrid((x, y) => 100 + 10 * x - 10 * y, (x, _) => x < 2 ? Failing : Passing));

@@ -231,6 +231,40 @@ public class DecisionMemoTests
     }
 
     [Fact]
+    public void A_better_option_that_is_undecided_is_a_warning()
+    {
+        var outcome = Create([1e6, 7.99e6, 10e6], objective: "maximise");
+
+        Assert.Contains(
+            "An option with a gain of +6.99M USD is undecided, and would be recommended if it passed. "
+            + "More paths (extraPaths) may decide it.",
+            CreateMemo(outcome).Warnings);
+    }
+
+    [Fact]
+    public void The_assumptions_list_the_shocks_of_the_base_case()
+    {
+        var campaign = TestCampaigns.Parse("""
+            version: 1
+            campaign: shocks
+            paths: 8
+            scenario:
+              horizon: 2d
+              tick: 1h
+              instances: {eth: {kind: gbm-market}}
+              stress:
+                - {name: crash, at: 6h, shock: price-jump, market: eth, size: -30 %, recovery: 0s}
+                - {at: 1h, jitter: 1h, shock: volatility, market: eth, multiple: 2}
+                - {name: unused, at: 9h, severity: 0, shock: price-jump, market: eth, size: 10 %}
+            sweep: {volatility.multiple: [2, 3]}
+            """);
+
+        Assert.Equal(
+            "Price jump (eth) at 6 h: recovery 0 s, size -30 %. Volatility (eth) at 1 h or later: multiple varied.",
+            Assert.Single(ShockSummary.GetNotes(campaign)).Text);
+    }
+
+    [Fact]
     public void The_summary_counts_the_warnings_and_parameters_that_do_not_fit()
     {
         var memo = CreateMemo(Create([1e6, 2e6, 3e6]));
@@ -273,7 +307,7 @@ public class DecisionMemoTests
     /// <summary>Creates a run in which each cell has a given bad debt. Cell 2 is the current one.</summary>
     private static RunOutcome Create(
         double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null,
-        string uncertainties = "uncertainties: {vaults.debt: [200M USD]}")
+        string uncertainties = "uncertainties: {vaults.debt: [200M USD]}", string objective = "minimise")
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -292,7 +326,7 @@ public class DecisionMemoTests
             sweep: {vaults.liquidationThreshold: [75 %, 80 %, 85 %]}
             current: {vaults.liquidationThreshold: 85 %}
             {{uncertainties}}
-            objectives: {loss: minimise vaults.badDebt.mean}
+            objectives: {loss: {{objective}} vaults.badDebt.mean}
             limits: [vaults.badDebt.mean < 8M USD]
             """);
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);

@@ -1,0 +1,62 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The scripted shocks of the base case, on which every figure of a memo is conditional.</summary>
+internal static class ShockSummary
+{
+    private const int MaxEvents = 8;
+
+    /// <summary>Returns a sentence for each crisis and each other shock, or no note if there is none.</summary>
+    public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
+    {
+        var crises = campaign.Crises.Where(crisis => crisis.Time.Severity > 0)
+            .Select(crisis => $"Crisis {Prose.Quote(crisis.Crisis)} {DescribeTime(campaign, crisis.Name, crisis.Time)}.");
+        var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 })
+            .Select(shock => Describe(campaign, shock));
+        List<string> sentences = [.. crises, .. shocks];
+        var others = sentences.Count > MaxEvents ? $" The file has {sentences.Count - MaxEvents} more." : "";
+        var text = string.Join(' ', sentences.Take(MaxEvents)) + others;
+        return sentences.Count == 0 ? [] : [new MemoNote("Shocks", text)];
+    }
+
+    private static string Describe(Campaign campaign, ShockSpec shock)
+    {
+        var inputs = shock.WrittenParameters.Select(name => DescribeInput(campaign, shock, name));
+        var details = shock.WrittenParameters.Count == 0 ? "" : $": {string.Join(", ", inputs)}";
+        var target = MemoContext.Shorten(shock.Target);
+        var time = DescribeTime(campaign, shock.Name, shock.Time);
+        return $"{SettingLabels.FromName(shock.Kind.Name)} ({target}) {time}{details}.";
+    }
+
+    private static string DescribeInput(Campaign campaign, ShockSpec shock, string name)
+    {
+        var index = shock.Kind.IndexOf(name);
+        var parameter = shock.Kind.Parameters[index];
+        var isSwept = campaign.Sweep.Axes.Any(axis => axis.Name == $"{shock.Name}.{name}");
+        var value = isSwept ? "varied" : Figures.FormatInput(parameter, shock.Values[index]);
+        return $"{SettingLabels.GetName(name, parameter)} {value}";
+    }
+
+    private static string DescribeTime(Campaign campaign, string name, StressTime time)
+    {
+        if (campaign.Sweep.Axes.Any(axis => axis.Target == AxisTarget.Schedule && axis.Owner == name))
+        {
+            return "with varied timing or severity";
+        }
+
+        var onset = Figures.Format(time.At, Second.Info);
+        var start = time switch
+        {
+            { After: { } other, At: 0 } => $"with {Prose.Quote(other)}",
+            { After: { } other } => $"{onset} after {Prose.Quote(other)}",
+            { At: 0 } => "at the start",
+            _ => $"at {onset}",
+        };
+        var delay = time.Jitter > 0 || time.Wait > 0 ? " or later" : "";
+        var severity = time.Severity == 1 ? "" : $", severity {Figures.Format(time.Severity, Number.Info)}";
+        return start + delay + severity;
+    }
+}
