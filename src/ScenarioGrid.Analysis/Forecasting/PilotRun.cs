@@ -48,14 +48,15 @@ internal sealed class PilotRun
             Current = null,
         });
         _instances = ScenarioFactory.CreateInstances(_plan);
-        CompilationSeconds = WarmUp();
+        var (seconds, pathTicks) = WarmUp();
         RunCells();
+        CompilationSeconds = Math.Max(0, seconds - pathTicks * FirstRate);
     }
 
     /// <summary>The results of the cells that were finished in time. There may be none.</summary>
     public IReadOnlyList<CellResult> Results => _results;
 
-    /// <summary>The CPU seconds until the code was optimised.</summary>
+    /// <summary>The CPU seconds that compiling and running unoptimised code add to a run.</summary>
     public double CompilationSeconds { get; }
 
     /// <summary>The CPU seconds for one tick of one path, if nothing can be shared with other cells.</summary>
@@ -76,30 +77,41 @@ internal sealed class PilotRun
 
     private long SelectCell(int position) => (long)((0.5 + position * GoldenStep) % 1 * _plan.Cells.Count);
 
-    /// <summary>Simulates until the JIT compiler has optimised the code, and returns the CPU seconds.</summary>
-    private double WarmUp()
+    /// <summary>Simulates until the JIT compiler has optimised the code. Returns the CPU time and the work.</summary>
+    private (double Seconds, long PathTicks) WarmUp()
     {
         var start = CpuSeconds;
         var runner = new CellRunner(_plan, _instances, []);
+        var pathTicks = 0L;
+        var pathTicksUntilQuiet = 0L;
         var quietSince = start;
         var methods = JitInfo.GetCompiledMethodCount();
         while (CpuSeconds - quietSince < QuietSeconds && CpuSeconds - start < MaxWarmUpSeconds)
         {
-            runner = runner.IsDone ? new CellRunner(_plan, _instances, [SelectCell(0)]) : runner;
+            if (runner.IsDone)
+            {
+                pathTicks += runner.PathTicks;
+                runner = new CellRunner(_plan, _instances, [SelectCell(0)]);
+            }
+
             Advance(runner, _plan);
             if (JitInfo.GetCompiledMethodCount() > methods + MaxQuietMethods)
             {
                 methods = JitInfo.GetCompiledMethodCount();
                 quietSince = CpuSeconds;
+                pathTicksUntilQuiet = pathTicks + runner.PathTicks;
             }
         }
 
-        return quietSince - start;
+        return (quietSince - start, pathTicksUntilQuiet);
     }
 
     private void RunCells()
     {
         var recordings = new RecordingStore(RecordingStore.Shared.Capacity);
+
+        // The first cell that can share work compiles further code, which must not be timed as simulation.
+        Advance(new CellRunner(_plan, _instances, [SelectCell(0)]) { Recordings = new(recordings.Capacity) }, _plan);
         var start = CpuSeconds;
         foreach (var cell in Enumerable.Range(0, MaxCells).Select(SelectCell).Distinct())
         {

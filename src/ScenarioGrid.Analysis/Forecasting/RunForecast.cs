@@ -21,7 +21,10 @@ public sealed record RunForecast(
     double SecondsPerPathTick, double SweepPathTicks, double CheckSeconds, double FixedSeconds)
 {
     /// <summary>The CPU seconds of a run besides its simulations and their compilation (measured).</summary>
-    private const double StartAndReportSeconds = 4;
+    private const double StartAndReportSeconds = 3;
+
+    /// <summary>The CPU seconds for starting and stopping a silo (measured).</summary>
+    private const double SiloSeconds = 2;
 
     /// <summary>The extra paths and the completion of stopped cells, as a share of an exhaustive sweep (assumed).
     /// </summary>
@@ -49,8 +52,10 @@ public sealed record RunForecast(
         var checkRate = (pilot.FirstRate + pilot.SweepRate) / 2;
         var checkSeconds = campaign.Ticks * (checkRate * CountCheckPaths(campaign, exhaustive)
             + pilot.FirstRate * CountUnsharedPaths(campaign, exhaustive));
-        return new RunForecast(
-            pilot.SweepRate, swept * campaign.Ticks, checkSeconds, StartAndReportSeconds + pilot.CompilationSeconds);
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
+        var silo = SingleThreadCellSource.IsSuitable(campaign, cells) ? 0 : SiloSeconds;
+        var fixedSeconds = StartAndReportSeconds + silo + pilot.CompilationSeconds;
+        return new RunForecast(pilot.SweepRate, swept * campaign.Ticks, checkSeconds, fixedSeconds);
     }
 
     /// <summary>Returns the expected number of paths in the sweep, as it will run and without racing.</summary>
@@ -116,7 +121,7 @@ public sealed record RunForecast(
         var hasPassiveRuns = PassiveBorrowers.FindUncalibrated(campaign, grid.Settings(0)).Count > 0;
         var fullCases = (hasPassiveRuns ? cases : 0) + (campaign.Costs.Count > 0 ? 1 : 0);
         return TimeStepChecker.EstimatePathTicks(campaign, exhaustive) / campaign.Ticks
-            + RerunCells * DiagnosticReruns.GetPathCount(campaign)
+            + Math.Min(RerunCells, 2 * grid.Count) * DiagnosticReruns.GetPathCount(campaign)
             + (double)reported * fullCases * campaign.InitialPaths;
     }
 }
