@@ -5,7 +5,8 @@ description: >-
   How often must a custodian publish a proof of reserves for its wrapped bitcoin to be acceptable collateral, and at
   which liquidation threshold? The custodian misappropriates customer funds to buy its own token. When that token falls,
   it misappropriates more to recover the shortfall. Eventually a customer notices that a proof omits their account, and
-  the wrapped bitcoin loses its peg at once.
+  the wrapped bitcoin loses its peg at once. A proof is assumed to cost 200k USD, and proofs stop at detection. An
+  honest custodian would pay for them throughout, which at a 6-hour interval is 96M USD in 120 days.
 seed: 20221111
 paths: 512
 scenario:

@@ -74,6 +74,9 @@ public static class WellKnownNames
         /// <summary>Price of a market, venue or oracle.</summary>
         public const string Price = "price";
 
+        /// <summary>Time for which a chain or bridge does not work.</summary>
+        public const string Downtime = "downtime";
+
         /// <summary>Profit of an attack.</summary>
         public const string Profit = "profit";
 
@@ -116,6 +119,12 @@ public static class WellKnownNames
 
         /// <summary>Half-life with which a shock fades.</summary>
         public const string Recovery = "recovery";
+
+        /// <summary>True if borrowers keep their health factors under every liquidation threshold.</summary>
+        public const string BorrowersAdapt = "borrowersAdapt";
+
+        /// <summary>True if traders meet every initial margin from the start.</summary>
+        public const string TradersAdapt = "tradersAdapt";
 
         /// <summary>Time in which a pool recovers the depth that orders have consumed.</summary>
         public const string RefillTime = "refillTime";

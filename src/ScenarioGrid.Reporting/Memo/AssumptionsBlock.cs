@@ -34,6 +34,7 @@ internal static partial class AssumptionsBlock
         List<MemoNote> notes = [new("Inputs", $"{DescribeOrigins(inputs)} {DescribeScreening(screening)}")];
         notes.AddRange(DescribeEffects(context, screening?.Effects ?? []));
         notes.AddRange(ShockSummary.GetNotes(context.Campaign));
+        notes.AddRange(DescribeAdaptation(context.Campaign));
         var behaviour = FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.UncalibratedBehaviour));
         notes.AddRange(behaviour.Select(sentence => new MemoNote("Behaviour", sentence)));
         notes.AddRange((screening?.Effects ?? []).Select(effect => Define(inputs, effect)));
@@ -95,6 +96,21 @@ internal static partial class AssumptionsBlock
         return new MemoNote("Definition", $"{effect.Owner}.{effect.Parameter}:{meaning}".TrimEnd(':'));
     }
 
+    /// <summary>States that the results describe the long run, if positions follow the swept parameters.</summary>
+    private static IEnumerable<MemoNote> DescribeAdaptation(Campaign campaign)
+    {
+        string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
+        bool Adapts(InstanceSpec spec) =>
+            switches.Select(spec.Kind.IndexOf).Any(index => index >= 0 && spec.Values[index] != 0);
+        var names = campaign.Instances.Where(Adapts).Select(spec => Prose.Quote(spec.Name)).ToList();
+        if (names.Count > 0)
+        {
+            var owners = MemoContext.Shorten(Prose.List(names));
+            yield return new MemoNote("Long run", $"The positions in {owners} are assumed to have adapted to each "
+                + "threshold or margin. The figures do not describe the time just after a change.");
+        }
+    }
+
     /// <summary>States where the effects were measured, because their figures differ from the other tables.</summary>
     private static IEnumerable<MemoNote> DescribeEffects(MemoContext context, IReadOnlyList<AssumptionEffect> effects)
     {
@@ -140,7 +156,14 @@ internal static partial class AssumptionsBlock
     private static string FormatEffect(MemoContext context, AssumptionEffect effect)
     {
         var criterion = GetCriterion(context, effect);
-        var text = Figures.Join(criterion.Format(effect.Before.Value), "\u2192", criterion.Format(effect.After.Value));
+        var before = effect.Before.Value;
+
+        // A few paths can breach a limit that all paths meet. Only the difference is then worth showing.
+        var isMisleading = effect.VerdictBefore == Verdict.Pass && criterion.Limit is { Limit: var limit }
+            && (criterion.IsHigherBetter ? before < limit : before > limit);
+        var text = isMisleading
+            ? Figures.FormatChange(before, effect.After.Value, criterion.Unit)
+            : Figures.Join(criterion.Format(before), "\u2192", criterion.Format(effect.After.Value));
         return IsUnclear(effect) ? $"{text} (unclear)" : text;
     }
 

@@ -2,6 +2,8 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -10,6 +12,9 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>Divides the findings of a run into the warnings below the verdict and those in the appendix.</summary>
 internal static class MemoWarnings
 {
+    /// <summary>The share of the horizon by which downtime must rise to deserve a warning (assumed).</summary>
+    private const double MaterialDowntimeShare = 0.01;
+
     /// <summary>The findings that a block of the memo presents in its own form.</summary>
     private static readonly FindingCode[] CoveredCodes =
     [
@@ -24,6 +29,7 @@ internal static class MemoWarnings
         .. DescribeWorstCircumstance(context),
         .. AssumptionsBlock.GetWarnings(context),
         .. DescribeSingleStressCase(context),
+        .. DescribeAddedDowntime(context),
         .. DescribeUndecidedOption(context),
         .. new AttackSummary(context).GetWarnings(),
         .. GetSentences(context, finding => IsWarning(context, finding)),
@@ -62,6 +68,28 @@ internal static class MemoWarnings
         }
     }
 
+    /// <summary>Describes the largest downtime that a change at least doubles, unless the tables show it.</summary>
+    private static IEnumerable<string> DescribeAddedDowntime(MemoContext context)
+    {
+        if (context is not { RecommendsChange: true, Current: { } current, Proposed: { } proposed })
+        {
+            return [];
+        }
+
+        var campaign = context.Campaign;
+        var shown = campaign.CriterionStatistics().Select(criterion => criterion.Measure).ToHashSet();
+        Estimate GetMean(EvaluatedCell cell, int measure) =>
+            context.Data.GetEstimate(cell.Index, measure, "mean") ?? Estimate.NoData;
+        var rises = campaign.Measures.Index()
+            .Where(m => !m.Item.IsSum && m.Item.Port.Name == WellKnownNames.Ports.Downtime && !shown.Contains(m.Index))
+            .Select(m => (m.Item, Before: GetMean(current, m.Index), After: GetMean(proposed, m.Index)));
+        var material = rises.Where(rise => rise.After.Low > 2 * rise.Before.High
+            && rise.After.Value - rise.Before.Value > MaterialDowntimeShare * campaign.Grid.Horizon);
+        return material.OrderByDescending(rise => rise.After.Value).Take(1).Select(rise =>
+            $"The change raises the mean of {rise.Item.Name} from {Figures.Format(rise.Before.Value, Second.Info)} "
+            + $"to {Figures.Format(rise.After.Value, Second.Info)} in the base case. No limit covers it.");
+    }
+
     /// <summary>Describes an undecided configuration that would be clearly better than the recommended one.</summary>
     private static IEnumerable<string> DescribeUndecidedOption(MemoContext context)
     {
@@ -70,7 +98,7 @@ internal static class MemoWarnings
         if (option is { Gain: { } gain } && option.Cell.Index != context.Current?.Index)
         {
             yield return $"An option with a gain of {Figures.FormatChange(gain.Value, context.Primary!.Unit)} is "
-                + "undecided, and would be recommended if it passed. More paths (extraPaths) may decide it.";
+                + "undecided, and would be recommended if it passed. More paths may decide it.";
         }
     }
 

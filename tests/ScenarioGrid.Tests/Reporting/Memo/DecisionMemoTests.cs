@@ -237,8 +237,22 @@ public class DecisionMemoTests
 
         Assert.Contains(
             "An option with a gain of +6.99M USD is undecided, and would be recommended if it passed. "
-            + "More paths (extraPaths) may decide it.",
+            + "More paths may decide it.",
             CreateMemo(outcome).Warnings);
+    }
+
+    [Theory]
+    [InlineData(60, false)]
+    [InlineData(3600, true)]
+    public void A_large_rise_in_downtime_that_no_limit_covers_is_a_warning(double seconds, bool isWarning)
+    {
+        var outcome = Create([1e6, 9e6, 10e6], firstCellDowntime: seconds);
+
+        var warnings = CreateMemo(outcome).Warnings;
+
+        const string Expected = "The change raises the mean of chain.downtime from 0 s to 1 h in the base case.";
+        Assert.Equal(isWarning, warnings.Any(warning => warning.Contains("downtime", StringComparison.Ordinal)));
+        Assert.Equal(isWarning, warnings.Any(warning => warning.StartsWith(Expected, StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -307,7 +321,8 @@ public class DecisionMemoTests
     /// <summary>Creates a run in which each cell has a given bad debt. Cell 2 is the current one.</summary>
     private static RunOutcome Create(
         double[] losses, double stressFactor = 1, DecisionEvidence? evidence = null,
-        string uncertainties = "uncertainties: {vaults.debt: [200M USD]}", string objective = "minimise")
+        string uncertainties = "uncertainties: {vaults.debt: [200M USD]}", string objective = "minimise",
+        double firstCellDowntime = 0)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -318,6 +333,7 @@ public class DecisionMemoTests
               tick: 12s
               instances:
                 eth: {kind: gbm-market}
+                chain: {kind: proof-of-stake-chain}
                 pool: {kind: constant-product-venue, market: eth, refillTime: 1m}
                 twap: {kind: twap-oracle, venue: pool}
                 vaults: {kind: cdp-lending, oracle: twap, router: pool}
@@ -339,6 +355,8 @@ public class DecisionMemoTests
         {
             StressCases = [.. campaign.StressCases.All.Select((_, index) => Stress(loss, index))],
         }).ToList();
+        var downtime = campaign.IndexOfMeasure("chain.downtime") * campaign.Statistics.Count;
+        results.FirstOrDefault()?.Estimates.AsSpan(downtime, campaign.Statistics.Count).Fill(Known(firstCellDowntime));
         var frontier = Frontier.Compute(campaign, grid, results, evidence?.AttackCases);
         return new RunOutcome(campaign, grid, results, frontier, [], new Provenance("memo-01", "", "", "", ""))
         {
