@@ -18,13 +18,13 @@ internal sealed class ReverseStressDisplay(Terminal terminal, IReadOnlyList<Stre
         {
             foreach (var (direction, bracket) in directions.Zip(progress.Brackets))
             {
-                terminal.WriteMessage($"  {direction.Name}: {Describe(bracket, "severity")}");
+                terminal.WriteMessage($"  {direction.Name}: {Describe(bracket, "this change")}");
             }
         }
         else
         {
             _mildest = progress.Brackets.Append(_mildest).MinBy(bracket => (bracket.High, -bracket.Low));
-            terminal.WriteMessage($"  mildest combination: {Describe(_mildest, "distance")}");
+            terminal.WriteMessage($"  mildest combination: {Describe(_mildest, "the size of a listed change")}");
         }
 
         if (progress.MaxCasesLeft > 0)
@@ -32,11 +32,11 @@ internal sealed class ReverseStressDisplay(Terminal terminal, IReadOnlyList<Stre
             var seconds = _clock.Elapsed.TotalSeconds * progress.MaxCasesLeft / progress.CasesDone;
             terminal.WriteMessage(FormattableString.Invariant(
                 $"  {progress.CasesDone} cases done; up to {progress.MaxCasesLeft} more, ")
-                + $"which would take about {Terminal.FormatDuration(seconds)}");
+                + $"which would take at most about {Terminal.FormatDuration(seconds)}");
         }
     }
 
-    private static string Describe(Bracket bracket, string scale) => double.IsFinite(bracket.High)
-        ? FormattableString.Invariant($"breaks at a {scale} between {bracket.Low:0.###} and {bracket.High:0.###}")
-        : FormattableString.Invariant($"no breach up to a {scale} of {bracket.Low:0.###}");
+    private static string Describe(Bracket bracket, string unit) => double.IsFinite(bracket.High)
+        ? FormattableString.Invariant($"breaks between {bracket.Low:0.###} and {bracket.High:0.###} times {unit}")
+        : FormattableString.Invariant($"no breach up to {bracket.Low:0.###} times {unit}");
 }

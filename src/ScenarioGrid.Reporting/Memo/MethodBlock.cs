@@ -9,9 +9,13 @@ internal static class MethodBlock
     private const int HashLength = 16;
 
     /// <summary>Returns the size of the run, such as "30 configurations, 512 paths, 25 hours".</summary>
-    public static string GetScope(MemoContext context) =>
-        $"{Prose.Count(context.Data.Outcome.Grid.Count, "configuration")}, {context.Campaign.PathsText} paths, "
-        + $"horizon {FormatHorizon(context.Campaign)}";
+    public static string GetScope(MemoContext context)
+    {
+        var configurations = Prose.Count(context.Data.Outcome.Grid.Count, "configuration");
+        var stopped = context.Data.StoppedCount > 0 ? $" ({context.Data.StoppedCount} stopped early)" : "";
+        var horizon = FormatHorizon(context.Campaign);
+        return $"{configurations}{stopped}, {context.Campaign.PathsText} paths, horizon {horizon}";
+    }
 
     public static MemoBlock Create(MemoContext context) => new("method", "Method", [],
     [
@@ -43,7 +47,7 @@ internal static class MethodBlock
         var mostPaths = context.Cells.Select(cell => context.Data.Results[cell.Index].Paths).DefaultIfEmpty().Max();
         var refinement = mostPaths > campaign.Paths ? $" Close results received up to {mostPaths} paths." : "";
         var racing = context.Data.StoppedCount is > 0 and var stopped
-            ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early."
+            ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early, which --exhaustive prevents."
             : "";
         return $"{method}, {campaign.PathsText} paths per configuration, seed {campaign.Seed}.{racing}{refinement}";
     }

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -78,7 +79,9 @@ internal static class PlanCommand
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per cell, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
-        Terminal.WriteLine($"memory     {FormatBytes(WorkerMemory.Estimate(plan))} per worker");
+        terminal.WriteItem("memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program "
+            + $"and up to {FormatBytes(RecordingStore.Shared.Capacity)} for shared work "
+            + $"({RecordingStore.EnvironmentVariable})");
         terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
         terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(usedCores))} on {cores}");
         Terminal.WriteLine();

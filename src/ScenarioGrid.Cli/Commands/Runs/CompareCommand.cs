@@ -125,9 +125,12 @@ internal static class CompareCommand
         var compared = new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result);
         if (compared.HasShortBaseCase)
         {
+            var failedCase = result.StressCases.Count == 0
+                ? "the base case"
+                : $"stress case '{compared.Campaign.StressCases.All[result.StressCases.Count - 1].Name}'";
             Terminal.WriteError(string.Create(CultureInfo.InvariantCulture,
-                $"warning: cell {number} of {folder.Id} clearly fails and was stopped after {result.Paths} paths, so "
-                + $"every difference is undecided; run the campaign with --exhaustive, or make this cell a preset"));
+                $"warning: cell {number} of {folder.Id} clearly fails {failedCase} and was stopped after "
+                + $"{result.Paths} paths, so every difference is undecided; run the campaign with --exhaustive"));
         }
 
         return compared;
