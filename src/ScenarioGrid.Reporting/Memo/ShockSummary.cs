@@ -13,7 +13,7 @@ internal static class ShockSummary
     public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
     {
         var crises = campaign.Crises.Where(crisis => crisis.Time.Severity > 0)
-            .Select(crisis => $"Crisis {Prose.Quote(crisis.Crisis)} {DescribeTime(campaign, crisis.Name, crisis.Time)}.");
+            .Select(c => $"Crisis {Prose.Quote(c.Crisis)} {DescribeTime(campaign, c.Name, c.Time)}.");
         var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 })
             .Select(shock => Describe(campaign, shock));
         List<string> sentences = [.. crises, .. shocks];
