@@ -74,6 +74,8 @@ require_namespaces
 require_binaries
 # The recordings get the room that they have on a silo with 1 GB, for which the bounds on memory are stated.
 export SCENARIOGRID_SHARING_MEGABYTES=96
+# A bound on the throughput assumes that all cells take equally long, which replayed work does not.
+[ "$rate_bound" = - ] || SCENARIOGRID_SHARING_MEGABYTES=0
 write_reference_campaign
 create_operator_token
 case $case_id in
