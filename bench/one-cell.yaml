@@ -2,7 +2,7 @@
 version: 1
 campaign: one-cell
 seed: 20200312
-paths: 16384
+paths: 16384 # This takes several minutes per round. Use --paths for a shorter run.
 scenario:
   horizon: 25h
   tick: 1m

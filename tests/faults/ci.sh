@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the fault cases that CI runs on every change. Takes under six minutes on two cores.
+# Runs the fault cases that CI runs on every change. Takes about eleven minutes on two cores.
 # usage: tests/faults/ci.sh [CASE...]
 # Prints ok or FAIL for each case, the output of any failed case, and the total time.
 set -uo pipefail
