@@ -32,7 +32,7 @@ internal sealed class ReverseStressDisplay(Terminal terminal, IReadOnlyList<Stre
             var seconds = _clock.Elapsed.TotalSeconds * progress.MaxCasesLeft / progress.CasesDone;
             terminal.WriteMessage(FormattableString.Invariant(
                 $"  {progress.CasesDone} cases done; up to {progress.MaxCasesLeft} more, ")
-                + $"which would take at most about {Terminal.FormatDuration(seconds)}");
+                + $"which would take roughly {Terminal.FormatDuration(seconds)}");
         }
     }
 
