@@ -4,8 +4,8 @@ namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The inputs of a campaign with their origins.</summary>
 /// <remarks>
-/// Two groups of parameters are not inputs: those that an instance's data replaces, and numerical settings that the
-/// campaign leaves at their defaults.
+/// Three groups of parameters are not inputs: those that an instance's data replaces, defaults that another parameter
+/// overrides, and numerical settings that the campaign leaves at their defaults.
 /// </remarks>
 public sealed class CampaignInputs
 {
@@ -54,11 +54,13 @@ public sealed class CampaignInputs
 
     private IEnumerable<CampaignInput> Describe(Owner owner)
     {
+        var overridden = FindOverridden(owner);
         foreach (var (index, parameter) in owner.Kind.Parameters.Index())
         {
             var (origin, source) = FindOrigin(owner, parameter);
             var isChosen = origin == InputOrigin.File || _assumedKeys.Contains($"{owner.Name}.{parameter.Name}");
-            if (parameter.ExclusionReason is null && (isChosen || !parameter.IsNumericalSetting))
+            var isDefaultAnInput = !parameter.IsNumericalSetting && !overridden.Contains(parameter.Name);
+            if (parameter.ExclusionReason is null && (isChosen || isDefaultAnInput))
             {
                 yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source)
                 {
@@ -66,6 +68,25 @@ public sealed class CampaignInputs
                 };
             }
         }
+    }
+
+    /// <summary>Returns the parameters that are overridden whichever choice the campaign varies.</summary>
+    private HashSet<string> FindOverridden(Owner owner)
+    {
+        HashSet<string> overridden = [.. owner.Kind.GetOverridden(owner.Values).Select(entry => entry.Parameter)];
+        foreach (var (index, parameter) in owner.Kind.Parameters.Index())
+        {
+            var key = $"{owner.Name}.{parameter.Name}";
+            var choices = _sweptKeys.Contains(key) || _stressedKeys.Contains(key) ? parameter.Choices : null;
+            for (var choice = 0; choice < choices?.Count; choice++)
+            {
+                double[] values = [.. owner.Values];
+                values[index] = choice;
+                overridden.IntersectWith(owner.Kind.GetOverridden(values).Select(entry => entry.Parameter));
+            }
+        }
+
+        return overridden;
     }
 
     private (InputOrigin Origin, string? Source) FindOrigin(Owner owner, ParameterInfo parameter)

@@ -1,12 +1,13 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The warnings that components give about their parameters, over all values that a campaign uses.</summary>
 internal static class ParameterWarnings
 {
-    /// <summary>Reports at most one warning for each parameter of each instance.</summary>
+    /// <summary>Reports at most one warning for each parameter, and the parameters that are overridden.</summary>
     public static void Warn(BoundScenario system, Sweep sweep, StressCaseSet stressCases, DiagnosticBag problems)
     {
         var swept = sweep.Axes.Select(axis => new SettingRange(axis, axis.Bounds.Low, axis.Bounds.High));
@@ -18,23 +19,78 @@ internal static class ParameterWarnings
         foreach (var instance in system.Instances)
         {
             var map = system.Locations[instance.Name];
-            var warnings = GetExtremes(instance, [.. ranges[instance.Name]]).SelectMany(instance.Kind.GetWarnings);
+            SettingRange[] varied = [.. ranges[instance.Name]];
+            var chosen = varied.Select(range => instance.Kind.Parameters[range.Axis.Parameter].Name)
+                .Concat(instance.WrittenParameters).ToHashSet(StringComparer.Ordinal);
+            List<double[][]> groups = [.. GetExtremesByChoice(instance, varied)];
+            var extremes = groups.SelectMany(group => group).ToList();
+            var ifSet = extremes.SelectMany(instance.Kind.GetWarningsIfSet).Where(w => chosen.Contains(w.Parameter));
+            var warnings = extremes.SelectMany(instance.Kind.GetWarnings).Concat(ifSet);
             foreach (var (parameter, message) in warnings.DistinctBy(warning => warning.Parameter))
             {
-                var place = map.TryGet(parameter, out var node) ? node : map;
-                problems.Warn(place, "ASSUMPTION", $"{instance.Name}: {message}");
+                problems.Warn(Locate(map, parameter), "ASSUMPTION", $"{instance.Name}: {message}");
+            }
+
+            ReportOverridden(instance, groups, chosen, map, problems);
+        }
+    }
+
+    /// <summary>
+    /// Rejects a chosen parameter that is overridden under all choices of the campaign, and warns of one that is
+    /// overridden under some.
+    /// </summary>
+    private static void ReportOverridden(
+        InstanceSpec instance, List<double[][]> groups, HashSet<string> chosen, SpecMap map, DiagnosticBag problems)
+    {
+        var overridden = groups
+            .SelectMany(group => group.SelectMany(instance.Kind.GetOverridden).DistinctBy(entry => entry.Parameter))
+            .Where(entry => chosen.Contains(entry.Parameter));
+        foreach (var reasons in overridden.GroupBy(entry => entry.Parameter, entry => entry.Reason))
+        {
+            var place = Locate(map, reasons.Key);
+            var subject = $"{instance.Name}.{reasons.Key} has no effect";
+            if (reasons.Count() == groups.Count)
+            {
+                problems.Add(place, "NO_EFFECT", $"{subject} here, because {reasons.First()}; remove it");
+            }
+            else
+            {
+                problems.Warn(place, "NO_EFFECT", $"{subject} in some configurations, because {reasons.First()}");
             }
         }
     }
 
+    private static SpecNode Locate(SpecMap map, string parameter) =>
+        map.TryGetNested(parameter, out var node) ? node : map;
+
+    /// <summary>
+    /// Returns the extremes of the quantities for each combination of choices. Choices have no order, so every level
+    /// counts.
+    /// </summary>
+    private static IEnumerable<double[][]> GetExtremesByChoice(InstanceSpec instance, SettingRange[] ranges)
+    {
+        var byIsChoice = ranges.ToLookup(range => instance.Kind.Parameters[range.Axis.Parameter].Choices is not null);
+        List<double[]> combinations = [instance.Values];
+        foreach (var (axis, low, high) in byIsChoice[true])
+        {
+            double[] levels = [.. (axis.ListedLevels ?? []).Union(axis.ExtraLabels.Keys).Union([low, high])];
+            combinations = [.. combinations.SelectMany(values => levels.Select(level => Set(values, axis, level)))];
+        }
+
+        return combinations.Select(values => GetExtremes(values, [.. byIsChoice[false]]).ToArray());
+    }
+
+    private static double[] Set(double[] values, Axis axis, double level) =>
+        [.. values.Select((value, parameter) => parameter == axis.Parameter ? level : value)];
+
     /// <summary>Returns the values with all settings at their lowest, except for none, one or two of them.</summary>
-    private static IEnumerable<double[]> GetExtremes(InstanceSpec instance, SettingRange[] ranges)
+    private static IEnumerable<double[]> GetExtremes(double[] baseValues, SettingRange[] ranges)
     {
         for (var first = -1; first < ranges.Length; first++)
         {
             for (var second = first; second < ranges.Length; second++)
             {
-                double[] values = [.. instance.Values];
+                double[] values = [.. baseValues];
                 foreach (var (index, range) in ranges.Index())
                 {
                     values[range.Axis.Parameter] = index == first || index == second ? range.High : range.Low;

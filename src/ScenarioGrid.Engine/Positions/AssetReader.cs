@@ -21,6 +21,8 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private static readonly FileColumn LoanToValue = new("ltv", "loanToValue") { IsOptional = true };
     private static readonly FileColumn SupplyCap = new("supplyCap") { IsOptional = true };
     private static readonly FileColumn BorrowCap = new("borrowCap") { IsOptional = true };
+    private static readonly FileColumn Cash = new("cash", "availableLiquidity") { IsOptional = true };
+    private static readonly FileColumn ProtocolFee = new("protocolFee", "liquidationProtocolFee") { IsOptional = true };
     private static readonly FileColumn Decimals = new("decimals") { IsOptional = true };
 
     private readonly AssetList _assets = new(file.Name);
@@ -28,7 +30,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
 
     /// <summary>All columns of the file.</summary>
     public static IReadOnlyList<FileColumn> Columns { get; } =
-        [Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Decimals];
+        [Asset, Price, Threshold, Bonus, Follows, LoanToValue, SupplyCap, BorrowCap, Cash, ProtocolFee, Decimals];
 
     /// <summary>Reads the assets. Returns null if the list of their names is incomplete.</summary>
     /// <remarks>An asset with an invalid cell is still listed, so that its positions cause no further errors.</remarks>
@@ -81,6 +83,8 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
             LoanToValue = file.ReadOptionalFraction(LoanToValue),
             SupplyCap = ReadCap(SupplyCap),
             BorrowCap = ReadCap(BorrowCap),
+            Cash = file.IsEmpty(Cash) ? null : file.NonNegative(Cash),
+            ProtocolFee = file.ReadOptionalFraction(ProtocolFee),
         };
         if (asset.LoanToValue > threshold)
         {

@@ -8,8 +8,8 @@ namespace ScenarioGrid.Engine.Reduction;
 /// <summary>The encoding of a <see cref="ReducedBook"/> as a <see cref="Table"/>. Numbers are stored exactly.</summary>
 /// <remarks>
 /// <code>
-/// table    = "SGB1", largest share, top ten share, two errors, count, assets, count, accounts
-/// asset    = name, factor, price, threshold, bonus, ltv?, supply cap?, borrow cap?
+/// table    = "SGB1" or "SGB2", largest share, top ten share, two errors, count, assets, count, accounts
+/// asset    = name, factor, price, threshold, bonus, ltv?, supply cap?, borrow cap?, and in SGB2 cash?, protocol fee?
 /// account  = id, number of merged accounts, their effective number, count, holdings
 /// holding  = asset index, supplied, borrowed, threshold?, bonus?
 /// </code>
@@ -19,6 +19,10 @@ namespace ScenarioGrid.Engine.Reduction;
 internal static class BookTable
 {
     private const int Signature = 0x31424753;
+
+    /// <summary>The signature of a book in which an asset has cash or a protocol fee.</summary>
+    private const int ExtendedSignature = 0x32424753;
+
     private const int MaxAssets = 1000;
     private const int MaxTextBytes = 1024;
     private const int MaxMergedAccounts = 100_000_000;
@@ -39,7 +43,8 @@ internal static class BookTable
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        writer.Write(Signature);
+        var isExtended = reduced.Book.Assets.Any(asset => asset.Cash is not null || asset.ProtocolFee is not null);
+        writer.Write(isExtended ? ExtendedSignature : Signature);
         writer.Write(reduced.LargestShare);
         writer.Write(reduced.TopTenShare);
         writer.Write(reduced.Error.LiquidatableDebt);
@@ -47,7 +52,7 @@ internal static class BookTable
         writer.Write(reduced.Book.Assets.Count);
         foreach (var asset in reduced.Book.Assets)
         {
-            WriteAsset(writer, asset);
+            WriteAsset(writer, asset, isExtended);
         }
 
         writer.Write(reduced.Book.Accounts.Count);
@@ -63,7 +68,7 @@ internal static class BookTable
     /// <exception cref="TableException">The table does not contain a valid book.</exception>
     public static ReducedBook Decode(Table table) => Decoded.GetValue(table, Read);
 
-    private static void WriteAsset(BinaryWriter writer, BookAsset asset)
+    private static void WriteAsset(BinaryWriter writer, BookAsset asset, bool isExtended)
     {
         WriteText(writer, asset.Name);
         WriteText(writer, asset.Factor);
@@ -73,6 +78,11 @@ internal static class BookTable
         WriteOptional(writer, asset.LoanToValue);
         WriteOptional(writer, asset.SupplyCap);
         WriteOptional(writer, asset.BorrowCap);
+        if (isExtended)
+        {
+            WriteOptional(writer, asset.Cash);
+            WriteOptional(writer, asset.ProtocolFee);
+        }
     }
 
     private static void WriteAccount(BinaryWriter writer, BookAccount account)
@@ -113,11 +123,12 @@ internal static class BookTable
         using var reader = new BinaryReader(bytes);
         try
         {
-            Require(reader.ReadInt32() == Signature);
+            var signature = reader.ReadInt32();
+            Require(signature is Signature or ExtendedSignature);
             var largestShare = ReadNumber(reader, max: 1);
             var topTenShare = ReadNumber(reader, max: 1);
             var error = new ReductionError(ReadNumber(reader), ReadNumber(reader));
-            var assets = ReadList(reader, min: 1, MaxAssets, () => ReadAsset(reader));
+            var assets = ReadList(reader, min: 1, MaxAssets, () => ReadAsset(reader, signature == ExtendedSignature));
             Require(assets.DistinctBy(asset => asset.Name).Count() == assets.Length);
             var accounts = ReadList(reader, min: 1, ReducedBook.MaxRows + 1, () => ReadAccount(reader, assets.Length));
             Require(accounts.Sum(account => (long)account.Count) <= MaxMergedAccounts);
@@ -130,7 +141,7 @@ internal static class BookTable
         }
     }
 
-    private static BookAsset ReadAsset(BinaryReader reader)
+    private static BookAsset ReadAsset(BinaryReader reader, bool isExtended)
     {
         var name = ReadText(reader);
         var factor = ReadText(reader);
@@ -141,6 +152,8 @@ internal static class BookTable
             LoanToValue = ReadOptional(reader, max: 1),
             SupplyCap = ReadOptional(reader, MaxAmount),
             BorrowCap = ReadOptional(reader, MaxAmount),
+            Cash = isExtended ? ReadOptional(reader, MaxAmount) : null,
+            ProtocolFee = isExtended ? ReadOptional(reader, max: 1) : null,
         };
     }
 

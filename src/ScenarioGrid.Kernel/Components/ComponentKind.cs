@@ -125,6 +125,14 @@ public sealed class ComponentKind
     public IEnumerable<(string Parameter, string Message)> GetWarnings(double[] values) =>
         Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetWarnings());
 
+    /// <summary>Returns the warnings that apply only if a campaign sets the parameter that they name.</summary>
+    public IEnumerable<(string Parameter, string Message)> GetWarningsIfSet(double[] values) =>
+        Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetWarningsIfSet());
+
+    /// <summary>Returns the parameters whose values have no effect because of another parameter.</summary>
+    public IEnumerable<(string Parameter, string Reason)> GetOverridden(double[] values) =>
+        Records.CreateConstrained(ToArguments(values)).SelectMany(r => r.GetOverridden());
+
     /// <summary>
     /// Returns a copy of the kind for one instance. Its components receive the data, and its parameters are adapted to
     /// the data as described by <see cref="IDataDependentParameters"/>.

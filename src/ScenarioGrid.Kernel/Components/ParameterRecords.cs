@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using System.Reflection;
+using System.Runtime.Serialization;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Text;
 using ScenarioGrid.Kernel.Units;
@@ -165,6 +166,10 @@ internal sealed class ParameterRecords
             : throw new InvalidOperationException($"{owner.Name}.{property.Name} has several roles; keep one");
     }
 
+    /// <summary>Returns the name of a choice. An <see cref="EnumMemberAttribute"/> replaces the usual one.</summary>
+    private static string GetChoiceName(Type choices, string member) =>
+        choices.GetField(member)!.GetCustomAttribute<EnumMemberAttribute>()?.Value ?? KebabCase.From(member);
+
     private static ParameterInfo ReadParameter(Type owner, PropertyInfo property, object value)
     {
         var name = ComponentKind.ToCamelCase(property.Name);
@@ -177,7 +182,7 @@ internal sealed class ParameterRecords
 
         if (type.IsEnum)
         {
-            var choices = Enum.GetNames(type).Select(KebabCase.From).ToArray();
+            var choices = Enum.GetNames(type).Select(member => GetChoiceName(type, member)).ToArray();
             var defaultIndex = Convert.ToInt32(value, null);
             return new ParameterInfo(
                 name, Unit: null, Low: 0, High: choices.Length - 1, IsInteger: true, choices, defaultIndex, property);

@@ -22,6 +22,12 @@ public sealed record BookAsset(string Name, double Price, double Threshold, doub
     /// <summary>The maximum number of tokens that may be borrowed, or null if there is no cap.</summary>
     public double? BorrowCap { get; init; }
 
+    /// <summary>The number of tokens that the lender holds and can pay out, or null if it is not known.</summary>
+    public double? Cash { get; init; }
+
+    /// <summary>The share of the liquidation bonus that the protocol keeps, or null if it is not known.</summary>
+    public double? ProtocolFee { get; init; }
+
     /// <summary>Returns true if liquidators can seize a position in the asset.</summary>
     /// <remarks>
     /// Aave cannot seize a deposit that is not collateral. Compound v2 can, which its file of assets shows by a bonus

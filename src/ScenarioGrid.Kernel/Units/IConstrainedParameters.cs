@@ -13,4 +13,16 @@ public interface IConstrainedParameters
     /// Returns one entry for each valid combination of values that can mislead, in the form of <see cref="Check"/>.
     /// </summary>
     IEnumerable<(string Parameter, string Message)> GetWarnings() => [];
+
+    /// <summary>
+    /// Returns warnings in the form of <see cref="GetWarnings"/>. Each is shown only if the campaign sets or varies the
+    /// parameter that it names.
+    /// </summary>
+    IEnumerable<(string Parameter, string Message)> GetWarningsIfSet() => [];
+
+    /// <summary>
+    /// Returns the parameters whose values have no effect because of another parameter, such as a choice of rules. A
+    /// campaign must not set them to these values. The reason ends the sentence "NAME has no effect here, because ...".
+    /// </summary>
+    IEnumerable<(string Parameter, string Reason)> GetOverridden() => [];
 }

@@ -16,8 +16,8 @@ public enum ToxicRule
 }
 
 /// <summary>
-/// Aave-style lending of dollars against one collateral token. Each loan is a collateralised debt position (CDP), and
-/// liquidators earn a fixed bonus (a fixed-spread liquidation).
+/// Pooled lending of dollars against one collateral token, under the rules of Aave or Morpho Blue. Each loan is a
+/// collateralised debt position (CDP), and liquidators earn a fixed bonus (a fixed-spread liquidation).
 /// </summary>
 /// <remarks>
 /// <para>
@@ -36,6 +36,13 @@ public enum ToxicRule
 /// A position is liquidatable if HF is below 1. At or below fullCloseHealth, closeFactorFull replaces closeFactor.
 /// Keepers start with the lowest health factor, and are limited by their capital and by block space. The gain of the
 /// liquidation feedback loop is 2 * Q / (w * x), where Q tokens become liquidatable if P falls by the share w.
+/// </para>
+/// <para>
+/// Under aave-3.6, a position whose debt or collateral is below 2,000 USD can be closed whole, and a partial
+/// liquidation must leave 1,000 USD of each. Bad debt becomes a deficit, which lowers the supply rate. Under aave-3.0
+/// it remains a debt that accrues interest. Under morpho-blue, b is min(1.15, 1 / (0.3 * liquidationThreshold + 0.7)),
+/// loans can reach the threshold, the close factor is 1, and there is no protocol fee, grace period or insurance fund.
+/// Its depositors bear bad debt at once. Aave lends collateral out, so keepers receive at most collateralCash.
 /// </para>
 /// <para>
 /// Keepers act in rounds, at most one per block. Each round has the block space, keepers' capital and as much of the
@@ -57,8 +64,8 @@ public enum ToxicRule
 /// </para>
 /// <para>
 /// Source: aave-v3-core (LiquidationLogic.sol, DefaultReserveInterestRateStrategy.sol, MathUtils.sol, AaveOracle.sol,
-/// PriceOracleSentinel.sol) and aave-v3-deploy for the defaults. Keepers, borrowers and the loop gain are derived for
-/// this model.
+/// PriceOracleSentinel.sol), aave-v3-origin 3.6, morpho-blue (Morpho.sol) and aave-v3-deploy for the defaults. Keepers,
+/// borrowers and the loop gain are derived for this model.
 /// </para>
 /// </remarks>
 [Component("cdp-lending", Family.Lending)]
@@ -69,18 +76,28 @@ public sealed class CdpLending : Component, IPositionHolder
     internal const int MaxLiquidations = 40;
 
     private readonly Parameters _p;
+    private readonly CallLimits _limits;
 
     public CdpLending(Parameters p)
     {
-        _p = p.WithAssetTerms();
-        Loans = new Loans(_p.Loans, _p.Rules);
+        _p = p.Resolve();
+        Loans = new Loans(_p.Loans, _p.LoanRules);
         Depositors = new Depositors(_p.Depositors);
+        GracePeriods = new GracePeriods(_p.SentinelGrace, _p.PauseGrace);
+        _limits = new CallLimits(_p, GracePeriods);
     }
 
-    /// <summary>Defaults are Aave v3, WETH against a stablecoin.</summary>
+    /// <summary>Defaults are Aave 3.6, WETH against a stablecoin.</summary>
     public sealed record Parameters : IConstrainedParameters, IDataDependentParameters
     {
         private const double DefaultBorrowGap = 0.025;
+
+        /// <summary>
+        /// Protocol and version whose contracts are followed. A value that the rules replace, such as a
+        /// liquidationBonus under morpho-blue, is rejected.
+        /// </summary>
+        [Sourced("Aave 3.6")]
+        public LendingRules Rules { get; init; } = LendingRules.Aave36;
 
         /// <summary>
         /// Share of the collateral value that debt may reach before liquidation (Aave v3 WETH: 82.5 to 83 %).
@@ -122,8 +139,8 @@ public sealed class CdpLending : Component, IPositionHolder
         [Bounds(0.05, 1)] public Quantity<Fraction> CloseFactorFull { get; init; } = new(1);
 
         /// <summary>
-        /// Health factor at or below which closeFactorFull applies and the grace period after a halt (sentinelGrace) is
-        /// ignored (Aave v3: 0.95).
+        /// Health factor at or below which closeFactorFull applies. Below it, the grace period after a halt
+        /// (sentinelGrace) is ignored (Aave v3: 0.95).
         /// </summary>
         [Sourced("Aave v3")]
         [Bounds(0.5, 1)] public Quantity<Number> FullCloseHealth { get; init; } = new(0.95);
@@ -140,10 +157,29 @@ public sealed class CdpLending : Component, IPositionHolder
         [Bounds(0, 1)] public Quantity<Number> BonusSlope { get; init; } = new(0.5);
 
         /// <summary>
-        /// Grace period after a chain halt or a pause, during which only positions at or below fullCloseHealth can be
-        /// liquidated (Aave v3 sentinel on rollups).
+        /// Grace period after a chain halt, during which no loans are made and only positions below fullCloseHealth can
+        /// be liquidated (Aave v3 sentinel on rollups).
         /// </summary>
         [Bounds(0, 86_400)] public Quantity<Second> SentinelGrace { get; init; } = new(0);
+
+        /// <summary>
+        /// Grace period after a pause, during which no position can be liquidated. It exists only under aave-3.6, where
+        /// the administrator who ends the pause can grant up to 4 hours (assumed to be zero).
+        /// </summary>
+        [Bounds(0, 14_400)] public Quantity<Second> PauseGrace { get; init; } = new(0);
+
+        /// <summary>
+        /// Collateral that its reserve holds at the start, valued at the initial price. The rest is lent out, so it can
+        /// be neither seized nor withdrawn. With none, no collateral is lent out (assumed). With positions it defaults
+        /// to the cash in the file of assets, and is scaled with the book if debt is set.
+        /// </summary>
+        [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> CollateralCash { get; init; } = new(Quantity.None);
+
+        /// <summary>
+        /// Way in which keepers use the close factor (assumed). With two-step they stop just below a health factor of 1
+        /// and then apply the close factor again, which takes more from borrowers.
+        /// </summary>
+        public KeeperStrategy KeeperStrategy { get; init; }
 
         /// <summary>Share of the interest that goes to the reserve (Aave v3: 10 %).</summary>
         [Sourced("Aave v3")]
@@ -169,12 +205,15 @@ public sealed class CdpLending : Component, IPositionHolder
 
         public Depositors.Parameters Depositors { get; init; } = new();
 
-        internal LoanRules Rules => new(
+        internal LoanRules LoanRules => new(
             LiquidationThreshold, Math.Max(LiquidationThreshold - BorrowGap, 0), CloseFactor * LiquidationBonus,
             new RateCurve(RateBase, RateKink, RateSlope, RateSlopeHigh))
         {
             BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
             ReserveFactor = ReserveFactor,
+            BadDebt = RuleSets.GetBadDebtRule(Rules),
+            HasProtocolFee = Rules != LendingRules.MorphoBlue,
+            CollateralCash = CollateralCash * (Loans.Pair is { } book ? Loans.Borrowers.Debt / book.TotalDebt : 1),
         };
 
         /// <inheritdoc/>
@@ -182,23 +221,27 @@ public sealed class CdpLending : Component, IPositionHolder
         {
             if (Loans.PricedBook is { } book)
             {
-                return AssetParameters.Check(book, Loans.AssetSettings).Concat(Loans.Check(Rules));
+                return AssetParameters.Check(book, Loans.AssetSettings, Rules == LendingRules.MorphoBlue)
+                    .Concat(RuleSets.Check(this)).Concat(Loans.Check(LoanRules));
             }
 
             if (Loans.Pair?.Collateral is not { } asset)
             {
-                return CheckTerms();
+                return Resolve().CheckTerms();
             }
 
             var changedBonus = LiquidationBonus == asset.Bonus ? null : "liquidationBonus";
             var defaultGap = asset.Threshold - asset.LoanToValue ?? DefaultBorrowGap;
             var changedGap = BorrowGap == defaultGap ? null : "borrowGap";
             return PairTerms.Find(Loans)!.Check(LiquidationThreshold, changedBonus, changedGap)
-                .Concat(WithAssetTerms().CheckTerms());
+                .Concat(Resolve().CheckTerms());
         }
 
+        /// <summary>Returns the values that apply: these, changed by the terms under assets and by the rules.</summary>
+        internal Parameters Resolve() => RuleSets.Apply(WithAssetTerms());
+
         /// <summary>Returns the parameters with the terms that are set under assets for a book with one pair.</summary>
-        internal Parameters WithAssetTerms()
+        private Parameters WithAssetTerms()
         {
             if (PairTerms.Find(Loans) is not { } terms)
             {
@@ -215,61 +258,51 @@ public sealed class CdpLending : Component, IPositionHolder
             };
         }
 
-        /// <summary>Returns the grace period that remains after a tick.</summary>
-        internal Vec GetGrace(in Tick tick, Vec grace, Mask isUp) =>
-            Vec.Select(isUp, Vec.Max(grace - tick.Seconds, 0), SentinelGrace);
-
-        /// <summary>
-        /// Applies the protocol's rules to a liquidatable position, whose values are at oracle prices.
-        /// </summary>
-        /// <param name="value">Value of the collateral.</param>
-        /// <param name="limit">Debt above which the position is liquidatable.</param>
-        /// <param name="debt">Debt.</param>
-        /// <param name="bonusFactor">1 plus the position's liquidation bonus.</param>
-        /// <param name="grace">Remaining grace period.</param>
-        internal LiquidationTerms GetTerms(Vec value, Vec limit, Vec debt, Vec bonusFactor, Vec grace)
-        {
-            var allowsFullClose = limit <= FullCloseHealth * debt;
-            var isAllowed = allowsFullClose | (grace <= 0);
-            if (ToxicStop == ToxicRule.DynamicBonus)
-            {
-                bonusFactor = FixedSpread.DynamicBonus(value / debt, bonusFactor, BonusSlope);
-            }
-            else if (ToxicStop == ToxicRule.Stop)
-            {
-                isAllowed &= value >= bonusFactor * debt;
-            }
-
-            var closeFactor = Vec.Select(allowsFullClose, CloseFactorFull, CloseFactor);
-            return new LiquidationTerms(isAllowed, bonusFactor, closeFactor, 1 - ProtocolFee * (1 - 1 / bonusFactor));
-        }
-
         private IEnumerable<(string Parameter, string Message)> CheckTerms()
         {
             var threshold = LiquidationThreshold.Value;
             var thresholdWithBonus = LiquidationThreshold * (1 + LiquidationBonus);
             if (thresholdWithBonus < 1)
             {
-                return Loans.Check(Rules);
+                return Loans.Check(LoanRules);
             }
 
             var message =
                 $"liquidationBonus is {LiquidationBonus.Value:0.####} at a liquidationThreshold of {threshold:0.####}; "
                 + $"(1 + bonus) * threshold is {thresholdWithBonus:0.####} and must be below 1, or every liquidation "
                 + "worsens the position";
-            return Loans.Check(Rules).Prepend(("liquidationBonus", message));
+            return Loans.Check(LoanRules).Prepend(("liquidationBonus", message));
         }
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> GetWarnings()
         {
-            var warnings = Loans.GetWarnings(WithAssetTerms().Rules, "liquidationThreshold")
+            var warnings = Loans.GetWarnings(Resolve().LoanRules, "liquidationThreshold")
                 .Concat(AssetParameters.GetWarnings(Loans))
-                .Concat(AssetParameters.WarnOfIdleDeposits(Loans.PricedBook));
-            var isGapUnused = BorrowGap != DefaultBorrowGap && Loans.PricedBook is { } book
-                && !AssetParameters.UsesBorrowGap(book, Loans.AssetSettings);
+                .Concat(AssetParameters.WarnOfIdleDeposits(Loans.PricedBook))
+                .Concat(RuleSets.GetWarnings(this));
+            if (Rules == LendingRules.MorphoBlue || Loans.PricedBook is not { } book)
+            {
+                return warnings;
+            }
+
+            warnings = warnings.Concat(ReserveParameters.GetWarnings(book, Loans.AssetSettings));
+            var isGapUsed = BorrowGap == DefaultBorrowGap || AssetParameters.UsesBorrowGap(book, Loans.AssetSettings);
             const string Unused = "borrowGap has no effect, because every collateral has an ltv; set assets.NAME.ltv";
-            return isGapUnused ? warnings.Append(("borrowGap", Unused)) : warnings;
+            return isGapUsed ? warnings : warnings.Append(("borrowGap", Unused));
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarningsIfSet() => RuleSets.GetDepartures(this);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Reason)> GetOverridden()
+        {
+            var hasOwnFees = Rules != LendingRules.MorphoBlue && Loans.PricedBook is { } book
+                && ReserveParameters.HaveOwnFees(book, Loans.AssetSettings);
+            const string Reason = "every collateral has its own value, which assets.NAME.protocolFee sets";
+            var overridden = RuleSets.GetOverridden(this);
+            return hasOwnFees ? overridden.Append(("protocolFee", Reason)) : overridden;
         }
 
         /// <inheritdoc/>
@@ -282,6 +315,7 @@ public sealed class CdpLending : Component, IPositionHolder
                 AssetParameters.Adapt(
                     priced, changes, ("liquidationThreshold", "liquidationThreshold"),
                     ("liquidationBonus", "liquidationBonus"));
+                ReserveParameters.Add(priced, changes);
             }
 
             if (Loans.Pair is not { } book)
@@ -290,13 +324,24 @@ public sealed class CdpLending : Component, IPositionHolder
             }
 
             var collateral = book.Collateral;
-            book.SetDefaults(changes, Rules);
+            book.SetDefaults(changes, LoanRules);
             AssetParameters.Adapt(book, changes);
             changes.SetDefault("liquidationThreshold", collateral.Threshold);
             changes.SetDefault("liquidationBonus", collateral.Bonus);
             if (collateral.LoanToValue is { } loanToValue)
             {
                 changes.SetDefault("borrowGap", collateral.Threshold - loanToValue);
+            }
+
+            if (collateral.ProtocolFee is { } fee)
+            {
+                changes.SetDefault("protocolFee", fee);
+            }
+
+            if (collateral.Cash * collateral.Price is { } cash)
+            {
+                changes.ExtendRange("collateralCash", cash);
+                changes.SetDefault("collateralCash", cash);
             }
         }
     }
@@ -318,11 +363,10 @@ public sealed class CdpLending : Component, IPositionHolder
 
     public Depositors Depositors { get; }
 
+    public GracePeriods GracePeriods { get; }
+
     /// <summary>The protocol's share of bonuses, in collateral.</summary>
     [Balance("base")] public Lane<Token> Treasury { get; } = Lane.State<Token>();
-
-    /// <summary>Remaining grace period after a chain halt or a pause.</summary>
-    public Lane<Second> Grace { get; } = Lane.State<Second>();
 
     /// <inheritdoc/>
     public override IEnumerable<string> CheckStart() => Loans.CheckStart();
@@ -347,7 +391,7 @@ public sealed class CdpLending : Component, IPositionHolder
     protected override void Step(in Tick tick, int i)
     {
         Depositors.ProcessFlows(tick, Loans, inventoryLoss: 0, i);
-        Grace[i] = _p.GetGrace(tick, Grace[i], Loans.IsUp(i));
+        Loans.IsLendingSuspended = GracePeriods.Advance(tick, Loans.Liquidators.Keepers, i);
         if (Loans.Begin(tick, i))
         {
             var context = Loans.BeginLiquidations(tick, i);
@@ -383,18 +427,20 @@ public sealed class CdpLending : Component, IPositionHolder
         ref LiquidationContext context, ref Position position, ref KeeperBudget budget, Mask isOpen, int i)
     {
         var value = position.Collateral * context.Price;
-        var terms = _p.GetTerms(
-            value, value * _p.LiquidationThreshold, position.Debt, 1 + _p.LiquidationBonus, Grace[i]);
+        var account = new AccountValues(value, value * _p.LiquidationThreshold, position.Debt);
+        var dollarPerAccount = position.Debt / (position.Size * Loans.DebtUnitPrice(i));
+        var subject = new CallSubject(account, 1 + _p.LiquidationBonus, _p.ProtocolFee, dollarPerAccount);
+        var terms = _limits.GetTerms(account, subject, i);
         var mayLiquidate = isOpen & context.CanAct & terms.IsAllowed;
         var bonusFactor = terms.BonusFactor;
         var closeFactor = terms.CloseFactor;
         var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
             position.Collateral, context.Price, position.Debt, closeFactor, bonusFactor);
 
-        // Keepers liquidate only what is profitable and fits their capital and the block space.
+        // Keepers liquidate only what is profitable and fits their capital, the block space and the cash.
         var keeperShare = terms.KeeperShare;
         var costPerDollar = 1 + _p.Loans.Liquidators.KeeperMargin + _p.Loans.Liquidators.FlashFee
-            + context.GasCost * position.Debt / (position.Size * maxRepayment);
+            + context.GasCost * terms.Calls * position.Debt / (position.Size * maxRepayment);
         var netBonusFactor = bonusFactor * keeperShare / costPerDollar;
         var keepers = Loans.Liquidators;
         var feeFactor = 1 - keepers.Sales.Fee[i];
@@ -402,8 +448,8 @@ public sealed class CdpLending : Component, IPositionHolder
             context.Price, netBonusFactor, budget.Reserves.Base, budget.Reserves.Quote, feeFactor);
         var soldByBorrowers = keepers.Sales.Order[i];
         var offered = maxSeizure * keeperShare;
-        var byProfit = (sellable - soldByBorrowers - context.Sold) / offered;
-        var sharePerPosition = position.Size / position.Debt;
+        var maxTokens = Vec.Min(sellable - soldByBorrowers, Loans.GetCollateralCash(i)) - context.Sold;
+        var sharePerPosition = position.Size / (position.Debt * terms.Calls);
         var byCapacity = Vec.Min(budget.Capital / maxRepayment, context.RemainingBlockCapacity * sharePerPosition);
 
         // They stop after the round that makes the position healthy.
@@ -415,7 +461,7 @@ public sealed class CdpLending : Component, IPositionHolder
         var gain = maxRepayment * (1 - bonusFactor * _p.LiquidationThreshold);
         var byHealth = FixedSpread.ComputeRestoringShare(
             position.Debt - value * _p.LiquidationThreshold, Vec.Where(!exhaustsCollateral, gain), roundShare);
-        var maxShare = Vec.Min(Vec.Min(byProfit, byCapacity), byHealth);
+        var maxShare = Vec.Min(Vec.Min(maxTokens / offered, byCapacity), byHealth);
         var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
         keepers.Slices[i] += Vec.Where(liquidatedShare > 0, liquidatedShare / roundShare);
 
@@ -431,7 +477,7 @@ public sealed class CdpLending : Component, IPositionHolder
         context.Repaid += debtRepaid;
         context.BadDebt += badDebt;
         budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
-        context.RecordLiquidations(liquidatedShare * position.Debt / position.Size);
+        context.RecordLiquidations(liquidatedShare * terms.Calls * position.Debt / position.Size);
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
         var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;

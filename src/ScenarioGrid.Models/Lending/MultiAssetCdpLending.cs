@@ -3,41 +3,57 @@ using ScenarioGrid.Models.Parts.Credit;
 namespace ScenarioGrid.Models.Lending;
 
 /// <summary>
-/// Aave-style lending with a book of several collaterals and debts. Each price factor has an oracle and a venue.
+/// Pooled lending with a book of several collaterals and debts. Each price factor has an oracle and a venue.
 /// </summary>
 /// <remarks>
 /// <para>
-/// V is the value of an account's collateral, L its liquidation limit and D its debt, all at oracle prices. b is 1 plus
-/// the mean bonus of its collateral, weighted by value at the start:
+/// L is the liquidation limit of an account and D its debt. A call repays a debt d and seizes a collateral worth V,
+/// all at oracle prices. b is 1 plus the bonus of that collateral:
 /// </para>
 /// <code>
 /// health factor    HF = L / D
-/// maximum repaid   r = min(closeFactor * D, V / b)
-/// share seized     r * b / V of each collateral
-/// bad debt         the share 1 - r / D of each debt at its market price, if all the collateral is seized
+/// maximum repaid   r = min(closeFactor * d, V / b), or under aave-3.6 min(closeFactor * D, d, V / b)
+/// share seized     r * b / V of the collateral, as far as its reserve has cash
+/// bad debt         all remaining debt at its market price, if the last collateral is seized
 /// </code>
 /// <para>
-/// Keepers repeat the liquidation within a tick until the account is healthy or owes at most 1 USD, or until their
-/// profit, capital or block space runs out. The other rules are those for one pair of assets.
+/// Each call takes the pair of a collateral and a debt with the highest profit after price impact and gas. A row that
+/// merges several accounts is liquidated pro rata: V is all its collateral whose reserves have cash, d is D, and b is
+/// the mean weighted by value at the book's prices. Keepers repeat calls within a tick until the account is healthy or
+/// owes at most 1 USD, or until their profit, capital or block space runs out. The other rules are those for one pair.
 /// </para>
 /// <para>
-/// Source: aave-v3-core, GenericLogic.sol and LiquidationLogic.sol. The contract liquidates one pair of assets at a
-/// time. Pro rata liquidation is an approximation that is derived for this model.
+/// Source: GenericLogic.sol and LiquidationLogic.sol of aave-v3-core and aave-v3-origin. The keepers' choice and pro
+/// rata liquidation are derived for this model.
 /// </para>
 /// </remarks>
-internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component, IPositionHolder
+internal sealed class MultiAssetCdpLending : Component, IPositionHolder
 {
-    public MultiAssetLoans MultiAssetLoans { get; } = new(p.Loans, p.Rules, new FactorBook(p.Loans, p.BorrowGap));
+    private readonly CdpLending.Parameters _p;
+    private readonly CallPlanner _planner;
 
-    public Depositors Depositors { get; } = new(p.Depositors);
+    public MultiAssetCdpLending(CdpLending.Parameters p)
+    {
+        _p = p.Resolve();
+        var book = new FactorBook(_p.Loans, _p.BorrowGap, terms => RuleSets.Apply(_p, terms));
+        var choice = ReserveParameters.Read(_p.Loans.AssetSettings).PairChoice;
+        MultiAssetLoans =
+            new MultiAssetLoans(_p.Loans, _p.LoanRules, book, row => CallPlanner.IsDivisible(book, row, choice));
+        Depositors = new Depositors(_p.Depositors);
+        GracePeriods = new GracePeriods(_p.SentinelGrace, _p.PauseGrace);
+        _planner = new CallPlanner(MultiAssetLoans, new CallLimits(_p, GracePeriods), _p.Loans.Liquidators, choice);
+    }
 
-    /// <summary>Remaining grace period after a chain halt or a pause.</summary>
-    public Lane<Second> Grace { get; } = Lane.State<Second>();
+    public MultiAssetLoans MultiAssetLoans { get; }
+
+    public Depositors Depositors { get; }
+
+    public GracePeriods GracePeriods { get; }
 
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetLoanLimit(p.Loans)];
+        [LiquidationTicks.GetLoanLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 
@@ -56,13 +72,15 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component,
         var loans = MultiAssetLoans;
         loans.ReadPrices(tick, i);
         Depositors.ProcessFlows(tick, loans, inventoryLoss: 0, i);
-        Grace[i] = p.GetGrace(tick, Grace[i], loans.IsUp(i));
+        loans.IsLendingSuspended = GracePeriods.Advance(tick, loans.KeeperBidding.Keepers, i);
         loans.Begin(tick, i);
         var scan = default(RowScan);
         while (loans.MoveToNextLiquidatable(tick, ref scan, i))
         {
             var isOpen = scan.Position.IsLiquidatable;
-            for (var count = 0; count < CdpLending.MaxLiquidations && isOpen.Any; count++)
+            var maxCalls = CdpLending.MaxLiquidations * scan.Position.Row.Assets.Length;
+            _planner.BeginRow(scan.Position);
+            for (var count = 0; count < maxCalls && isOpen.Any; count++)
             {
                 isOpen = Liquidate(ref scan, isOpen, i) & scan.Position.IsLiquidatable;
             }
@@ -71,60 +89,62 @@ internal sealed class MultiAssetCdpLending(CdpLending.Parameters p) : Component,
         loans.End(tick, inventoryLoss: 0, i);
     }
 
-    /// <summary>Liquidates as much of a row as the rules, profitability, capital and block space allow.</summary>
-    /// <returns>The paths on which keepers took all that the rules allow.</returns>
+    /// <summary>Makes one call, as large as the rules, profitability, cash, capital and block space allow.</summary>
+    /// <returns>The paths on which keepers try a further call.</returns>
     private Mask Liquidate(ref RowScan scan, Mask isOpen, int i)
     {
         var loans = MultiAssetLoans;
-        var factors = loans.PriceFactors;
         ref var position = ref scan.Position;
-        var legs = position.Row.Legs;
-        var bonusFactor = 1 + position.Row.Total.BonusRate;
-        var terms = p.GetTerms(position.Value, position.Limit, position.Debt, bonusFactor, Grace[i]);
-        var (maxRepayment, maxSeizure, exhaustsCollateral) = FixedSpread.ComputeMaxLiquidation(
-            position.CollateralShare, position.UnitValue, position.Debt, terms.CloseFactor, terms.BonusFactor);
-        var repayable = position.DebtShare * (maxRepayment / position.Debt);
-        var offer = new Exchange(legs, maxSeizure * terms.KeeperShare, repayable);
-
-        // Keepers liquidate only what is profitable and fits their capital and the block space.
-        var unitDebt = factors.GetMarketValues(legs, i).Debt;
-        var payment = offer.Debt * unitDebt;
-        var accounts = loans.BookRows.RowAccounts[position.Index, i];
-        var gas = accounts * scan.GasCost;
-        var cost = payment * (p.Loans.Liquidators.KeeperMargin + p.Loans.Liquidators.FlashFee) + gas;
-        var mayLiquidate = isOpen & scan.CanLiquidate & terms.IsAllowed;
-        var byProfit = factors.FindProfitableShare(offer, cost, DepthScope.Tick, mayLiquidate, i);
-        var byCapacity = Vec.Min(scan.Capital / payment, scan.BlockCapacity / accounts);
-        var share = Vec.Where(byProfit > 0, Vec.Min(byProfit, byCapacity));
-
-        // They stop after the round that makes the row healthy.
-        var spansRounds = (share > 0) & (scan.Rounds.Count > 1);
-        if (spansRounds.Any)
-        {
-            var roundShare = Vec.Min(
-                factors.FindProfitableShare(offer, cost, DepthScope.Round, spansRounds, i),
-                Vec.Min(scan.RoundCapital / payment, p.Loans.Liquidators.LiquidationsPerBlock / accounts));
-            var gain = Vec.Where(!exhaustsCollateral, maxRepayment - maxSeizure * position.UnitLimit);
-            share = Vec.Min(share, FixedSpread.ComputeRestoringShare(position.Debt - position.Limit, gain, roundShare));
-            factors.AddRounds(legs, Vec.Where((roundShare > 0) & (roundShare < 1), share / roundShare), i);
-        }
-
-        loans.LateLiquidations[i] += Vec.Where(isOpen, payment * (1 - share));
+        var call = _planner.Choose(scan, isOpen, i);
+        var byCapacity = Vec.Min(scan.Capital / call.Payment, scan.BlockCapacity / call.Transactions);
+        var share = Vec.Where(call.Share > 0, Vec.Min(call.Share, byCapacity));
+        share = StopWhenHealthy(scan, call, share, i);
+        var continues = (share >= 1) | _planner.TryOtherCollateral(position, call, share, i);
+        loans.LateLiquidations[i] += Vec.Where(isOpen & !continues, call.Payment * (1 - share));
         if ((share > 0).None)
         {
             return false;
         }
 
-        var taken = offer.Take(share);
-        var closed = new Exchange(legs, maxSeizure, Vec.Select(exhaustsCollateral, position.DebtShare, offer.Debt))
-            .Take(share);
-        foreach (var leg in legs)
+        var taken = call.Offer.Take(share);
+        var seized = Vec.Where(share > 0, call.Seizure * share);
+        foreach (ref readonly var leg in taken.Legs.AsSpan())
         {
-            factors.Balances[leg.Factor].Held[i] += (closed.Collateral - taken.Collateral) * leg.Collateral;
+            loans.PriceFactors.Balances[leg.Factor].Held[i] += (seized - taken.Collateral) * leg.Collateral;
         }
 
-        loans.SettleWithKeepers(ref scan, taken, share * gas, i);
-        loans.RecordLiquidation(ref scan, share, closed, Vec.Max(closed.Debt - taken.Debt, 0) * unitDebt, i);
-        return share >= 1;
+        var transactions = Vec.Where(share > 0, share * call.Transactions);
+        var paid = taken.Debt * loans.PriceFactors.GetMarketValues(taken.Legs, i).Debt;
+        loans.BookRows.RecordPayments(position, _planner.Selection, -taken.Collateral, taken.Debt, i);
+        loans.SettleWithKeepers(ref scan, taken, transactions * scan.GasCost, i);
+        loans.RecordTransactions(ref scan, transactions, i);
+
+        // Seizing the last collateral closes every debt of the account.
+        var closedLegs = _planner.SelectAllDebts(position, call.TakesAll, i);
+        var closedDebt = Vec.Select(call.TakesAll, position.DebtShare * share, taken.Debt);
+        var closed = new Exchange(closedLegs, seized, closedDebt);
+        var badDebt = Vec.Max(closed.Debt * loans.PriceFactors.GetMarketValues(closedLegs, i).Debt - paid, 0);
+        loans.RecordLiquidation(ref position, share, closed, _planner.Selection, badDebt, i);
+        return continues;
+    }
+
+    /// <summary>Limits a share of a call to the rounds up to the one that makes the row healthy.</summary>
+    private Vec StopWhenHealthy(in RowScan scan, in PlannedCall call, Vec share, int i)
+    {
+        var spansRounds = (share > 0) & (scan.Rounds.Count > 1);
+        if (spansRounds.None)
+        {
+            return share;
+        }
+
+        var factors = MultiAssetLoans.PriceFactors;
+        var roundShare = Vec.Min(
+            factors.FindProfitableShare(call.Offer, call.Cost, DepthScope.Round, spansRounds, i),
+            Vec.Min(scan.RoundCapital / call.Payment, _p.Loans.Liquidators.LiquidationsPerBlock / call.Transactions));
+        var deficit = scan.Position.Debt - scan.Position.Limit;
+        var restoring = FixedSpread.ComputeRestoringShare(deficit, call.Gain, roundShare);
+        share = Vec.Select(spansRounds, Vec.Min(share, restoring), share);
+        factors.AddRounds(call.Offer.Legs, Vec.Where((roundShare > 0) & (roundShare < 1), share / roundShare), i);
+        return share;
     }
 }

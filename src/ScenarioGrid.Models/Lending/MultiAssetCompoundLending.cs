@@ -30,16 +30,17 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
     /// <summary>
     /// For each factor, the exchange of one unit of its collateral for one unit of the borrowed asset.
     /// </summary>
-    private readonly FactorLeg[][] _purchases;
+    private readonly PathLeg[][] _purchases;
 
     public MultiAssetCompoundLending(CompoundLending.Parameters p)
     {
         var book = new FactorBook(p.Loans, borrowGap: p.LiquidationThreshold - p.BorrowFactor);
         _p = p;
         _debtFactor = book.MainDebtFactor;
-        _purchases =
-            [.. book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]))];
-        MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Rules, book);
+        var purchases =
+            book.AllFactors.Select((_, factor) => FactorLeg.Merge([new(factor, 1, 0), new(_debtFactor, 0, 1)]));
+        _purchases = [.. purchases.Select(PathLeg.From)];
+        MultiAssetLoans = new MultiAssetLoans(p.Loans, p.Rules, book, isDivisible: _ => false);
         Depositors = new Depositors(p.Depositors);
         InventoryCost = Lane.State<Usd>(0, _purchases.Length);
         InventoryAsk = Lane.State<Usd>(0, _purchases.Length);
@@ -148,7 +149,7 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
         }
 
         // The keeper's margin on buying the collateral from the store front must pay for the gas.
-        var (unitValue, unitDebt) = Factors.GetMarketValues(legs, i);
+        var (unitValue, unitDebt) = Factors.GetMarketValues(position.Legs, i);
         var debtPrice = loans.DebtUnitPrice(i);
         var debtOracle = Factors.OracleRatio[_debtFactor, i];
         var accounts = loans.BookRows.RowAccounts[position.Index, i];
@@ -161,7 +162,7 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
             return;
         }
 
-        var closed = new Exchange(legs, position.CollateralShare, position.DebtShare).Take(share);
+        var closed = new Exchange(position.Legs, position.CollateralShare, position.DebtShare).Take(share);
         var closedDebt = closed.Debt * position.Row.Total.Debt;
         var badDebt = Vec.Max(closedDebt - closed.Collateral * unitValue / debtPrice, 0);
         var credit = Vec.Max(closed.Collateral * unitCredit / debtOracle - closedDebt, 0);
@@ -177,7 +178,8 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
         Credited[i] += credit * debtPrice;
         loans.BonusPaid[i] -= credit * debtPrice;
         Factors.KeeperProfit[i] -= share * accounts * scan.GasCost;
-        loans.RecordLiquidation(ref scan, share, closed, badDebt * debtPrice, i);
+        loans.RecordTransactions(ref scan, share * accounts, i);
+        loans.RecordLiquidation(ref position, share, closed, loans.RowHoldings.All, badDebt * debtPrice, i);
     }
 
     /// <summary>Sells the seized collateral of a factor to keepers that can resell it at a profit.</summary>

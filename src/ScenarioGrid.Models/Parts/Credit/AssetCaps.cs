@@ -32,13 +32,13 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
         }
     }
 
-    /// <summary>Records that multiples of a row's initial collateral and scaled debt were added.</summary>
-    public void RecordChange(BookRow row, Vec collateral, Vec scaledDebt, int i)
+    /// <summary>Records that collateral and scaled debt of an asset were added.</summary>
+    public void RecordChange(int asset, Vec collateral, Vec scaledDebt, int i)
     {
-        foreach (var leg in _hasCaps ? row.Assets : [])
+        if (_hasCaps)
         {
-            AssetSupplied[leg.Asset, i] += collateral * leg.Supplied;
-            AssetBorrowed[leg.Asset, i] += scaledDebt * leg.Borrowed;
+            AssetSupplied[asset, i] += collateral;
+            AssetBorrowed[asset, i] += scaledDebt;
         }
     }
 

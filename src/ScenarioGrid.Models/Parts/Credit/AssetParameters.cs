@@ -12,7 +12,7 @@ internal static class AssetParameters
     /// Share of the debt without listed deposits from which a file counts as omitting depositors (assumed). Reserves
     /// and old bad debt explain smaller amounts.
     /// </summary>
-    private const double MaxUnfundedShare = 0.01;
+    public const double MaxUnfundedShare = 0.01;
 
     /// <summary>Deposits of an asset without loans, as a share of all debt, that matter to an attack.</summary>
     private const double MinIdleShare = 0.1;
@@ -40,8 +40,9 @@ internal static class AssetParameters
             var borrowed = holdings[index].Sum(holding => holding.Borrowed) * asset.Price;
             var isAttackAsset = asset.Name == book.Pricing!.AttackAsset;
             debt += borrowed;
-            deposits += borrowed > 0 ? Math.Max(supplied, borrowed) : 0;
-            unfunded += Math.Max(borrowed - supplied, 0);
+            var reserveSize = borrowed + asset.Cash * asset.Price ?? supplied;
+            deposits += borrowed > 0 ? Math.Max(reserveSize, borrowed) : 0;
+            unfunded += Math.Max(borrowed - reserveSize, 0);
             if (supplied + borrowed > 0 || isAttackAsset)
             {
                 // An attacker's collateral is one more position on the asset's own terms.
@@ -63,7 +64,8 @@ internal static class AssetParameters
     }
 
     /// <summary>Returns the errors in a book with several factors, and in the terms that a campaign changes.</summary>
-    public static IEnumerable<(string Parameter, string Message)> Check(PositionBook book, AddedParameters settings)
+    public static IEnumerable<(string Parameter, string Message)> Check(
+        PositionBook book, AddedParameters settings, bool bonusFollowsThreshold = false)
     {
         var borrowers = book.Accounts.Count(account => account.Holdings.Any(holding => holding.Borrowed > 0));
         if (borrowers is 0 or > PairBook.MaxRows)
@@ -86,7 +88,7 @@ internal static class AssetParameters
 
             var isRaised = threshold > asset.Threshold || terms.LiquidationBonus > asset.Bonus;
             var thresholdWithBonus = terms.GetThreshold(null) * (1 + terms.LiquidationBonus);
-            if (isRaised && thresholdWithBonus >= 1)
+            if (isRaised && thresholdWithBonus >= 1 && !bonusFollowsThreshold)
             {
                 var raised = threshold > asset.Threshold
                     ? nameof(terms.LiquidationThreshold)
@@ -213,7 +215,8 @@ internal static class AssetParameters
     private static string DescribeCut(BookAsset asset) =>
         $"{AssetTerms.GetName(asset, nameof(AssetTerms.ThresholdCut))} applies to every position";
 
-    private static ILookup<int, Holding> GetHoldings(PositionBook book) =>
+    /// <summary>Returns the holdings of all accounts by the index of their asset.</summary>
+    public static ILookup<int, Holding> GetHoldings(PositionBook book) =>
         book.Accounts.SelectMany(account => account.Holdings).ToLookup(holding => holding.Asset);
 
     /// <summary>Returns the share of the supplied tokens that have their own value of a term.</summary>

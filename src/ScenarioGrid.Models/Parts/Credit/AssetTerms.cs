@@ -41,6 +41,22 @@ internal sealed record AssetTerms
     /// </summary>
     public double BorrowCap { get; init; }
 
+    /// <summary>
+    /// Amount of the asset that its reserve holds and can pay to liquidators and borrowers, valued at the book's price.
+    /// The rest is lent out. With none there is no limit. The default is the value in the file of assets, or else an
+    /// estimate from the positions. It is scaled with the book if debt is set.
+    /// </summary>
+    public double Cash { get; init; }
+
+    /// <summary>
+    /// Share of the liquidation bonus on this collateral that goes to the treasury. The default is the value in the
+    /// file of assets. With none, the lender's protocolFee applies.
+    /// </summary>
+    public double ProtocolFee { get; init; }
+
+    /// <summary>True if the bonus of each position follows from its threshold, as in Morpho Blue.</summary>
+    public bool BonusFollowsThreshold { get; init; }
+
     /// <summary>True if the asset has a supply cap or a borrow cap.</summary>
     public bool IsCapped => SupplyCap < Quantity.None || BorrowCap < Quantity.None;
 
@@ -56,11 +72,18 @@ internal sealed record AssetTerms
             ThresholdCut = Find(nameof(ThresholdCut)) ?? 0,
             SupplyCap = Find(nameof(SupplyCap)) ?? asset.SupplyCap * asset.Price ?? Quantity.None,
             BorrowCap = Find(nameof(BorrowCap)) ?? asset.BorrowCap * asset.Price ?? Quantity.None,
+            Cash = Find(nameof(Cash)) ?? Quantity.None,
+            ProtocolFee = Find(nameof(ProtocolFee)) ?? Quantity.None,
         };
     }
 
     /// <summary>Returns the liquidation threshold of a position, given its own threshold or null.</summary>
     public double GetThreshold(double? own) => Math.Max((own ?? LiquidationThreshold) - ThresholdCut, 0);
+
+    /// <summary>Returns the liquidation bonus of a position.</summary>
+    public double GetBonus(Holding holding) => BonusFollowsThreshold
+        ? FixedSpread.GetMorphoBonus(GetThreshold(holding.Threshold))
+        : holding.Bonus ?? LiquidationBonus;
 
     /// <summary>Returns the loan-to-value limit of a position, given its own threshold or null.</summary>
     /// <param name="own">The position's own threshold, or null.</param>

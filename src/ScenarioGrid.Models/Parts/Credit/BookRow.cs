@@ -35,7 +35,14 @@ internal readonly record struct FactorLeg(int Factor, double Collateral, double 
 /// <param name="Asset">Index of the asset in the book.</param>
 /// <param name="Supplied">Value supplied.</param>
 /// <param name="Borrowed">Value borrowed.</param>
-internal readonly record struct AssetLeg(int Asset, double Supplied, double Borrowed);
+internal readonly record struct AssetLeg(int Asset, double Supplied, double Borrowed)
+{
+    /// <summary>Supplied value times its liquidation threshold.</summary>
+    public double Limit { get; init; }
+
+    /// <summary>Supplied value times its liquidation bonus.</summary>
+    public double Bonus { get; init; }
+}
 
 /// <summary>The accounts of a sum that a row represents.</summary>
 internal enum RowGroup
@@ -50,7 +57,7 @@ internal enum RowGroup
     Responsive,
 }
 
-/// <summary>The constant composition of an account, or of a sum of accounts.</summary>
+/// <summary>The initial composition of an account, or of a sum of accounts.</summary>
 /// <param name="Legs">The holdings by price factor, in the order of the factors.</param>
 /// <param name="Assets">The holdings by asset, in the order of the assets.</param>
 /// <param name="Accounts">The number of accounts. Each costs one transaction to liquidate.</param>

@@ -48,6 +48,9 @@ public struct BorrowerActions
     /// <summary>Remaining capacity under the supply cap, valued at the oracle price.</summary>
     public Vec SupplyCapacity;
 
+    /// <summary>Tokens of collateral that the protocol could pay out before these transactions.</summary>
+    public Vec CollateralCash = double.PositiveInfinity;
+
     /// <summary>Token reserve of a constant-product pool as deep as the venue, after the sales so far.</summary>
     public Vec BaseReserve;
 
@@ -74,6 +77,14 @@ public struct BorrowerActions
 
     /// <summary>Cost of swaps.</summary>
     public Vec SwapCost;
+
+    /// <summary>Creates a record without transactions, for a protocol that can pay out all its collateral.</summary>
+    public BorrowerActions()
+    {
+    }
+
+    /// <summary>Tokens of collateral that borrowers can still withdraw.</summary>
+    public readonly Vec Withdrawable => Vec.Max(CollateralCash + Pledged - Withdrawn, 0);
 
     /// <summary>Oracle price divided by market price.</summary>
     public readonly Vec OraclePremium => Price / MarketPrice;
@@ -125,7 +136,8 @@ public struct BorrowerActions
         var discriminant = slope * slope - 4 * Price * FeeFactor * gap * BaseReserve;
         var root = 2 * gap * BaseReserve / (slope + Vec.Sqrt(discriminant));
         var closest = FixedSpread.SellableAtProfit(Price, ratio, BaseReserve, QuoteReserve, FeeFactor);
-        var tokens = Vec.Min(Vec.Select((slope > 0) & (discriminant >= 0), root, closest), collateral);
+        var wanted = Vec.Select((slope > 0) & (discriminant >= 0), root, closest);
+        var tokens = Vec.Min(wanted, Vec.Min(collateral, Withdrawable));
         var proceeds = ConstantProduct.AmountOut(tokens, BaseReserve, QuoteReserve, FeeFactor);
         sells &= (gap > 0) & (tokens > 0) & (QuoteReserve > 0) & (proceeds * collateral > tokens * debt);
         tokens = Vec.Where(sells, tokens);

@@ -556,7 +556,8 @@ public sealed class Borrowers(Borrowers.Parameters p, LoanRules rules) : Part
             default:
                 var saleCost = actions.SaleCostAtOracle(p.BotCost);
                 var neededRepayment = FixedSpread.RebalanceDown(value, debt, target, saleCost);
-                var swapped = Vec.Where(acts, Vec.Min(neededRepayment, debt));
+                var maxProceeds = actions.Withdrawable * actions.MarketPrice * (1 - p.BotCost);
+                var swapped = Vec.Where(acts, Vec.Min(neededRepayment, Vec.Min(debt, maxProceeds)));
                 var sold = Vec.Min(swapped / (actions.MarketPrice * (1 - p.BotCost)), collateral);
                 collateral -= sold;
                 scaledDebt = Vec.Max(scaledDebt - swapped / DebtIndex[i], 0);

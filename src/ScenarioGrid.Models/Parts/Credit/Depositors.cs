@@ -18,7 +18,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <para>
 /// Withdrawals are paid at par, so a loss falls on the remaining depositors, which gives them a reason to run.
 /// Withdrawals raise utilisation and therefore interest rates, so borrowers repay and depositors return. If r0 is 0,
-/// deposits arrive at the turnover rate as long as there is no loss. Withdrawal requests are never cancelled.
+/// deposits arrive at the turnover rate as long as there is no loss. Withdrawal requests are never cancelled. Bad
+/// debt that the protocol has already deducted from deposits, as Morpho Blue does, does not count as uncovered.
 /// </para>
 /// <para>
 /// Source: D. W. Diamond and P. H. Dybvig, "Bank runs, deposit insurance, and liquidity", Journal of Political Economy
@@ -89,7 +90,9 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         var unrealisedLoss = loans.ShortfallAtMarket(i) + inventoryLoss;
         var insuredDollars = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
         var insured = insuredDollars / loans.DebtUnitPrice(i);
-        var uninsuredLoss = Vec.Max(pool.Uncovered[i] - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
+        var sharedLoss = pool.GetSocialisedLoss(i);
+        var uncovered = pool.Uncovered[i] - sharedLoss;
+        var uninsuredLoss = Vec.Max(uncovered - pool.InsuranceCover.CoverPaid[i] / loans.DebtUnitPrice(i), 0)
             + Vec.Max(unrealisedLoss - insured, 0);
         var lossShare = Vec.Where(uninsuredLoss > 0, Vec.Min(uninsuredLoss / deposits, 1));
         var lockedIn = Vec.Max(pool.Utilisation[i] - lockInStart, 0) / (1 - lockInStart);
@@ -99,14 +102,15 @@ public sealed class Depositors(Depositors.Parameters p) : Part
             initialRate > 0, Vec.Max(pool.SupplyRate[i] - lossShare, 0) / initialRate, (lossShare <= 0).ToIndicator());
         var isUp = loans.IsUp(i);
         Deposited[i] = Vec.Where(isUp, relativeYield * (p.DepositTurnover * tick.Years * pool.InitialDeposits));
-        var requested = pool.QueuedWithdrawals[i] + newRequests;
-        var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - pool.Uncovered[i]), 0);
+        var queued = pool.QueuedWithdrawals[i];
+        var requested = Vec.Select(sharedLoss > 0, Vec.Min(queued, deposits), queued) + newRequests;
+        var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - uncovered), 0);
         var paid = Vec.Where(isUp, Vec.Min(requested, payable));
         Withdrawn[i] = paid;
         pool.QueuedWithdrawals[i] = requested - paid;
         pool.Cash[i] = Vec.Max(pool.Cash[i] + Deposited[i] - paid, 0);
         pool.Deposits[i] += Deposited[i] - paid;
         WithdrawalQueue[i] = pool.QueuedWithdrawals[i] * loans.DebtUnitPrice(i);
-        DepositFlight[i] = Vec.Clamp(1 - pool.Deposits[i] * (1 / pool.InitialDeposits), 0, 1);
+        DepositFlight[i] = Vec.Clamp(1 - (pool.Deposits[i] + sharedLoss) * (1 / pool.InitialDeposits), 0, 1);
     }
 }

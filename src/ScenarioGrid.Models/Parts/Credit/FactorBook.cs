@@ -14,7 +14,8 @@ internal sealed class FactorBook
     /// <summary>Applies a campaign's terms to a book that has <see cref="PositionBook.Pricing"/>.</summary>
     /// <param name="p">The lender's parameters, with the book.</param>
     /// <param name="borrowGap">The lender's usual distance between a threshold and the loan-to-value limit.</param>
-    public FactorBook(Loans.Parameters p, double borrowGap)
+    /// <param name="applyRules">The changes that the protocol's rules make to the terms of each asset, if any.</param>
+    public FactorBook(Loans.Parameters p, double borrowGap, Func<AssetTerms, AssetTerms>? applyRules = null)
     {
         _book = p.Borrowers.Positions!;
         _borrowGap = borrowGap;
@@ -26,6 +27,7 @@ internal sealed class FactorBook
         AllFactors = all;
         _factorOfAsset = [.. _book.Assets.Select(asset => all.IndexOf(asset.Factor))];
         Terms = [.. _book.Assets.Select(asset => AssetTerms.Read(asset, p.AssetSettings))];
+        Terms = applyRules is null ? Terms : [.. Terms.Select(applyRules)];
         var accounts = _book.Accounts.Select((account, index) => CreateRow(account, index, p.Borrowers.BorrowersAdapt))
             .OrderByDescending(row => row.Total.Debt).ToArray();
         _accounts = accounts;
@@ -74,6 +76,9 @@ internal sealed class FactorBook
     /// <summary>The amount that can be borrowed per dollar of the book's collateral, within the assets' caps.</summary>
     public double CapitalEfficiency { get; }
 
+    /// <summary>Returns the initial cash of an asset's reserve in dollars, which is infinite without a limit.</summary>
+    public double GetCash(int asset) => Terms[asset].Cash * _scale;
+
     /// <summary>Returns the factor of an asset.</summary>
     public int GetFactor(int asset) => _factorOfAsset[asset];
 
@@ -97,7 +102,15 @@ internal sealed class FactorBook
     }
 
     private static AssetLeg AddAssetLegs(int asset, IEnumerable<AssetLeg> legs) => legs.Aggregate(
-        new AssetLeg(asset, 0, 0), (sum, leg) => new(asset, sum.Supplied + leg.Supplied, sum.Borrowed + leg.Borrowed));
+        new AssetLeg(asset, 0, 0),
+        (sum, leg) => new(asset, sum.Supplied + leg.Supplied, sum.Borrowed + leg.Borrowed)
+        {
+            Limit = sum.Limit + leg.Limit,
+            Bonus = sum.Bonus + leg.Bonus,
+        });
+
+    private static AssetLeg ToAssetLeg(Holding holding, FactorLeg leg) =>
+        new(holding.Asset, leg.Collateral, leg.Debt) { Limit = leg.Limit, Bonus = leg.Bonus };
 
     private static BookRow[] DivideByResponse(BookRow row) => row.Decisions > 1 && row.Total.Debt > 0
         ? [row with { Group = RowGroup.Unresponsive }, row with { Group = RowGroup.Responsive }]
@@ -133,8 +146,8 @@ internal sealed class FactorBook
 
         // A borrower who has adapted has the same debt, and the collateral that gives the same health factor.
         var scale = hasAdapted && debt > 0 && limit > 0 && ownLimit > 0 ? ownLimit / limit : 1;
-        var legs = held.Select(holding => CreateLeg(holding, GetValue(holding) * scale, GetDebt(holding)));
-        var assets = held.GroupBy(h => h.Asset, h => new AssetLeg(h.Asset, GetValue(h) * scale, GetDebt(h)))
+        var legs = Array.ConvertAll(held, holding => CreateLeg(holding, GetValue(holding) * scale, GetDebt(holding)));
+        var assets = held.Zip(legs, ToAssetLeg).GroupBy(leg => leg.Asset)
             .OrderBy(same => same.Key).Select(same => AddAssetLegs(same.Key, same));
         return new BookRow(FactorLeg.Merge(legs), [.. assets], account.Count)
         {
@@ -152,16 +165,17 @@ internal sealed class FactorBook
         {
             Limit = collateral * terms.GetThreshold(holding.Threshold),
             BorrowLimit = collateral * terms.GetLoanToValue(holding.Threshold, _borrowGap),
-            Bonus = collateral * (holding.Bonus ?? terms.LiquidationBonus),
+            Bonus = collateral * terms.GetBonus(holding),
         };
     }
 
     /// <summary>Creates a row of one dollar of collateral and of debt, so that its shares are amounts.</summary>
     private BookRow CreateAttackerRow()
     {
-        var collateral = CreateLeg(new Holding(AttackAsset, 0, 0, null, null), collateral: 1, debt: 0);
+        var holding = new Holding(AttackAsset, 0, 0, null, null);
+        var collateral = CreateLeg(holding, collateral: 1, debt: 0);
         var legs = FactorLeg.Merge([collateral, new FactorLeg(MainDebtFactor, Collateral: 0, Debt: 1)]);
-        return new BookRow(legs, [new AssetLeg(AttackAsset, Supplied: 1, Borrowed: 0)], Accounts: 1);
+        return new BookRow(legs, [ToAssetLeg(holding, collateral)], Accounts: 1);
     }
 
     /// <summary>Computes the mean loan-to-value limit of the collateral, counting only what fits the caps.</summary>

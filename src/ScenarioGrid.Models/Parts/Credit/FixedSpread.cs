@@ -6,12 +6,20 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="Exhausts">Paths on which all the collateral is seized.</param>
 internal readonly record struct LiquidationAmounts(Vec Repaid, Vec Seized, Mask Exhausts);
 
+/// <summary>Oracle values of an account, or of some of its assets.</summary>
+/// <param name="Value">Value of the collateral.</param>
+/// <param name="Limit">Sum of each collateral's value times its liquidation threshold.</param>
+/// <param name="Debt">Value of the debt.</param>
+internal readonly record struct AccountValues(Vec Value, Vec Limit, Vec Debt);
+
 /// <summary>The terms on which a liquidatable position can be liquidated.</summary>
 /// <param name="IsAllowed">Paths on which the protocol allows the liquidation.</param>
 /// <param name="BonusFactor">Collateral value seized per unit of debt repaid.</param>
 /// <param name="CloseFactor">Largest share of the debt that may be repaid.</param>
 /// <param name="KeeperShare">Share of the seized collateral that the keeper receives.</param>
-internal readonly record struct LiquidationTerms(Mask IsAllowed, Vec BonusFactor, Vec CloseFactor, Vec KeeperShare);
+/// <param name="Calls">Number of transactions per account.</param>
+internal readonly record struct LiquidationTerms(
+    Mask IsAllowed, Vec BonusFactor, Vec CloseFactor, Vec KeeperShare, Vec Calls);
 
 /// <summary>Closed-form expressions for over-collateralised debt and for liquidations that pay a fixed bonus.</summary>
 /// <remarks>
@@ -22,6 +30,15 @@ internal readonly record struct LiquidationTerms(Mask IsAllowed, Vec BonusFactor
 /// </remarks>
 internal static class FixedSpread
 {
+    /// <summary>Returns Morpho Blue's liquidation bonus for a liquidation loan-to-value ratio (LLTV).</summary>
+    /// <remarks>Source: morpho-blue, Morpho.sol (liquidate) and ConstantsLib.sol.</remarks>
+    public static double GetMorphoBonus(double threshold)
+    {
+        const double MaxIncentiveFactor = 1.15;
+        const double Cursor = 0.3;
+        return Math.Min(MaxIncentiveFactor, 1 / (1 - Cursor * (1 - threshold))) - 1;
+    }
+
     /// <summary>
     /// Computes the largest allowed liquidation: closeFactor times the debt, limited by the collateral.
     /// </summary>

@@ -43,6 +43,19 @@ internal static class LoanChecks
             yield return ("saleShare", "saleShare has no effect unless policy is sell");
         }
 
+        var assets = borrowers.Positions?.Assets ?? [];
+        if (!rules.HasProtocolFee && assets.Any(asset => asset.ProtocolFee > 0))
+        {
+            yield return ("protocolFee", "the column protocolFee in the file of assets has no effect, because this "
+                + "protocol keeps no share of a liquidation bonus; remove it");
+        }
+
+        if (rules.MintsBorrowedToken && assets.Any(asset => asset.Cash is not null))
+        {
+            yield return ("initialUtilisation", "the column cash in the file of assets has no effect, because this "
+                + "protocol mints its coin and does not lend collateral; remove it");
+        }
+
         if (rules.MintsBorrowedToken && loans.Pair?.Collateral is { LoanToValue: { } limit } collateral
             && Math.Abs(limit / collateral.Threshold - 1) > ThresholdTolerance)
         {
@@ -68,8 +81,9 @@ internal static class LoanChecks
     public static void SetDefaults(this PairBook book, ParameterChanges changes, LoanRules rules)
     {
         // Smaller deposits show that the file lists only some of the depositors.
-        var isComplete = !rules.MintsBorrowedToken && book.Deposits >= book.TotalDebt;
-        SetPoolDefaults(changes, isComplete ? book.TotalDebt / book.Deposits : null);
+        var deposits = book.TotalDebt + book.Debt.Cash * book.Debt.Price ?? book.Deposits;
+        var isComplete = !rules.MintsBorrowedToken && deposits >= book.TotalDebt;
+        SetPoolDefaults(changes, isComplete ? book.TotalDebt / deposits : null);
         if (book.Collateral.SupplyCap is { } supplyCap)
         {
             changes.SetDefault("supplyCap", supplyCap * book.Collateral.Price);

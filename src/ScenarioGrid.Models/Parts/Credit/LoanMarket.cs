@@ -104,6 +104,12 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     [Bounds(0)] public Lane<Usd> AttackRequested { get; } = Lane.Output<Usd>();
 
+    /// <summary>
+    /// Paths of the vector that is being advanced on which the protocol makes no loans although it is open. A protocol
+    /// that uses it sets it before each tick.
+    /// </summary>
+    internal Mask IsLendingSuspended { get; set; }
+
     /// <summary>Returns the protocol's dollar price for a unit of debt.</summary>
     public abstract Vec DebtUnitPrice(int i);
 
@@ -123,6 +129,21 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>Returns the market price of the collateral divided by its initial value.</summary>
     protected abstract Vec CollateralPriceRatio(int i);
+
+    /// <summary>Adds the interest on retained bad debt to that debt, and returns it in dollars.</summary>
+    protected Vec AccrueBadDebt(Vec growth, int i)
+    {
+        var interest = LoanPool.GetRetainedDebt(i) * growth;
+        if ((interest > 0).None)
+        {
+            return 0;
+        }
+
+        var dollars = interest * DebtUnitPrice(i);
+        LoanPool.Uncovered[i] += interest;
+        LoanPool.BadDebtRealised[i] += dollars;
+        return dollars;
+    }
 
     /// <summary>Resets the measures of a single tick.</summary>
     protected void ResetMeasures(int i)

@@ -11,6 +11,11 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// the backstop tokens (slashed stake, then minted tokens) and finally on depositors or stablecoin holders. Amounts are
 /// in units of the borrowed token.
 /// </para>
+/// <para>
+/// The protocol decides what becomes of a loss that reaches depositors. Aave 3.0 retains it as debt, which accrues
+/// interest and counts in the utilisation. Aave 3.6 records a deficit, and its supply rate uses debt / (cash + debt +
+/// deficit). Morpho Blue deducts it from all deposits at once.
+/// </para>
 /// </remarks>
 public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double initialDebt) : Part
 {
@@ -142,6 +147,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         var covered = InsuranceCover.CoverPaid[i] / debtUnitPrice;
         Cash[i] += covered - lent;
         Reserve[i] += Vec.Max(covered - Uncovered[i], 0);
+        DeductFromDeposits(-Vec.Min(covered, Uncovered[i]), i);
         Uncovered[i] = Vec.Max(Uncovered[i] - covered, 0);
         UsdIn[i] = covered + Vec.Max(-lent, 0);
         UsdOut[i] = Vec.Max(lent, 0);
@@ -153,13 +159,15 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     {
         var utilisation = ComputeUtilisation(debt, i);
         BorrowRate[i] = rules.Borrow.At(utilisation);
-        SupplyRate[i] = rules.SupplyRateAt(utilisation, BorrowRate[i]);
+        SupplyRate[i] = rules.SupplyRateAt(ComputeSupplyUtilisation(utilisation, debt, i), BorrowRate[i]);
         var growth = RateCurve.Growth(BorrowRate[i], seconds);
-        var interest = debt * growth;
+        var interest = (debt + GetRetainedDebt(i)) * growth;
         if (rules.Supply is null)
         {
-            Reserve[i] += interest * rules.ReserveFactor;
-            Deposits[i] += interest * (1 - rules.ReserveFactor);
+            // Where losses are socialised, the protocol's share is a deposit like any other.
+            var reserveShare = rules.BadDebt == BadDebtRule.Socialised ? 0 : rules.ReserveFactor;
+            Reserve[i] += interest * reserveShare;
+            Deposits[i] += interest * (1 - reserveShare);
             return growth;
         }
 
@@ -168,6 +176,12 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Reserve[i] += interest - earned;
         return growth;
     }
+
+    /// <summary>Returns the bad debt that the protocol still counts as debt.</summary>
+    public Vec GetRetainedDebt(int i) => rules.BadDebt == BadDebtRule.Retained ? Uncovered[i] : 0;
+
+    /// <summary>Returns the bad debt that has been deducted from deposits.</summary>
+    public Vec GetSocialisedLoss(int i) => rules.BadDebt == BadDebtRule.Socialised ? Uncovered[i] : 0;
 
     public void Receive(Vec amount, int i)
     {
@@ -192,6 +206,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         }
 
         Uncovered[i] += loss;
+        DeductFromDeposits(loss, i);
     }
 
     /// <summary>
@@ -224,16 +239,41 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Insurance[i] = Vec.Max(Waterfall.Fund[i] + Reserve[i], 0) * debtUnitPrice;
         InsuranceCover.Shortfall[i] = Vec.Max(Uncovered[i], 0) * debtUnitPrice;
         IsCovered[i] = Uncovered[i] <= 0;
-        Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
+        if (rules.BadDebt != BadDebtRule.Socialised)
+        {
+            Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
+        }
+
         if (HasBackstopTokens)
         {
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
         }
     }
 
-    private Vec ComputeUtilisation(Vec debt, int i)
+    /// <summary>Deducts a loss from all deposits if losses are socialised. A negative loss restores them.</summary>
+    private void DeductFromDeposits(Vec loss, int i)
     {
+        if (rules.BadDebt == BadDebtRule.Socialised)
+        {
+            var lostShare = Vec.Where(Deposits[i] > 0, loss / Deposits[i]);
+            Haircut[i] = Vec.Clamp(Haircut[i] + (1 - Haircut[i]) * lostShare, 0, 1);
+            Deposits[i] = Vec.Max(Deposits[i] - loss, 0);
+        }
+    }
+
+    private Vec ComputeUtilisation(Vec openDebt, int i)
+    {
+        var debt = openDebt + GetRetainedDebt(i);
         var total = debt + Cash[i];
         return Vec.Where(total > 0, debt / total);
+    }
+
+    /// <summary>Returns the share of the pool that earns interest.</summary>
+    private Vec ComputeSupplyUtilisation(Vec utilisation, Vec debt, int i)
+    {
+        var hasDeficit = Uncovered[i] > 0;
+        return rules.BadDebt == BadDebtRule.Deficit && hasDeficit.Any
+            ? Vec.Select(hasDeficit, debt / (debt + Cash[i] + Uncovered[i]), utilisation)
+            : utilisation;
     }
 }

@@ -2,6 +2,22 @@ using System.Runtime.CompilerServices;
 
 namespace ScenarioGrid.Models.Parts.Credit;
 
+/// <summary>The way in which a pool accounts for bad debt that no fund covers.</summary>
+public enum BadDebtRule
+{
+    /// <summary>The debt is removed. Depositors keep their claims, and their rate does not reflect the loss.</summary>
+    WrittenOff,
+
+    /// <summary>The debt stays on the books. It accrues interest and counts in the utilisation.</summary>
+    Retained,
+
+    /// <summary>The debt becomes a deficit. Depositors keep their claims, and the deficit lowers their rate.</summary>
+    Deficit,
+
+    /// <summary>The debt is deducted from all deposits at once.</summary>
+    Socialised,
+}
+
 /// <summary>Risk parameters and interest rate curves that a protocol sets for its loans.</summary>
 /// <param name="Threshold">Share of the collateral value that debt may reach before liquidation.</param>
 /// <param name="LoanToValue">Share of the collateral value that a new loan may reach.</param>
@@ -25,6 +41,18 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// take the place of depositors.
     /// </summary>
     public bool MintsBorrowedToken { get; init; }
+
+    /// <summary>Treatment of bad debt that no fund covers.</summary>
+    public BadDebtRule BadDebt { get; init; }
+
+    /// <summary>True if the protocol can keep a share of the liquidation bonus.</summary>
+    public bool HasProtocolFee { get; init; }
+
+    /// <summary>
+    /// Collateral that the protocol can pay out at the start, in dollars. It is <see cref="Quantity.None"/> if
+    /// collateral is never lent out.
+    /// </summary>
+    public double CollateralCash { get; init; } = Quantity.None;
 
     /// <summary>Returns the paths on which a position can be liquidated.</summary>
     /// <param name="value">Value of the collateral at the oracle price, in units of debt.</param>

@@ -100,6 +100,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// <summary>Initial market price of the collateral.</summary>
     public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>();
 
+    /// <summary>Collateral that is not lent out, before this tick. It is tracked only if it is limited.</summary>
+    public Lane<Token> UnlentCollateral { get; } = Lane.State<Token>();
+
     /// <summary>Collateral pledged this tick.</summary>
     [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
 
@@ -129,8 +132,15 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// <summary>Returns the paths on which borrowing, defending positions and liquidating are possible.</summary>
     public Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & Liquidators.Keepers.IsOpen(i);
 
+    /// <summary>Returns the tokens of collateral that the protocol can pay out now. The rest is lent out.</summary>
+    public Vec GetCollateralCash(int i) =>
+        LendsCollateral ? Vec.Max(UnlentCollateral[i] + BaseIn[i] - BaseOut[i], 0) : double.PositiveInfinity;
+
+    private bool LendsCollateral => _rules.CollateralCash < Quantity.None;
+
     public void Start(in Tick tick, int i)
     {
+        IsLendingSuspended = false;
         if (!_rules.MintsBorrowedToken)
         {
             Liquidators.InitialDebtPrice[i] = Liquidators.DebtPrice[i];
@@ -140,6 +150,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         LiquidatableAtStart[i] = Borrowers.GetLiquidatableDebt(Price(i), recoveryRatio: 0, i);
         LoanPool.Start(i);
         InitialPrice[i] = MarketPrice(i);
+        UnlentCollateral[i] = LendsCollateral ? _rules.CollateralCash / InitialPrice[i] : 0;
         Liquidators.KeeperBidding.Start(i);
         Debt[i] = _p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
@@ -220,6 +231,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     {
         PriceCheck.Update(tick, i);
         Liquidators.Settle(i);
+        if (LendsCollateral)
+        {
+            UnlentCollateral[i] = GetCollateralCash(i);
+        }
+
         BaseIn[i] = 0;
         BaseOut[i] = 0;
         Buy[i] = 0;
@@ -230,6 +246,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
         var borrowed = Borrowers.BorrowersDebt[i];
         var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
+        AccrueBadDebt(growth, i);
         var change = Vec.Where(IsUp(i), GetRateResponse(tick, borrowed, Lendable(i), PriceCheck.IsAccepted(i), i));
         var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
         Borrowers.DebtIndex[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
@@ -250,7 +267,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     }
 
     /// <summary>Returns the amount that can be lent now.</summary>
-    private Vec Lendable(int i) => Caps.GetLendable(LoanPool.Cash[i], TotalDebt(i), i);
+    private Vec Lendable(int i) => Vec.Where(
+        !IsLendingSuspended, Caps.GetLendable(LoanPool.Cash[i], TotalDebt(i) + LoanPool.GetRetainedDebt(i), i));
 
     /// <summary>Accepts an attacker's collateral and lends as much as it supports at the oracle price.</summary>
     private void LendToAttacker(Vec price, int i)
@@ -276,6 +294,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         {
             Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
             SupplyCapacity = Caps.SupplyRoom[i] * price, MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
+            CollateralCash = GetCollateralCash(i),
         };
         if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
         {
@@ -447,7 +466,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
-        BorrowLimit[i] = Vec.Where(IsOpen(i), _rules.LoanToValue / (1 + LoanFee[i]));
+        BorrowLimit[i] = Vec.Where(IsOpen(i) & !IsLendingSuspended, _rules.LoanToValue / (1 + LoanFee[i]));
         CapitalEfficiency[i] = BorrowLimit[i];
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);

@@ -12,9 +12,8 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// initial debts that was worth one dollar at the start. Dollar outputs use current market prices.
 /// </para>
 /// <para>
-/// Liquidation is pro rata: it takes the same share of each collateral and repays the same share of each debt. Keepers
-/// start with the largest account. An account is frozen while the contract rejects the price of any of its assets.
-/// Attackers pledge the asset under attackAsset, and their loan follows the factor that has the most debt.
+/// Keepers start with the largest account. An account is frozen while the contract rejects the price of any of its
+/// assets. Attackers pledge the asset under attackAsset, and their loan follows the factor that has the most debt.
 /// </para>
 /// </remarks>
 internal sealed class MultiAssetLoans : LoanMarket
@@ -29,21 +28,26 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     private readonly Loans.Parameters _p;
     private readonly Vec[] _collateralRatios;
+    private readonly PathLeg[] _initialLegs;
 
     /// <summary>Creates the loans of a book.</summary>
     /// <param name="p">Parameters.</param>
     /// <param name="rules">The protocol's interest rates.</param>
     /// <param name="book">The book under the protocol's terms.</param>
-    public MultiAssetLoans(Loans.Parameters p, LoanRules rules, FactorBook book)
+    /// <param name="isDivisible">Returns true for a row whose assets can be liquidated separately.</param>
+    public MultiAssetLoans(Loans.Parameters p, LoanRules rules, FactorBook book, Predicate<BookRow> isDivisible)
         : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
     {
         _p = p;
         _collateralRatios = new Vec[book.AllFactors.Count];
+        _initialLegs = PathLeg.From(book.Sum.Legs);
         Book = book;
         KeeperBidding = new KeeperBidding(p.Liquidators);
         PriceFactors = new PriceFactors(book, p.PriceCheck);
         AssetCaps = new AssetCaps(book, Caps);
-        BookRows = new BookRows(book, PriceFactors, AssetCaps);
+        AssetCash = new AssetCash(book, LoanPool);
+        RowHoldings = new RowHoldings(book, isDivisible);
+        BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetCash);
         ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
         RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
     }
@@ -56,6 +60,10 @@ internal sealed class MultiAssetLoans : LoanMarket
     public PriceFactors PriceFactors { get; }
 
     public AssetCaps AssetCaps { get; }
+
+    public AssetCash AssetCash { get; }
+
+    public RowHoldings RowHoldings { get; }
 
     public BookRows BookRows { get; }
 
@@ -94,11 +102,13 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     public void Start(in Tick tick, int i)
     {
+        IsLendingSuspended = false;
         PriceFactors.Start(i);
         BookRows.Start(i);
         RowBorrowers.Start(tick, i);
         AssetCaps.Start(i);
         LoanPool.Start(i);
+        AssetCash.Start(i);
         KeeperBidding.Start(i);
         LiquidatableAtStart[i] = Book.LiquidatableDebt;
         UpdateBasketPrices(i);
@@ -138,6 +148,12 @@ internal sealed class MultiAssetLoans : LoanMarket
 
         var debt = TotalDebt[i];
         var growth = LoanPool.Accrue(debt, tick.Seconds, i);
+        var lostInterest = AccrueBadDebt(growth, i);
+        if ((lostInterest > 0).Any)
+        {
+            PriceFactors.AttributeInterest(lostInterest, i);
+        }
+
         var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
         var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
         var debtGrowth = 1 + growth + Vec.Where(debt > 0, change / debt);
@@ -178,7 +194,7 @@ internal sealed class MultiAssetLoans : LoanMarket
             if (RowBorrowers.WantsToAct(position, i) is { Any: true } wantsToAct)
             {
                 Prepare(tick, ref scan, i);
-                var canAct = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(position.Row.Legs, i);
+                var canAct = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
                 var (now, later) = scan.Race.Decide(RowBorrowers.DrawReaction(tick, row, i), position.IsLiquidatable);
                 scan.HasLateBorrowers = canAct & later;
                 LetBorrowersAct(ref scan, canAct & now, i);
@@ -187,7 +203,7 @@ internal sealed class MultiAssetLoans : LoanMarket
             if (position.IsLiquidatable.Any)
             {
                 Prepare(tick, ref scan, i);
-                scan.CanLiquidate = scan.KeepersAct & PriceFactors.AreAccepted(position.Row.Legs, i);
+                scan.CanLiquidate = scan.KeepersAct & PriceFactors.AreAccepted(position.Legs, i);
                 return true;
             }
 
@@ -219,22 +235,30 @@ internal sealed class MultiAssetLoans : LoanMarket
         scan.GasCost = keepers.Cost(i);
     }
 
+    /// <summary>Records the block space and the gas of a number of liquidations.</summary>
+    public void RecordTransactions(ref RowScan scan, Vec transactions, int i)
+    {
+        scan.BlockCapacity = Vec.Max(scan.BlockCapacity - transactions, 0);
+        KeeperBidding.Keepers.GasUsed[i] += transactions * _p.Liquidators.Keepers.LiquidationGas;
+    }
+
     /// <summary>Liquidates a share of the accounts of the current row, and records the measures and the loss.</summary>
-    /// <param name="scan">The scan.</param>
+    /// <param name="position">The row.</param>
     /// <param name="share">The share of the accounts.</param>
     /// <param name="closed">The collateral that is seized and the debt that is closed.</param>
+    /// <param name="selection">The assets that the legs of <paramref name="closed"/> consist of.</param>
     /// <param name="badDebt">The part of the closed debt that is lost, in dollars.</param>
     /// <param name="i">Index of the vector of paths.</param>
-    public void RecordLiquidation(ref RowScan scan, Vec share, in Exchange closed, Vec badDebt, int i)
+    public void RecordLiquidation(
+        ref RowPosition position, Vec share, in Exchange closed, HoldingSelection selection, Vec badDebt, int i)
     {
-        ref var position = ref scan.Position;
         var (unitValue, unitDebt) = PriceFactors.GetMarketValues(closed.Legs, i);
         var closedDebt = closed.Debt * unitDebt;
         var isAttacker = position.Index == 0 && Book.AttackAsset >= 0;
-        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(closed.Legs, i)
-            >= position.DebtShare * unitDebt;
+        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(position.Legs, i)
+            >= position.DebtShare * PriceFactors.GetMarketValues(position.Legs, i).Debt;
         Liquidated[i] += closedDebt;
-        LiquidatedShare[i] += closed.Debt * (position.Row.Total.Debt / _p.Borrowers.Debt);
+        LiquidatedShare[i] += closed.Debt * (PathLeg.SumDebt(closed.Legs) / _p.Borrowers.Debt);
         FalseLiquidations[i] += Vec.Where(isHealthyAtMarket & !isAttacker, closedDebt);
         BonusPaid[i] += closed.Collateral * unitValue - (closedDebt - badDebt);
         PriceFactors.Attribute(closed.Legs, closedDebt, badDebt, i);
@@ -244,12 +268,9 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         ref var accounts = ref BookRows.RowAccounts[position.Index, i];
-        var transactions = share * accounts;
-        scan.BlockCapacity = Vec.Max(scan.BlockCapacity - transactions, 0);
-        KeeperBidding.Keepers.GasUsed[i] += transactions * _p.Liquidators.Keepers.LiquidationGas;
         var closesAccounts = closed.Debt >= share * position.DebtShare;
-        accounts = Vec.Max(accounts - Vec.Where(closesAccounts, transactions), 1);
-        BookRows.Change(ref position, -closed.Collateral, -closed.Debt, i);
+        accounts = Vec.Max(accounts - Vec.Where(closesAccounts, share * accounts), 1);
+        BookRows.Close(ref position, closed, selection, i);
         RealiseLoss(badDebt / DebtBasketPrice[i], i);
     }
 
@@ -278,7 +299,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
-        PublishLosses(tick, PublishBalances(IsUp(i), i), i);
+        PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i), i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -291,7 +312,7 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     private void UpdateBasketPrices(int i)
     {
-        var (collateral, debt) = PriceFactors.GetMarketValues(Book.Sum.Legs, i);
+        var (collateral, debt) = PriceFactors.GetMarketValues(_initialLegs, i);
         var total = Book.Sum.Total;
         CollateralBasketPrice[i] = total.Collateral > 0 ? collateral * (1 / total.Collateral) : 1;
         DebtBasketPrice[i] = debt * (1 / total.Debt);
@@ -309,7 +330,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         return Vec.Max(debt, 0) * BookRows.DebtIndex[i];
     }
 
-    private Vec GetLendable(Vec debt, int i) => AssetCaps.GetLendable(LoanPool.Cash[i], debt, BookRows.DebtIndex[i], i);
+    private Vec GetLendable(Vec debt, int i) =>
+        Vec.Where(!IsLendingSuspended, AssetCaps.GetLendable(LoanPool.Cash[i], debt, BookRows.DebtIndex[i], i));
 
     /// <summary>Returns the multiple of a row's initial collateral that the supply caps allow it to add.</summary>
     private Vec GetMaxDeposit(BookRow row, int i)
@@ -332,11 +354,12 @@ internal sealed class MultiAssetLoans : LoanMarket
             return;
         }
 
+        var unitDebt = PathLeg.SumDebt(position.Legs);
         var maxDeposit = GetMaxDeposit(row, i);
-        var maxLoan = GetLendable(GetTotalDebt(i), i) / row.Total.Debt;
+        var maxLoan = GetLendable(GetTotalDebt(i), i) / unitDebt;
         maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
-        var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * row.Total.Debt;
-        LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * row.Total.Debt, i);
+        var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * unitDebt;
+        LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * unitDebt, i);
 
         // Loans that use all the cash can exceed it by a rounding error.
         LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - borrowed, 0);
@@ -357,11 +380,11 @@ internal sealed class MultiAssetLoans : LoanMarket
         // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
         var headroom = Vec.Max(limit - position.Debt, pledged * position.UnitValue * row.Total.BorrowLimit);
         var maxLoan = Vec.Min(headroom / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
-        var isOpen = IsUp(i) & PriceFactors.AreAccepted(row.Legs, i);
+        var isOpen = IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
         var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
         BookRows.Change(ref position, pledged, lent, i);
         ReviewSchedule.MakeDue(0, (pledged > 0) | (lent > 0), i);
-        PriceFactors.RecordDeposit(row.Legs, pledged, i);
+        PriceFactors.RecordDeposit(position.Legs, pledged, i);
         PayAttackers(lent, debtPrice, i);
     }
 
@@ -395,7 +418,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         {
             var row = Book.Rows[0];
             var tokensPerUnit = factors.Markets[Book.GetFactor(Book.AttackAsset)].TokensPerUnit[i];
-            BorrowLimit[i] = Vec.Where(isOpen & factors.AreAccepted(row.Legs, i), row.Total.BorrowLimit);
+            var isAccepted = factors.AreAccepted(RowHoldings.GetLegs(0, i), i);
+            BorrowLimit[i] = Vec.Where(isOpen & isAccepted, row.Total.BorrowLimit);
             Caps.SupplyRoom[i] = GetMaxDeposit(row, i) * tokensPerUnit;
         }
 
@@ -418,7 +442,7 @@ internal sealed class MultiAssetLoans : LoanMarket
             {
                 loss += shortfall;
                 AttackBadDebt[i] += row == 0 && Book.AttackAsset >= 0 ? shortfall : 0;
-                PriceFactors.Attribute(Book.Rows[row].Legs, liquidated: 0, shortfall, i);
+                PriceFactors.Attribute(RowHoldings.GetLegs(row, i), liquidated: 0, shortfall, i);
             }
         }
 

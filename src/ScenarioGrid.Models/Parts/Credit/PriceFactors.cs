@@ -6,10 +6,10 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <param name="Legs">The composition of the collateral and of the debt.</param>
 /// <param name="Collateral">The multiple of the collateral that leaves the protocol.</param>
 /// <param name="Debt">The multiple of the debt that is repaid.</param>
-internal readonly record struct Exchange(FactorLeg[] Legs, Vec Collateral, Vec Debt)
+internal readonly record struct Exchange(PathLeg[] Legs, Vec Collateral, Vec Debt)
 {
     /// <summary>Returns the amount of a factor that is left to sell. It is negative if some must be bought.</summary>
-    public Vec GetNet(in FactorLeg leg) => Collateral * leg.Collateral - Debt * leg.Debt;
+    public Vec GetNet(in PathLeg leg) => Collateral * leg.Collateral - Debt * leg.Debt;
 
     /// <summary>Returns a share of the exchange.</summary>
     public Exchange Take(Vec share) =>
@@ -128,7 +128,7 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Returns the paths on which the contract accepts the price of every factor of a row.</summary>
-    public Mask AreAccepted(FactorLeg[] legs, int i)
+    public Mask AreAccepted(PathLeg[] legs, int i)
     {
         Mask isAccepted = true;
         foreach (ref readonly var leg in legs.AsSpan())
@@ -139,8 +139,25 @@ internal sealed class PriceFactors : Part
         return isAccepted;
     }
 
+    /// <summary>Returns the oracle values of a row's collateral, liquidation limit and debt at shares of 1.</summary>
+    public AccountValues GetOracleValues(PathLeg[] legs, int i)
+    {
+        var value = Vec.Zero;
+        var limit = Vec.Zero;
+        var debt = Vec.Zero;
+        foreach (ref readonly var leg in legs.AsSpan())
+        {
+            var ratio = OracleRatio[leg.Factor, i];
+            value += ratio * leg.Collateral;
+            limit += ratio * leg.Limit;
+            debt += ratio * leg.Debt;
+        }
+
+        return new AccountValues(value, limit, debt);
+    }
+
     /// <summary>Returns the market values of a row's collateral and debt at shares of 1.</summary>
-    public (Vec Collateral, Vec Debt) GetMarketValues(FactorLeg[] legs, int i)
+    public (Vec Collateral, Vec Debt) GetMarketValues(PathLeg[] legs, int i)
     {
         var collateral = Vec.Zero;
         var debt = Vec.Zero;
@@ -154,7 +171,7 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Returns the liquidation limit that a row's initial collateral would have at market prices.</summary>
-    public Vec GetMarketLimit(FactorLeg[] legs, int i)
+    public Vec GetMarketLimit(PathLeg[] legs, int i)
     {
         var limit = Vec.Zero;
         foreach (ref readonly var leg in legs.AsSpan())
@@ -191,13 +208,13 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Records that keepers' trades in the factors of a row take a further number of rounds.</summary>
-    public void AddRounds(FactorLeg[] legs, Vec rounds, int i)
+    public void AddRounds(PathLeg[] legs, Vec rounds, int i)
     {
         foreach (ref readonly var leg in legs.AsSpan())
         {
             if (leg.Factor != _dollar)
             {
-                Markets[leg.Factor].Slices[i] += rounds;
+                Markets[leg.Factor].Slices[i] += Vec.Where(leg.Collateral + leg.Debt > 0, rounds);
             }
         }
     }
@@ -250,8 +267,8 @@ internal sealed class PriceFactors : Part
             }
 
             var market = Markets[leg.Factor];
-            var salePrice = leg.Collateral > 0 ? market.GetSalePrice(net * share, scope, i) : 0;
-            var purchasePrice = leg.Debt > 0 ? market.GetPurchasePrice(-net * share, scope, i) : 0;
+            var salePrice = leg.HasCollateral ? market.GetSalePrice(net * share, scope, i) : 0;
+            var purchasePrice = leg.HasDebt ? market.GetPurchasePrice(-net * share, scope, i) : 0;
             proceeds += net * Vec.Select(net > 0, salePrice, purchasePrice);
         }
 
@@ -270,7 +287,7 @@ internal sealed class PriceFactors : Part
         {
             var net = exchange.GetNet(leg);
             var missing = Vec.Max(-net, 0);
-            cost += leg.Factor == _dollar || leg.Debt == 0 ? missing : Markets[leg.Factor].Buy(missing, i);
+            cost += leg.Factor == _dollar || !leg.HasDebt ? missing : Markets[leg.Factor].Buy(missing, i);
             received += Vec.Max(net, 0) * MarketRatio[leg.Factor, i];
             Balances[leg.Factor].BaseOut[i] += exchange.Collateral * leg.Collateral;
         }
@@ -310,7 +327,7 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Records collateral that comes from outside the venues.</summary>
-    public void RecordDeposit(FactorLeg[] legs, Vec multiple, int i)
+    public void RecordDeposit(PathLeg[] legs, Vec multiple, int i)
     {
         _mayHaveActivity = true;
         foreach (ref readonly var leg in legs.AsSpan())
@@ -320,7 +337,7 @@ internal sealed class PriceFactors : Part
     }
 
     /// <summary>Attributes liquidated debt and bad debt, both in dollars, to the factors of a row.</summary>
-    public void Attribute(FactorLeg[] legs, Vec liquidated, Vec badDebt, int i)
+    public void Attribute(PathLeg[] legs, Vec liquidated, Vec badDebt, int i)
     {
         var collateral = GetMarketValues(legs, i).Collateral;
         Balances[_dollar].BadDebt[i] += Vec.Where(!(collateral > 0), badDebt);
@@ -329,6 +346,22 @@ internal sealed class PriceFactors : Part
             var weight = Vec.Where(collateral > 0, MarketRatio[leg.Factor, i] * leg.Collateral / collateral);
             Balances[leg.Factor].Liquidated[i] += weight * liquidated;
             Balances[leg.Factor].BadDebt[i] += weight * badDebt;
+        }
+    }
+
+    /// <summary>Divides interest on bad debt among the factors, in proportion to their bad debt so far.</summary>
+    public void AttributeInterest(Vec interest, int i)
+    {
+        var total = Vec.Zero;
+        for (var factor = 0; factor <= _dollar; factor++)
+        {
+            total += Balances[factor].BadDebt[i];
+        }
+
+        var growth = Vec.Where(total > 0, interest / total);
+        for (var factor = 0; factor <= _dollar; factor++)
+        {
+            Balances[factor].BadDebt[i] += Balances[factor].BadDebt[i] * growth;
         }
     }
 

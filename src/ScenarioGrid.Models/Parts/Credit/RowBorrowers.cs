@@ -103,7 +103,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
     /// <returns>The multiple of its initial debt that it repaid.</returns>
     public Vec Defend(ref RowPosition position, Mask acts, Vec maxDeposit, int i)
     {
-        var legs = position.Row.Legs;
+        var legs = position.Legs;
         var (unitValue, unitDebt) = factors.GetMarketValues(legs, i);
         var debtToProceeds = position.DebtShare * unitDebt / (position.CollateralShare * unitValue * (1 - p.BotCost));
         acts &= IsWeak(position) & (debtToProceeds < 1) & (position.Limit > 0);
@@ -162,7 +162,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         }
 
         var row = position.Row;
-        var (unitValue, unitDebt) = factors.GetMarketValues(row.Legs, i);
+        var (unitValue, unitDebt) = factors.GetMarketValues(position.Legs, i);
         var boughtPerLoan = unitDebt * (1 - p.BotCost) / unitValue;
         var target = row.ChosenHealth >= p.ReleverageHealthFactor ? row.ChosenHealth : p.TargetHealth;
         var costPerLoan = target * position.UnitDebt - boughtPerLoan * position.UnitLimit;
@@ -172,7 +172,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
         var loan = Vec.Where(acts, Vec.Max(Vec.Min(Vec.Min(wanted, maxLoan), allowed), 0));
         var bought = Vec.Where(acts, loan * boughtPerLoan);
         rows.Change(ref position, bought, loan, i);
-        factors.TradeForBorrowers(new Exchange(row.Legs, -bought, -loan), i);
+        factors.TradeForBorrowers(new Exchange(position.Legs, -bought, -loan), i);
         return loan;
     }
 
@@ -204,7 +204,7 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
     /// <summary>Sells collateral to repay debt, and returns the multiple of the initial debt that is repaid.</summary>
     private Vec Sell(ref RowPosition position, Mask acts, double target, int i)
     {
-        var legs = position.Row.Legs;
+        var legs = position.Legs;
         var (unitValue, unitDebt) = factors.GetMarketValues(legs, i);
         var debtToProceeds = position.DebtShare * unitDebt / (position.CollateralShare * unitValue * (1 - p.BotCost));
         var repaidShare = (target * position.Debt - position.Limit)
@@ -224,6 +224,8 @@ internal sealed class RowBorrowers(Borrowers.Parameters p, FactorBook book, Book
             sale = sale with { Debt = Vec.Clamp(affordable, neutral.Debt, position.DebtShare) };
         }
 
+        // Collateral that is lent out cannot be withdrawn.
+        share = Vec.Where(share > 0, Vec.Min(share, rows.GetMaxWithdrawal(position, i) / sale.Collateral));
         sale = sale.Take(share);
         rows.Change(ref position, -sale.Collateral, -sale.Debt, i);
         factors.TradeForBorrowers(sale, i);

@@ -6,25 +6,28 @@ internal struct RowPosition
     /// <summary>Index of the row.</summary>
     public int Index;
 
-    /// <summary>Composition of the row.</summary>
+    /// <summary>Initial composition of the row.</summary>
     public BookRow Row;
+
+    /// <summary>The initial holdings, less any that liquidations have removed asset by asset.</summary>
+    public PathLeg[] Legs;
 
     /// <summary>Paths on which the row must be examined in this tick. Nothing changes on the others.</summary>
     public Mask IsDue;
 
-    /// <summary>Multiple of the row's initial collateral that is pledged.</summary>
+    /// <summary>Multiple of the legs' collateral that is pledged.</summary>
     public Vec CollateralShare;
 
-    /// <summary>Multiple of the row's initial debt that is owed, including interest.</summary>
+    /// <summary>Multiple of the legs' debt that is owed, including interest.</summary>
     public Vec DebtShare;
 
-    /// <summary>Oracle value of the initial collateral.</summary>
+    /// <summary>Oracle value of the legs' collateral.</summary>
     public Vec UnitValue;
 
-    /// <summary>Debt above which the initial collateral is liquidatable.</summary>
+    /// <summary>Debt above which the legs' collateral is liquidatable.</summary>
     public Vec UnitLimit;
 
-    /// <summary>Oracle value of the initial debt.</summary>
+    /// <summary>Oracle value of the legs' debt.</summary>
     public Vec UnitDebt;
 
     /// <summary>Debt below which a row is left alone. Halving a debt would otherwise never end.</summary>

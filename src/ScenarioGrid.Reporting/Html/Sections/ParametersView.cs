@@ -109,7 +109,7 @@ public sealed class ParametersView(ReportData data)
         { Origin: InputOrigin.Data } => "your data",
         { Origin: InputOrigin.SourcedDefault } input => $"default: {input.Source}",
         { } => "assumed",
-        null => parameter.ExclusionReason is null ? "numerical setting" : "not used",
+        null => parameter is { ExclusionReason: null, IsNumericalSetting: true } ? "numerical setting" : "not used",
     };
 
     public sealed record SweptRow(
