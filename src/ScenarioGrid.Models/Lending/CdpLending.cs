@@ -481,6 +481,10 @@ public sealed class CdpLending : Component, IPositionHolder
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
         var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;
-        return (liquidatedShare >= 1) & isUnhealthy & (position.Collateral > 0);
+        var continues = (liquidatedShare >= 1) & isUnhealthy & (position.Collateral > 0);
+
+        // The next call concerns the same accounts, each of which now owes less.
+        position.Size = Vec.Select(continues, position.Size * (position.Debt / account.Debt), position.Size);
+        return continues;
     }
 }

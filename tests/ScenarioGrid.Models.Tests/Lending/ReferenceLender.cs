@@ -36,7 +36,8 @@ internal sealed class ReferenceLender(string kind, (double Collateral, double De
     private double RepayForBonus(int account, double price)
     {
         var (collateral, debt) = Accounts[account];
-        var repaid = collateral * price * PairBooks.Threshold <= 0.95 * debt ? debt : debt / 2;
+        var isSmall = Math.Min(collateral * price, debt) < 2000;
+        var repaid = isSmall || collateral * price * PairBooks.Threshold <= 0.95 * debt ? debt : debt / 2;
         var seized = repaid * (1 + PairBooks.Bonus) / price;
         if (seized >= collateral)
         {

@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Parts.Credit;
@@ -83,6 +84,16 @@ internal sealed class MultiAssetRig
             .Where(name => name != BookAsset.DollarFactor);
         var priced = book with { Pricing = new FactorPricing([.. factors], attackAsset) };
         return BuiltInComponents.Catalog.Components[kind].WithData([priced]);
+    }
+
+    /// <summary>Creates the lender of the reference values, which halves all debts alike and has cash.</summary>
+    public static MultiAssetRig CreateProRata(PositionBook book, int ticks)
+    {
+        var kind = Specialise("cdp-lending", book);
+        var cash = kind.Parameters.Where(parameter => parameter.Name.EndsWith(".cash", StringComparison.Ordinal))
+            .Select(parameter => (parameter.Name, Quantity.None));
+        return new MultiAssetRig(
+            kind, ticks, [("rules", (int)LendingRules.Aave30), ("pairChoice", (int)PairChoice.ProRata), .. cash]);
     }
 
     public Lane GetLane(string port) => (Lane)Kind.FindPort(port)!.Read(Lender);

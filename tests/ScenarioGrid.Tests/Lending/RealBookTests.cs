@@ -36,7 +36,7 @@ public class RealBookTests(ITestOutputHelper output)
     public void A_shock_gives_the_reference_values(
         string name, string target, int percent, double repaid, double badDebt)
     {
-        var rig = new MultiAssetRig(Separate(Read(name), asset => asset.Name == target), ticks: 1);
+        var rig = MultiAssetRig.CreateProRata(Separate(Read(name), asset => asset.Name == target), ticks: 1);
         foreach (var factor in rig.Loans.Book.Factors.Where(factor => target == "all" || factor == target))
         {
             rig.SetPrice(factor, 1 + percent / 100.0);
@@ -74,7 +74,7 @@ public class RealBookTests(ITestOutputHelper output)
         var columns = lines[0].Split(',').ToList();
         var book = Separate(
             ReducedBook.Create(Read(name), rows).Book, asset => asset.Factor == "ALT" && columns.Contains(asset.Name));
-        var rig = new MultiAssetRig(book, ticks: lines.Length - 1);
+        var rig = MultiAssetRig.CreateProRata(book, ticks: lines.Length - 1);
         var aliases = new Dictionary<string, string>
         {
             ["ETH"] = "WETH", ["BTC"] = "WBTC", ["STETH"] = "stETH", ["ALT"] = "LINK",
@@ -106,7 +106,7 @@ public class RealBookTests(ITestOutputHelper output)
     {
         double Simulate(int rows, double price)
         {
-            var rig = new MultiAssetRig(ReducedBook.Create(Read(name), rows).Book, ticks: 1);
+            var rig = MultiAssetRig.CreateProRata(ReducedBook.Create(Read(name), rows).Book, ticks: 1);
             rig.SetPrice(factor, price);
             rig.Step();
             return rig["badDebt"];
