@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Commands.Authoring;
 using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Commands.Importing;
 using ScenarioGrid.Cli.Commands.Runs;
 
 namespace ScenarioGrid.Cli;
@@ -14,6 +15,7 @@ internal static class CommandList
         new("Write a campaign",
         [
             InitCommand.Create(),
+            ImportCommand.Create(),
             ExplainCommand.Create(),
             ValidateCommand.Create(),
             PlanCommand.Create(),

@@ -6,6 +6,7 @@ using System.Runtime.InteropServices;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Commands.Importing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
@@ -14,6 +15,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
@@ -39,6 +41,12 @@ internal static class ConsoleApp
 
         args = RenamedOptions.Upgrade(root.Parse(args).CommandResult.Command.Name, args);
         var parsed = root.Parse(args);
+        if (ImportCommand.HasUrlArgument(parsed, args))
+        {
+            Terminal.WriteError(ImportCommand.UrlArgumentError);
+            return ExitCode.Usage;
+        }
+
         if (parsed.Action is ParseErrorAction)
         {
             return ReportUsageError(root, parsed, args);
@@ -99,6 +107,7 @@ internal static class ConsoleApp
     {
         CommandException e => (e.Code, e.Message),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
+        ImportException e => (ExitCode.FromFailure(e.Failure), e.Message),
         CampaignException or PluginException => (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),

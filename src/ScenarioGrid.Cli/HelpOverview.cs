@@ -13,7 +13,7 @@ internal static class HelpOverview
         (ExitCode.Ok, "pass, or the campaign has no limits"),
         (ExitCode.Failed, "incomplete or disputed results"),
         (ExitCode.Usage, "invalid arguments or input file"),
-        (ExitCode.Unreachable, "cluster unreachable"),
+        (ExitCode.Unreachable, "cluster or node unreachable"),
         (ExitCode.NotFound, "not found, or damaged"),
         (ExitCode.NotAllowed, "not authorised"),
         (ExitCode.Internal, "internal error"),

@@ -21,13 +21,14 @@ public class ArchitectureTests
         ["Testing"] = ["Engine"],
         ["Storage"] = ["Analysis"],
         ["Reporting"] = ["Storage"],
+        ["Import"] = ["Reporting"],
         ["Client"] = ["Storage", "ModelChecking"],
         ["Grains"] = ["Client"],
         ["Web"] = ["Reporting", "Client"],
         ["Silo"] = ["Web", "Grains", "Models"],
         ["Query"] = [],
         ["Store"] = [],
-        ["Cli"] = ["Silo", "Query", "Store"],
+        ["Cli"] = ["Silo", "Import", "Query", "Store"],
     };
 
     /// <summary>The projects that have folders and are loaded into this test process.</summary>

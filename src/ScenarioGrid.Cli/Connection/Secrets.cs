@@ -1,5 +1,6 @@
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Connection;
@@ -10,6 +11,36 @@ namespace ScenarioGrid.Cli.Connection;
 /// </summary>
 internal static class Secrets
 {
+    /// <summary>The variable that contains the URL of a JSON-RPC node.</summary>
+    public const string RpcUrlVariable = "SCENARIOGRID_RPC_URL";
+
+    /// <summary>The variable that names a file with that URL.</summary>
+    public const string RpcUrlFileVariable = RpcUrlVariable + "_FILE";
+
+    /// <summary>Returns the endpoint of the node from which to import.</summary>
+    /// <exception cref="CommandException">Neither or both variables are set, or the file cannot be used.</exception>
+    /// <exception cref="ImportException">The text is not a URL.</exception>
+    public static RpcEndpoint ReadRpcEndpoint()
+    {
+        var url = Environment.GetEnvironmentVariable(RpcUrlVariable);
+        var path = Environment.GetEnvironmentVariable(RpcUrlFileVariable);
+        if (string.IsNullOrEmpty(url) == string.IsNullOrEmpty(path))
+        {
+            throw new CommandException(ExitCode.Usage, $"set either {RpcUrlVariable} to the URL of a JSON-RPC node, "
+                + $"or {RpcUrlFileVariable} to the path of a file that contains the URL");
+        }
+
+        // The message must not repeat the value, which may be the URL or the key itself.
+        if (!string.IsNullOrEmpty(path) && !File.Exists(path))
+        {
+            throw new CommandException(ExitCode.Usage, $"{RpcUrlFileVariable} must be the path of an existing file");
+        }
+
+        return GetSecretPath(RpcUrlFileVariable) is { } file
+            ? RpcEndpoint.Parse(SecretFile.Read(file)!, file)
+            : RpcEndpoint.Parse(url!, RpcUrlVariable);
+    }
+
     /// <summary>Returns the token for the HTTP API, or null if none is set.</summary>
     /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>
     public static string? ReadToken()

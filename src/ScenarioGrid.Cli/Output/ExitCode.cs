@@ -1,6 +1,7 @@
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Import.Rpc;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -15,7 +16,7 @@ internal static class ExitCode
     /// <summary>The arguments or the input file are invalid.</summary>
     public const int Usage = 2;
 
-    /// <summary>The cluster did not respond. A later attempt may succeed.</summary>
+    /// <summary>The cluster or the node did not respond. A later attempt may succeed.</summary>
     public const int Unreachable = 3;
 
     /// <summary>The run, cell or kind does not exist, or the run is damaged.</summary>
@@ -66,6 +67,16 @@ internal static class ExitCode
         ConnectionFailure.InvalidAddress => Usage,
         ConnectionFailure.Busy => Busy,
         _ => Unreachable,
+    };
+
+    /// <summary>Returns the exit code for a failed import.</summary>
+    public static int FromFailure(ImportFailure failure) => failure switch
+    {
+        ImportFailure.InvalidInput => Usage,
+        ImportFailure.Unreachable => Unreachable,
+        ImportFailure.MissingState => NotFound,
+        ImportFailure.NotAllowed => NotAllowed,
+        _ => Failed,
     };
 
     /// <summary>Returns the exit code for an error code of the cluster.</summary>

@@ -1,0 +1,210 @@
+using System.Numerics;
+using Nethereum.Contracts;
+using Nethereum.Contracts.QueryHandlers.MultiCall;
+using ScenarioGrid.Import.Rpc;
+
+namespace ScenarioGrid.Import.Chains;
+
+/// <summary>Reads the state of a chain at one block. Calls are cached, and are sent in batches through Multicall3.
+/// </summary>
+/// <remarks>Every method throws an <see cref="ImportException"/> if the node gives no usable answer.</remarks>
+internal sealed class ChainReader : IDisposable
+{
+    /// <summary>The calls in a batch. Aave's most expensive view then stays below the usual gas limit of 50M.</summary>
+    public const int MaxBatchCalls = 250;
+
+    private const int MaxResultBytes = 64 << 10;
+
+    private readonly CallCache _cache;
+    private readonly RequestSize _batchSize;
+
+    private ChainReader(ChainNode node, ChainOptions options, PinnedBlock block, CallCache cache, bool hasMulticall)
+    {
+        Node = node;
+        Options = options;
+        Block = block;
+        _cache = cache;
+        _batchSize = new RequestSize(hasMulticall ? MaxBatchCalls : 1);
+    }
+
+    /// <summary>The address of Multicall3, which is the same on nearly all chains.</summary>
+    public static Address Multicall { get; } = Address.Parse("0xca11bde05977b3631167028862be2a173976ca11");
+
+    public ChainNode Node { get; }
+
+    public ChainOptions Options { get; }
+
+    public PinnedBlock Block { get; }
+
+    /// <summary>Pins the block, and checks that the contract exists at it.</summary>
+    /// <param name="node">The node, which the caller disposes.</param>
+    /// <param name="options">The block and the cache.</param>
+    /// <param name="contract">The contract to import.</param>
+    public static async Task<ChainReader> OpenAsync(ChainNode node, ChainOptions options, Address contract)
+    {
+        var chainId = await TranslateAsync(node.GetChainIdAsync(), "reading the chain id");
+        if (options.ChainId is { } expected && expected != chainId)
+        {
+            throw new ImportException(ImportFailure.InvalidInput,
+                $"the node serves chain {chainId}, but --chain-id is {expected}; use an endpoint of that chain");
+        }
+
+        var block = await TranslateAsync(node.FindBlockAsync(chainId, options.Block), "reading the block")
+            ?? throw new ImportException(ImportFailure.MissingState, $"the node does not have block {options.Block} "
+                + $"of chain {chainId}; choose an earlier block, or leave out --block to read the latest");
+        var action = $"reading the state of block {block.Number}";
+        if (!await TranslateAsync(node.HasCodeAsync(contract, block.Number), action))
+        {
+            throw new ImportException(ImportFailure.InvalidInput, $"there is no contract at {contract} on {block}; "
+                + "check the address, the chain of the endpoint and the block");
+        }
+
+        var hasMulticall = await TranslateAsync(node.HasCodeAsync(Multicall, block.Number), action);
+        var cache = new CallCache(options.CacheFolder, block, contract.ToString());
+        options.OnMessage($"reading {block}" + (cache.Count > 0 ? $"; resuming with {cache.Count} cached calls" : ""));
+        if (!hasMulticall)
+        {
+            options.OnMessage("Multicall3 does not exist at this block, so every call needs its own request");
+        }
+
+        return new ChainReader(node, options, block, cache, hasMulticall);
+    }
+
+    /// <summary>Calls one function.</summary>
+    public async Task<CallResult> CallAsync(Address target, string signature, params BigInteger[] arguments) =>
+        (await CallAsync([new ContractCall(target, signature, arguments)]))[0];
+
+    /// <summary>Calls several functions of one contract that take no arguments.</summary>
+    public Task<CallResult[]> CallEachAsync(Address target, params string[] signatures) =>
+        CallAsync(signatures.Select(signature => new ContractCall(target, signature)));
+
+    /// <summary>Makes any number of calls. A call that reverts has a result that did not succeed.</summary>
+    /// <param name="calls">The calls.</param>
+    /// <param name="step">The name under which an estimate and progress are reported, or null for neither.</param>
+    /// <returns>The results in the order of the calls.</returns>
+    public async Task<CallResult[]> CallAsync(IEnumerable<ContractCall> calls, string? step = null)
+    {
+        var all = calls.ToArray();
+        var pending = Array.FindAll(all, call => _cache.Find(call) is null);
+        if (step is not null && pending.Length > _batchSize.Current)
+        {
+            var requests = (pending.Length + _batchSize.Current - 1) / _batchSize.Current;
+            Options.OnMessage($"{step}: {pending.Length} calls in about {requests} requests");
+        }
+
+        for (var done = 0; done < pending.Length;)
+        {
+            done += await SendBatchAsync(pending[done..(int)Math.Min(pending.Length, done + _batchSize.Current)]);
+            if (step is not null)
+            {
+                Options.OnProgress(step, (double)done / pending.Length);
+            }
+        }
+
+        return Array.ConvertAll(all, call => new CallResult(call, _cache.Find(call)!, Options.Rpc.Endpoint));
+    }
+
+    /// <summary>Makes the calls for each item, all in the same batches, and returns the results by item.</summary>
+    public async Task<CallResult[][]> CallForEachAsync<T>(
+        IEnumerable<T> items, Func<T, IEnumerable<ContractCall>> getCalls, string? step = null)
+    {
+        var groups = items.Select(item => getCalls(item).ToArray()).ToArray();
+        var results = new Queue<CallResult>(await CallAsync(groups.SelectMany(group => group), step));
+        return Array.ConvertAll(groups, group => Array.ConvertAll(group, _ => results.Dequeue()));
+    }
+
+    /// <summary>Reads one slot of a contract's storage.</summary>
+    public Task<BigInteger> GetStorageAsync(Address address, BigInteger slot) =>
+        TranslateAsync(Node.GetStorageAsync(address, slot, Block.Number), $"reading the storage of {address}");
+
+    /// <summary>Returns the header of an earlier block.</summary>
+    public async Task<PinnedBlock> GetBlockAsync(long number) =>
+        await TranslateAsync(Node.FindBlockAsync(Block.ChainId, number), $"reading block {number}")
+        ?? throw new ImportException(ImportFailure.MissingState, $"the node does not have block {number}");
+
+    /// <summary>Checks that the block was not replaced by a reorganisation while it was read.</summary>
+    public async Task ConfirmBlockAsync()
+    {
+        if ((await GetBlockAsync(Block.Number)).Hash != Block.Hash)
+        {
+            throw new ImportException(ImportFailure.InvalidData, $"a reorganisation replaced block {Block.Number} "
+                + "during the import; run the command again, or choose an older block with --block");
+        }
+    }
+
+    /// <summary>Discards the cached calls, because they are no longer needed or may be wrong.</summary>
+    public void ClearCache() => _cache.Clear();
+
+    public void Dispose() => _cache.Dispose();
+
+    private static async Task<T> TranslateAsync<T>(Task<T> request, string action)
+    {
+        try
+        {
+            return await request;
+        }
+        catch (RpcRejectionException e)
+        {
+            throw e.ToImportException(action);
+        }
+    }
+
+    /// <summary>Returns the number of calls that were answered, which is 0 if the batch must be smaller.</summary>
+    private async Task<int> SendBatchAsync(ContractCall[] batch)
+    {
+        try
+        {
+            _cache.Add(batch, batch.Length == 1 ? [await SendDirectlyAsync(batch[0])] : await AggregateAsync(batch));
+            _batchSize.RecordSuccess();
+            return batch.Length;
+        }
+        catch (RpcRejectionException e)
+            when (batch.Length > 1 && (e.MayBeTooLarge || e.Cause == RejectionCause.Reverted))
+        {
+            _batchSize.RecordRejection(batch.Length);
+            return 0;
+        }
+        catch (RpcRejectionException e)
+        {
+            throw e.ToImportException($"calling {batch[0]} at block {Block.Number}");
+        }
+    }
+
+    private async Task<byte[]> SendDirectlyAsync(ContractCall call)
+    {
+        try
+        {
+            var result = await Node.CallAsync(call.Target, call.Data, Block.Number);
+            return result.Length <= MaxResultBytes
+                ? result
+                : throw new ImportException(ImportFailure.InvalidData, $"{call} returned {result.Length} bytes");
+        }
+        catch (RpcRejectionException e) when (e.Cause == RejectionCause.Reverted)
+        {
+            return [];
+        }
+    }
+
+    private async Task<byte[][]> AggregateAsync(ContractCall[] batch)
+    {
+        var function = new Aggregate3Function
+        {
+            Calls = [.. batch.Select(call =>
+                new Call3 { Target = call.Target.ToString(), CallData = call.Data, AllowFailure = true })],
+        };
+        var data = await Node.CallAsync(Multicall, function.GetCallData(), Block.Number);
+
+        // The result is an array of (bool success, bytes returnData).
+        var result = new CallResult(new ContractCall(Multicall, "aggregate3"), data, Options.Rpc.Endpoint);
+        var lengthWord = result.GetTarget(0);
+        var results = new byte[result.GetInteger(lengthWord, batch.Length, batch.Length)][];
+        for (var index = 0; index < results.Length; index++)
+        {
+            var entry = result.GetTarget(lengthWord + 1 + index, origin: lengthWord + 1);
+            var succeeded = result.GetInteger(entry, 0, 1) == 1;
+            results[index] = succeeded ? [.. result.GetBytes(result.GetTarget(entry + 1, entry), MaxResultBytes)] : [];
+        }
+
+        return results;
+    }
+}

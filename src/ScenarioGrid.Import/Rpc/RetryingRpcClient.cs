@@ -1,0 +1,194 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text;
+using Nethereum.JsonRpc.Client;
+using Nethereum.JsonRpc.Client.RpcMessages;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Linq;
+
+namespace ScenarioGrid.Import.Rpc;
+
+/// <summary>An HTTP transport for Nethereum that retries, bounds each response and hides the endpoint.</summary>
+/// <remarks>Nethereum's own transport has one timeout per process, and puts the URL into its exceptions.</remarks>
+internal sealed class RetryingRpcClient : ClientBase, IDisposable
+{
+    private const int MaxResponseBytes = 32 << 20;
+    private const int MaxJsonDepth = 16;
+
+    /// <summary>With the default delays, a busy provider gets about three minutes to recover.</summary>
+    private const int MaxAttemptsWhenBusy = 11;
+
+    private const int MaxAttemptsWithoutConnection = 5;
+    private const int MaxAttemptsOtherwise = 3;
+
+    private readonly RpcOptions _options;
+    private readonly Action<string> _onLongWait;
+    private readonly CancellationToken _stop;
+    private readonly HttpClient _http;
+
+    /// <param name="options">The settings.</param>
+    /// <param name="onLongWait">Receives a message before each wait of several seconds.</param>
+    /// <param name="stop">Cancels all requests.</param>
+    public RetryingRpcClient(RpcOptions options, Action<string> onLongWait, CancellationToken stop)
+    {
+        _options = options;
+        _onLongWait = onLongWait;
+        _stop = stop;
+
+        // A redirect could send the key to another host.
+        var handler = options.Handler
+            ?? new SocketsHttpHandler { AllowAutoRedirect = false, AutomaticDecompression = DecompressionMethods.All };
+        _http = new HttpClient(handler, disposeHandler: options.Handler is null)
+        {
+            Timeout = options.Timeout,
+            MaxResponseContentBufferSize = MaxResponseBytes,
+        };
+        _http.DefaultRequestHeaders.UserAgent.ParseAdd("ScenarioGrid");
+        if (options.Endpoint.BasicCredentials is { } credentials)
+        {
+            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", credentials);
+        }
+    }
+
+    /// <summary>The number of HTTP requests so far, including those that failed.</summary>
+    public int RequestCount { get; private set; }
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>Runs a request of Nethereum, and reports a result that it cannot decode as a rejection.</summary>
+    /// <exception cref="RpcRejectionException">The request failed, and retries did not help.</exception>
+    public async Task<T> RequestAsync<T>(Func<IClient, Task<T>> request)
+    {
+        try
+        {
+            return await request(this);
+        }
+        catch (Exception e) when (e is RpcResponseFormatException or JsonException or FormatException
+            or ArgumentException or InvalidCastException)
+        {
+            throw new RpcRejectionException(RejectionCause.Unknown, "the node's result has the wrong format");
+        }
+    }
+
+    public override async Task<RpcResponseMessage> SendAsync(RpcRequestMessage rpcRequestMessage, string? route = null)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await SendOnceAsync(rpcRequestMessage);
+            }
+            catch (RpcRejectionException e) when (attempt < GetMaxAttempts(e.Cause))
+            {
+                await WaitAsync(e, attempt);
+            }
+        }
+    }
+
+    /// <summary>Sends the requests one by one, because many providers limit or reject JSON-RPC batches.</summary>
+    protected override async Task<RpcResponseMessage[]> SendAsync(RpcRequestMessage[] requests)
+    {
+        var responses = new List<RpcResponseMessage>();
+        foreach (var request in requests)
+        {
+            responses.Add(await SendAsync(request));
+        }
+
+        return [.. responses];
+    }
+
+    private static int GetMaxAttempts(RejectionCause cause) => cause switch
+    {
+        RejectionCause.Busy => MaxAttemptsWhenBusy,
+        RejectionCause.NoConnection => MaxAttemptsWithoutConnection,
+        RejectionCause.Unknown or RejectionCause.Timeout or RejectionCause.NotAllowed => MaxAttemptsOtherwise,
+        _ => 1,
+    };
+
+    private static RejectionCause Classify(HttpStatusCode status) => status switch
+    {
+        HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable or HttpStatusCode.BadGateway =>
+            RejectionCause.Busy,
+        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.PaymentRequired =>
+            RejectionCause.NotAllowed,
+        HttpStatusCode.RequestEntityTooLarge => RejectionCause.TooLarge,
+        HttpStatusCode.RequestTimeout or HttpStatusCode.GatewayTimeout => RejectionCause.Timeout,
+        _ => RejectionCause.Unknown,
+    };
+
+    private static JObject? ParseObject(byte[] body)
+    {
+        try
+        {
+            using var reader = new JsonTextReader(new StreamReader(new MemoryStream(body)));
+            reader.MaxDepth = MaxJsonDepth;
+            reader.DateParseHandling = DateParseHandling.None;
+            return JObject.Load(reader);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private Task WaitAsync(RpcRejectionException rejection, int attempt)
+    {
+        var backoff = _options.RetryDelay * (1 << (attempt - 1));
+        var wanted = rejection.RetryAfter > backoff ? rejection.RetryAfter.Value : backoff;
+        var delay = wanted < _options.MaxRetryDelay ? wanted : _options.MaxRetryDelay;
+        if (delay >= TimeSpan.FromSeconds(4))
+        {
+            _onLongWait($"waiting {delay.TotalSeconds:0} s for the provider ({rejection.Message})");
+        }
+
+        return Task.Delay(delay, _stop);
+    }
+
+    private async Task<RpcResponseMessage> SendOnceAsync(RpcRequestMessage request)
+    {
+        _stop.ThrowIfCancellationRequested();
+        RequestCount++;
+        using var content = new StringContent(JsonConvert.SerializeObject(request), Encoding.UTF8, "application/json");
+        try
+        {
+            using var response = await _http.PostAsync(_options.Endpoint.Url, content, _stop);
+            var body = ParseObject(await response.Content.ReadAsByteArrayAsync(_stop));
+            var hasError = body?["error"] is { Type: not JTokenType.Null };
+            return response.IsSuccessStatusCode && !hasError && body?["result"] is { } result
+                ? new RpcResponseMessage(request.Id, result)
+                : throw Reject(response, hasError ? body!["error"] : null);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            throw new RpcRejectionException(RejectionCause.TooLarge, $"the response exceeds {MaxResponseBytes} bytes");
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException or InvalidDataException)
+        {
+            // The exception's message may contain the host.
+            var error = (e as HttpRequestException)?.HttpRequestError ?? HttpRequestError.InvalidResponse;
+            throw new RpcRejectionException(RejectionCause.NoConnection, $"no connection to the node: {error}");
+        }
+        catch (OperationCanceledException) when (!_stop.IsCancellationRequested)
+        {
+            throw new RpcRejectionException(
+                RejectionCause.Timeout, $"the node did not answer within {_options.Timeout.TotalSeconds:0.###} s");
+        }
+    }
+
+    private RpcRejectionException Reject(HttpResponseMessage response, JToken? error)
+    {
+        var cause = Classify(response.StatusCode);
+        var message = response.IsSuccessStatusCode ? "the response is not JSON-RPC" : $"HTTP {(int)response.StatusCode}";
+        if (error is not null)
+        {
+            var fields = error as JObject;
+            var text = (fields?["message"] ?? error).ToString();
+            var code = int.TryParse(fields?["code"]?.ToString(), out var number) ? number : 0;
+            var stated = RpcRejectionException.Classify(code, text[..Math.Min(text.Length, 1000)]);
+            cause = stated == RejectionCause.Unknown || cause == RejectionCause.Busy ? cause : stated;
+            message = $"the node answered: {_options.Endpoint.Clean(text)}";
+        }
+
+        return new RpcRejectionException(cause, message) { RetryAfter = response.Headers.RetryAfter?.Delta };
+    }
+}
