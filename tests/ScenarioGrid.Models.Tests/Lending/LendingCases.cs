@@ -129,6 +129,7 @@ internal static class LendingCases
             var trace = new System.Text.StringBuilder();
             for (var tick = 0; tick < 25; tick++)
             {
+                rig.Set(rig.Lending.Liquidators.Keepers.Halted, tick == 14 ? 1 : 0);
                 StepWithDisturbances(rig, market, tick);
                 trace.AppendJoin(' ', Outputs(rig));
             }

@@ -103,7 +103,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [InlineData("WETH.liquidationThreshold: [70 %, 80 %]", false)]
     public void A_term_with_a_narrower_effect_than_its_name_gives_a_warning(string axis, bool warns)
     {
-        var campaign = Load(Aave, $"sweep: {{aave.assets.{axis}}}");
+        var campaign = Load(Aave + ", assets: {WETH: {cash: 5M USD}}", $"sweep: {{aave.assets.{axis}}}");
         Assert.Equal(warns, campaign.Warnings.Any(warning => warning.Code == "ASSUMPTION"));
     }
 

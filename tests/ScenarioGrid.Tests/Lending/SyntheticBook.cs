@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Lending;
 /// <remarks>
 /// Its shape follows public books of Aave v3 and Compound v2 in 2023: debts with a Pareto tail, loops of wstETH against
 /// WETH in e-mode, loops of stablecoins, and stablecoin debt against one or two volatile assets.
-/// All numbers are assumed.
+/// The reserves of the borrowed assets have a utilisation of about 70 %. All numbers are assumed.
 /// </remarks>
 internal static class SyntheticBook
 {
@@ -24,13 +24,13 @@ internal static class SyntheticBook
 
     private static readonly BookAsset[] Assets =
     [
-        new("WETH", 2000, 0.83, 0.05, "ETH") { LoanToValue = 0.805 },
+        new("WETH", 2000, 0.83, 0.05, "ETH") { LoanToValue = 0.805, Cash = 27_000 },
         new("wstETH", 2300, 0.81, 0.06, "STETH") { LoanToValue = 0.785 },
         new("WBTC", 40_000, 0.78, 0.05, "BTC") { LoanToValue = 0.73 },
         new("LINK", 12, 0.68, 0.07, "ALT") { LoanToValue = 0.53 },
-        new("USDC", 1, 0.8, 0.045, "USD") { LoanToValue = 0.77 },
-        new("USDT", 1, 0.76, 0.045, "USD") { LoanToValue = 0.74 },
-        new("DAI", 1, 0.8, 0.05, "USD") { LoanToValue = 0.77 },
+        new("USDC", 1, 0.8, 0.045, "USD") { LoanToValue = 0.77, Cash = 26e6 },
+        new("USDT", 1, 0.76, 0.045, "USD") { LoanToValue = 0.74, Cash = 25e6 },
+        new("DAI", 1, 0.8, 0.05, "USD") { LoanToValue = 0.77, Cash = 26e6 },
     ];
 
     /// <summary>Creates a book. The example has 1,000 accounts and the seed 2023.</summary>
@@ -40,9 +40,10 @@ internal static class SyntheticBook
         return new PositionBook(Assets, [.. Enumerable.Range(1, accounts).Select(rank => CreateAccount(rank, random))]);
     }
 
-    public static string FormatAssets(PositionBook book) => "asset,price,ltv,threshold,bonus,follows\n" + string.Concat(
-        book.Assets.Select(a => FormattableString.Invariant(
-            $"{a.Name},{a.Price},{a.LoanToValue},{a.Threshold},{a.Bonus},{a.Factor}\n")));
+    public static string FormatAssets(PositionBook book) =>
+        "asset,price,ltv,threshold,bonus,follows,cash\n" + string.Concat(
+            book.Assets.Select(a => FormattableString.Invariant(
+                $"{a.Name},{a.Price},{a.LoanToValue},{a.Threshold},{a.Bonus},{a.Factor},{a.Cash}\n")));
 
     public static string FormatPositions(PositionBook book)
     {
