@@ -29,7 +29,7 @@ public class MultiAssetCdpLendingTests
     {
         const int Ticks = 300;
         var book = SyntheticBook.Create(accounts: 200, seed);
-        var rig = MultiAssetRig.CreateProRata(book, Ticks);
+        var rig = MultiAssetRig.CreateReference(book, Ticks);
         var accounts = book.Accounts.ToArray();
         var ratios = rig.Loans.Book.AllFactors.ToDictionary(factor => factor, _ => 1.0);
         var random = new Random(seed);

@@ -86,14 +86,14 @@ internal sealed class MultiAssetRig
         return BuiltInComponents.Catalog.Components[kind].WithData([priced]);
     }
 
-    /// <summary>Creates the lender of the reference values, which halves all debts alike and has cash.</summary>
-    public static MultiAssetRig CreateProRata(PositionBook book, int ticks)
+    /// <summary>Creates the lender of the reference values, which halves debts and has ample cash.</summary>
+    public static MultiAssetRig CreateReference(PositionBook book, int ticks, PairChoice choice = PairChoice.ProRata)
     {
         var kind = Specialise("cdp-lending", book);
         var cash = kind.Parameters.Where(parameter => parameter.Name.EndsWith(".cash", StringComparison.Ordinal))
             .Select(parameter => (parameter.Name, Quantity.None));
         return new MultiAssetRig(
-            kind, ticks, [("rules", (int)LendingRules.Aave30), ("pairChoice", (int)PairChoice.ProRata), .. cash]);
+            kind, ticks, [("rules", (int)LendingRules.Aave30), ("pairChoice", (int)choice), .. cash]);
     }
 
     public Lane GetLane(string port) => (Lane)Kind.FindPort(port)!.Read(Lender);

@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Lending;
 using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.Lending;
@@ -36,7 +37,7 @@ public class RealBookTests(ITestOutputHelper output)
     public void A_shock_gives_the_reference_values(
         string name, string target, int percent, double repaid, double badDebt)
     {
-        var rig = MultiAssetRig.CreateProRata(Separate(Read(name), asset => asset.Name == target), ticks: 1);
+        var rig = MultiAssetRig.CreateReference(Separate(Read(name), asset => asset.Name == target), ticks: 1);
         foreach (var factor in rig.Loans.Book.Factors.Where(factor => target == "all" || factor == target))
         {
             rig.SetPrice(factor, 1 + percent / 100.0);
@@ -70,11 +71,53 @@ public class RealBookTests(ITestOutputHelper output)
     public void June_2022_gives_the_reference_values(
         string name, int rows, double repaid, double? badDebt, double tolerance)
     {
+        var rig = RunJune2022(name, rows, PairChoice.ProRata);
+        output.WriteLine($"{name}, {rows} rows: repaid {rig.Repaid:N0}, bad debt {rig["badDebt"]:N0}");
+        AssertNear(repaid, rig.Repaid, tolerance);
+        AssertNear(badDebt ?? rig["badDebt"], rig["badDebt"], tolerance);
+    }
+
+    /// <summary>An independent calculation pair by pair also gave 7 % more bad debt.</summary>
+    [SkippableFact]
+    public void Pro_rata_liquidation_understates_the_bad_debt_of_June_2022()
+    {
+        var byPair = RunJune2022(Compound, rows: 10_000, PairChoice.MostProfitable);
+        var proRata = RunJune2022(Compound, rows: 10_000, PairChoice.ProRata);
+        output.WriteLine($"pair by pair: repaid {byPair.Repaid:N0}, bad debt {byPair["badDebt"]:N0}");
+        output.WriteLine($"pro rata: repaid {proRata.Repaid:N0}, bad debt {proRata["badDebt"]:N0}");
+        Assert.Equal(1.07, byPair["badDebt"] / proRata["badDebt"], 0.01);
+    }
+
+    [SkippableTheory]
+    [InlineData(Compound, "ALT")]
+    [InlineData(Compound, "BTC")]
+    [InlineData(Compound, "ETH")]
+    [InlineData(Aave, "STETH")]
+    public void The_reduction_error_is_as_published_when_one_factor_collapses(string name, string factor)
+    {
+        double Simulate(int rows, double price)
+        {
+            var rig = MultiAssetRig.CreateReference(ReducedBook.Create(Read(name), rows).Book, ticks: 1);
+            rig.SetPrice(factor, price);
+            rig.Step();
+            return rig["badDebt"];
+        }
+
+        double[] prices = [0.5, 0.3, 0.1];
+        var errors = prices.Select(price => Simulate(128, price) / Simulate(10_000, price) - 1).ToList();
+        output.WriteLine($"{name} {factor}: {string.Join(", ", errors.Select(error => $"{error:P1}"))}");
+
+        // The largest error is -10.1 %, for the many small tokens of Compound. It is published in docs/positions.md.
+        Assert.All(errors, error => Assert.InRange(error, factor == "ALT" ? -0.11 : -0.02, 0.02));
+    }
+
+    private static MultiAssetRig RunJune2022(string name, int rows, PairChoice choice)
+    {
         var lines = File.ReadAllLines(Path.Combine(GetFolder(), "prices", "tokens-1h-2022-06.csv"));
         var columns = lines[0].Split(',').ToList();
         var book = Separate(
             ReducedBook.Create(Read(name), rows).Book, asset => asset.Factor == "ALT" && columns.Contains(asset.Name));
-        var rig = MultiAssetRig.CreateProRata(book, ticks: lines.Length - 1);
+        var rig = MultiAssetRig.CreateReference(book, ticks: lines.Length - 1, choice);
         var aliases = new Dictionary<string, string>
         {
             ["ETH"] = "WETH", ["BTC"] = "WBTC", ["STETH"] = "stETH", ["ALT"] = "LINK",
@@ -92,32 +135,7 @@ public class RealBookTests(ITestOutputHelper output)
             rig.Step();
         }
 
-        output.WriteLine($"{name}, {rows} rows: repaid {rig.Repaid:N0}, bad debt {rig["badDebt"]:N0}");
-        AssertNear(repaid, rig.Repaid, tolerance);
-        AssertNear(badDebt ?? rig["badDebt"], rig["badDebt"], tolerance);
-    }
-
-    [SkippableTheory]
-    [InlineData(Compound, "ALT")]
-    [InlineData(Compound, "BTC")]
-    [InlineData(Compound, "ETH")]
-    [InlineData(Aave, "STETH")]
-    public void The_reduction_error_is_as_published_when_one_factor_collapses(string name, string factor)
-    {
-        double Simulate(int rows, double price)
-        {
-            var rig = MultiAssetRig.CreateProRata(ReducedBook.Create(Read(name), rows).Book, ticks: 1);
-            rig.SetPrice(factor, price);
-            rig.Step();
-            return rig["badDebt"];
-        }
-
-        double[] prices = [0.5, 0.3, 0.1];
-        var errors = prices.Select(price => Simulate(128, price) / Simulate(10_000, price) - 1).ToList();
-        output.WriteLine($"{name} {factor}: {string.Join(", ", errors.Select(error => $"{error:P1}"))}");
-
-        // The largest error is -10.1 %, for the many small tokens of Compound. It is published in docs/positions.md.
-        Assert.All(errors, error => Assert.InRange(error, factor == "ALT" ? -0.11 : -0.02, 0.02));
+        return rig;
     }
 
     private static void AssertNear(double expected, double actual, double tolerance) =>
