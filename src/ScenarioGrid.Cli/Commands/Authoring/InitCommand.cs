@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Starters;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
 

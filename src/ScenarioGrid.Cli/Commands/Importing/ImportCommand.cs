@@ -16,6 +16,8 @@ internal static class ImportCommand
         new(Name, "Read a protocol from its chain and write a starter campaign.\n\n"
             + $"Set {Secrets.RpcUrlVariable} to the URL of a JSON-RPC node. No other command uses it.")
         {
+            LenderImports.CreateAave(),
+            LenderImports.CreateMorpho(),
         };
 
     /// <summary>Returns true if an import has a URL among its arguments, which no error message may repeat.</summary>

@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 
-namespace ScenarioGrid.Web.Endpoints;
+namespace ScenarioGrid.Reporting.Starters;
 
 /// <summary>A price factor of a <see cref="StarterCampaign"/>.</summary>
 /// <param name="Name">The name in the column <c>follows</c>.</param>
@@ -15,6 +15,14 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
 
     /// <summary>The factor to which it is assumed to be pegged, or null.</summary>
     public StarterFactor? Underlying { get; private init; }
+
+    /// <summary>Whether it is assumed to be pegged to the dollar, because its name contains USD or DAI.</summary>
+    public bool IsDollarPeg => FittedMarket is null && Underlying is null
+        && (Name.Contains("USD", StringComparison.OrdinalIgnoreCase)
+            || Name.Contains("DAI", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Whether it is assumed to be pegged to another factor or to the dollar.</summary>
+    public bool IsPegged => Underlying is not null || IsDollarPeg;
 
     /// <summary>The name with which the names of its instances begin. It starts with a letter.</summary>
     public string Prefix => (char.IsAsciiLetter(Name[0]) ? "" : "token-")

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Positions;
 
-namespace ScenarioGrid.Web.Endpoints;
+namespace ScenarioGrid.Reporting.Starters;
 
 /// <summary>The names by which a <see cref="StarterCampaign"/> refers to its input files.</summary>
 /// <param name="Positions">The file of positions.</param>
@@ -10,4 +10,7 @@ public sealed record StarterFiles(string Positions, string Assets, string? Marke
 {
     /// <summary>The options with which the book is read.</summary>
     public PositionFileOptions Options { get; init; } = new();
+
+    /// <summary>The file that defines the lender, or null if the campaign defines it.</summary>
+    public ImportedLender? Imported { get; init; }
 }

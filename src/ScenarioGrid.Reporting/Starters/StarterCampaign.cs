@@ -8,7 +8,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Web.Endpoints;
+namespace ScenarioGrid.Reporting.Starters;
 
 /// <summary>Writes a first campaign for a lender's book, with a market, an oracle and a venue for each price factor.
 /// </summary>
@@ -91,29 +91,39 @@ public sealed class StarterCampaign
     private static string Dollars(double value) =>
         $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
 
-    private static string FormatFactor(StarterFactor factor)
+    private string FormatFactor(StarterFactor factor)
     {
         var value = factor.Assets.Sum(total => total.Supplied + total.Borrowed);
         var depth = Dollars(Math.Clamp(DepthShare * value, MinDepth, MaxDepth));
         var links = $"chain: chain, market: {Quote(factor.Market)}";
+        var venue = FindVenuePrice(factor) is null
+            ? $"{{kind: aggregator-venue, {links}, depthAt2Percent: {depth}}}  # ASSUMED"
+            : $"{{{links}}}  # ASSUMED to be the only pool that liquidators use";
         return $$"""
 
                 # {{Quote(factor.Name)}}: accounts supply or owe {{Dollars(value)}} that follow it.
             {{FormatMarket(factor)}}
                 {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, heartbeat: 1h, deviation: 0.5 %}  # ASSUMED
-                {{factor.Prefix}}-venue: {kind: aggregator-venue, {{links}}, depthAt2Percent: {{depth}}}  # ASSUMED
+                {{factor.Prefix}}-venue: {{venue}}
             """;
     }
 
-    private static string FormatMarket(StarterFactor factor)
+    private double? FindVenuePrice(StarterFactor factor) =>
+        _files.Imported is { } imported && imported.VenuePrices.TryGetValue(factor.Name, out var price) ? price : null;
+
+    private string FormatMarket(StarterFactor factor)
     {
-        var price = factor.Assets[0].Asset.Price.ToString("G6", CultureInfo.InvariantCulture) + " USD";
+        var price = FindVenuePrice(factor) is { } venuePrice
+            ? venuePrice.ToString("R", CultureInfo.InvariantCulture) + " USD"
+            : factor.Assets[0].Asset.Price.ToString("G6", CultureInfo.InvariantCulture) + " USD";
         var peg = $"spot: {price}, par: {price}, runSpeed: 0 /yr";
         return factor switch
         {
             { FittedMarket: { } name } => $"    # Its market, {Quote(name)}, is in the included file.",
             { Underlying: { } underlying } => $"    # ASSUMED from its name to be pegged to {Quote(underlying.Name)}.\n"
                 + $"    {factor.Prefix}: {{kind: peg-market, underlying: {Quote(underlying.Market)}, {peg}}}",
+            { IsDollarPeg: true } => "    # ASSUMED from its name to be pegged to the dollar.\n"
+                + $"    {factor.Prefix}: {{kind: peg-market, {peg}}}",
             _ => $"    {factor.Prefix}: {{kind: merton-jump-market, spot: {price}, volatility: 80 %/yr}}  # ASSUMED",
         };
     }
@@ -121,7 +131,7 @@ public sealed class StarterCampaign
     private static string FormatStress(StarterFactor factor)
     {
         var jump = $"shock: price-jump, market: {Quote(factor.Market)}";
-        var move = factor.Underlying is null
+        var move = !factor.IsPegged
             ? $"at: 6h, name: {factor.Prefix}-crash, {jump}, size: -30 %, fall: 12h, recovery: 0s"
             : $"at: 12h, name: {factor.Prefix}-depeg, {jump}, size: -7 %, fall: 2h, recovery: 0s";
         var flight = $"name: {factor.Prefix}-flight, shock: liquidity-flight, venue: {factor.Prefix}-venue";
@@ -140,40 +150,59 @@ public sealed class StarterCampaign
 
     private string FormatHeader()
     {
-        var include = _files.Markets is { } markets ? $"include: [{Quote(markets)}]\n" : "";
+        var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
+        var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
+        var source = _files.Imported is { } imported ? $"\n  {imported.Source}" : "";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
             # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
             # replace depthAt2Percent by, for example, depth: {file: quotes.csv, sell: WETH, buy: USDC}.
             version: 1
-            campaign: my-lender
+            campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
             description: >-
               Does the lender get through a crash, and would a lower liquidation threshold help? This is a first draft,
-              in which the depth of the venues, the oracles, the crash and the limit are ASSUMED.
+              in which the depth of the venues, the oracles, the crash and the limit are ASSUMED.{{source}}
             {{include}}seed: 1
             paths: 384
             scenario:
               horizon: 24h
               tick: 6m
               instances:
-                chain: {kind: proof-of-stake-chain, market: {{Quote(FindGasToken().Market)}}}  # ASSUMED
+            {{FormatChain()}}
             """;
     }
 
-    private StarterFactor FindGasToken() => Array.Find(_factors, factor => factor.Prefix == "eth") ?? _factors[0];
+    /// <summary>Returns a chain whose gas is paid in ETH, with a market for ETH if the book has none.</summary>
+    private string FormatChain()
+    {
+        var ether = _factors.Where(factor => factor.Prefix.EndsWith("eth", StringComparison.Ordinal))
+            .MinBy(factor => factor.Prefix.Length);
+        var market = ether is null ? "gas-token" : Quote(ether.Market);
+        var chain = $"    chain: {{kind: proof-of-stake-chain, market: {market}}}  # ASSUMED";
+        return ether is null ? $"    gas-token: {{kind: gbm-market, spot: 3000 USD}}  # ASSUMED\n{chain}" : chain;
+    }
 
-    private string FormatLender() => $"""
+    private string FormatLender()
+    {
+        var kind = _files.Imported is { } imported
+            ? $"# Its rules and its book are in {imported.File}."
+            : "kind: cdp-lending  # the rules of Aave and Compound v2";
+        var lender = $"""
 
-            lending:
-              kind: cdp-lending  # the rules of Aave and Compound v2
-              chain: chain
-              oracles: {FormatSlots("feed")}
-              routers: {FormatSlots("venue")}  # where liquidators sell the collateral
-              policy: passive  # borrowers do not defend their positions
-              positions:
-                file: {Quote(_files.Positions)}
-                assets: {Quote(_files.Assets)}
-        """;
+                lending:
+                  {kind}
+                  chain: chain
+                  oracles: {FormatSlots("feed")}
+                  routers: {FormatSlots("venue")}  # where liquidators sell the collateral
+                  policy: passive  # ASSUMED: borrowers do not defend their positions
+            """;
+        return _files.Imported is not null ? lender : $"""
+            {lender}
+                  positions:
+                    file: {Quote(_files.Positions)}
+                    assets: {Quote(_files.Assets)}
+            """;
+    }
 
     private string FormatSlots(string suffix) =>
         FormatMap(_factors.Select(factor => KeyValuePair.Create(factor.Name, $"{factor.Prefix}-{suffix}")));
@@ -196,7 +225,7 @@ public sealed class StarterCampaign
 
     private string[] FormatCorrelations()
     {
-        var free = Array.FindAll(_factors, factor => factor.Underlying is null);
+        var free = Array.FindAll(_factors, factor => !factor.IsPegged);
         var pairs =
             from first in free.Index()
             from second in free.Skip(first.Index + 1)

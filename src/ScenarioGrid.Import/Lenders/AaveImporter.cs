@@ -1,0 +1,194 @@
+using System.Numerics;
+using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Results;
+using ScenarioGrid.Import.Rpc;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>Imports the borrowers, the reserves and the rules of an Aave v3 pool.</summary>
+/// <param name="pool">The Pool contract.</param>
+/// <param name="options">The sources of borrowers, the price factors and the venues.</param>
+public sealed class AaveImporter(Address pool, LenderOptions options) : Importer(Kind, pool)
+{
+    public const string Kind = "aave-v3";
+
+    /// <summary>The values of POOL_REVISION in the versions against which the rules are tested.</summary>
+    private const int Revision30 = 1;
+
+    private const int Revision36 = 10;
+
+    /// <summary>Version 3.5 stopped rounding an account's mean threshold.</summary>
+    private const int Revision35 = 9;
+
+    /// <summary>The supply of a stable debt token accrues at a mean rate, so it only approximates the sum.</summary>
+    private const int StableToleranceDivisor = 1000;
+
+    private const int MaxSentinelGrace = 86_400;
+
+    /// <summary>Returns the event that names a debtor. The debtor is onBehalfOf, who may not be the caller.</summary>
+    internal static AccountEvent GetBorrowEvent(Address pool) =>
+        new(pool, "Borrow(address,address,address,uint256,uint8,uint256,uint16)", AccountTopic: 2);
+
+    private protected override async Task ReadAsync(ChainReader chain, ImportResult result)
+    {
+        var head = await chain.CallEachAsync(Address, "getReservesList()", "ADDRESSES_PROVIDER()", "POOL_REVISION()");
+        if (!head.All(call => call.Succeeded))
+        {
+            throw WrongContract("an Aave v3 Pool", "give the address that getPool() of PoolAddressesProvider returns");
+        }
+
+        var revision = head[2].GetInteger(0, 0, int.MaxValue);
+        var provider = await chain.CallEachAsync(head[1].GetAddress(), "getPriceOracle()", "getPriceOracleSentinel()");
+        var oracle = provider[0].GetAddress();
+        var toDollars = await ReadCurrencyAsync(chain, oracle);
+        var reserves = await AaveReserve.ReadAsync(
+            chain, Address, oracle, head[0].GetAddresses(0, AaveReserve.MaxCount));
+        var accounts = await BorrowerSearch.RunAsync(chain, GetBorrowEvent(Address), options,
+            candidates => AaveAccount.ReadAsync(chain, Address, reserves, candidates),
+            found => reserves.Select(reserve => FindGap(reserve, found, toDollars)).OfType<string>());
+        var stable = reserves.Any(reserve => reserve.StableDebt > 0) ? " Stable debts agree within 0.1 %." : "";
+        result.AddCheck($"The scaled debts add up exactly to the debt token's supply in all {reserves.Length} reserves."
+            + stable);
+
+        var book = new AaveBook(accounts, await AaveCategory.ReadAsync(chain, Address, accounts), toDollars);
+        var files = new LenderFiles(result, [.. book.Reserves.Select(reserve => reserve.Token)], book.Book, options);
+        result.AddCheck(book.Verify(roundsThreshold: revision < Revision35));
+        result.Facts.Read("revision", $"{revision}", "POOL_REVISION()").Read("oracle", $"{oracle}", "getPriceOracle()");
+        DescribeColumns(files);
+        AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
+        await AddInterestAsync(chain, files.Parameters, book);
+        await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
+        DescribeReserves(result, book.Reserves);
+        await files.AddCampaignAsync(chain);
+    }
+
+    private static string? FindGap(AaveReserve reserve, AaveAccount[] accounts, Func<double, double> toDollars)
+    {
+        var missing = reserve.ScaledDebt;
+        var missingStable = reserve.StableDebt;
+        foreach (var balance in accounts.SelectMany(account => account.Balances).Where(item => item.Reserve == reserve))
+        {
+            missing -= balance.ScaledDebt;
+            missingStable -= balance.StableDebt;
+        }
+
+        if (missing.IsZero && BigInteger.Abs(missingStable) <= reserve.StableDebt / StableToleranceDivisor)
+        {
+            return null;
+        }
+
+        var tokens = reserve.ToTokens(missing, reserve.DebtIndex) + reserve.Token.ToTokens(missingStable);
+        var dollars = ValueText.Dollars(toDollars(Math.Abs(tokens) * (double)reserve.GetPrice()));
+        return $"{reserve.Token.Symbol} debt of {dollars} is {(tokens < 0 ? "in excess" : "missing")}";
+    }
+
+    private static void AddRules(ValueList parameters, ImportResult result, long revision, bool hasDeficits)
+    {
+        // Version 3.3 introduced deficits together with the liquidation rules that 3.6 has.
+        var rules = hasDeficits ? "aave-3.6" : "aave-3.0";
+        if (revision == (hasDeficits ? Revision36 : Revision30))
+        {
+            parameters.Read("rules", rules, $"POOL_REVISION() is {revision}");
+            return;
+        }
+
+        parameters.Assume("rules", rules, $"the nearest rules to those of revision {revision}");
+        result.Warn($"The pool has revision {revision}. The rules {rules} are the nearest, but only the revisions "
+            + $"{Revision30} and {Revision36} were tested against the contracts.");
+    }
+
+    /// <summary>Adds the rates of the reserve with the most debt, because the model has one rate for all.</summary>
+    private static async Task AddInterestAsync(ChainReader chain, ValueList parameters, AaveBook book)
+    {
+        var (reserve, _) = book.Reserves.Zip(book.Book.Assets)
+            .MaxBy(pair => pair.First.ToTokens(pair.First.ScaledDebt, pair.First.DebtIndex) * pair.Second.Price);
+        var source = $"that of {reserve.Token.Symbol}, which has the most debt, stands for all reserves";
+        parameters.Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
+
+        // From version 3.1, one strategy serves all reserves and its functions take the asset.
+        string[] names = ["OptimalUsageRatio", "BaseVariableBorrowRate", "VariableRateSlope1", "VariableRateSlope2"];
+        var results = await chain.CallForEachAsync(names, name =>
+        [
+            new(reserve.RateStrategy, $"get{name}(address)", reserve.Token.Address),
+            new(reserve.RateStrategy, name == names[0] ? "OPTIMAL_USAGE_RATIO()" : $"get{name}()"),
+        ]);
+        var values = results.Select(pair => Array.Find(pair, call => call.Succeeded)).OfType<CallResult>()
+            .Select(call => Erc20Token.ToDouble(call.GetUnsigned(), AaveReserve.RayDecimals)).ToArray();
+        if (values is [var kink, var baseRate, var slope, var slopeHigh])
+        {
+            new RateCurveParameters(kink, baseRate, slope, slopeHigh).AddTo(parameters, Origin.Estimated, source);
+        }
+    }
+
+    private static async Task AddSentinelAsync(ChainReader chain, ValueList parameters, Address sentinel)
+    {
+        if (!sentinel.IsZero)
+        {
+            var grace = await chain.CallAsync(sentinel, "getGracePeriod()");
+            var seconds = grace.GetInteger(0, 0, MaxSentinelGrace);
+            parameters.Read("sentinelGrace", $"{seconds}s", "getGracePeriod() of the price oracle sentinel");
+        }
+    }
+
+    private static void DescribeReserves(ImportResult result, AaveReserve[] reserves)
+    {
+        foreach (var reserve in reserves)
+        {
+            var symbol = reserve.Token.Symbol;
+            if (reserve.PriceSource is { } source)
+            {
+                result.Facts.Read($"{symbol}.priceSource", source.ToString(), "getSourceOfAsset()");
+            }
+
+            if (reserve.Deficit is { IsZero: false } deficit)
+            {
+                result.Facts.Read($"{symbol}.deficit", reserve.Token.FormatTokens(deficit), "getReserveDeficit()");
+            }
+        }
+
+        void WarnOf(Func<AaveReserve, bool> applies, string text)
+        {
+            var symbols = string.Join(", ", reserves.Where(applies).Select(reserve => reserve.Token.Symbol));
+            if (symbols.Length > 0)
+            {
+                result.Warn($"{text}: {symbols}.");
+            }
+        }
+
+        WarnOf(reserve => reserve.IsPaused, "The campaign liquidates positions in reserves that are now paused");
+        WarnOf(reserve => reserve.IsFrozen, "The campaign allows top-ups and new loans in reserves that are frozen");
+        WarnOf(reserve => reserve.Deficit > 0, "The campaign's bad debt omits the deficits that these reserves have");
+    }
+
+    private void DescribeColumns(LenderFiles files)
+    {
+        const string Configuration = "the configuration in getReserveData()";
+        var price = options.QuotePrice is null
+            ? new ImportedValue("price", "USD per token", Origin.Read, "getAssetPrice()")
+            : new ImportedValue("price", "USD per token", Origin.Assumed, "getAssetPrice() times --quote-price");
+        files.AssetColumns.Read("asset", "the symbol", "symbol()").Add(price)
+            .Read("threshold, bonus, ltv, protocolFee", "fractions", Configuration)
+            .Read("supplyCap, borrowCap", "tokens", Configuration)
+            .Read("cash", "tokens", "getVirtualUnderlyingBalance(), or the balance of the aToken before version 3.1");
+        files.PositionColumns.Read("account", "the address", "every account with debt")
+            .Read("supplied", "tokens used as collateral", "scaledBalanceOf() times getReserveNormalizedIncome()")
+            .Read("borrowed", "tokens", "scaledBalanceOf() times getReserveNormalizedVariableDebt(), plus stable debt")
+            .Read("threshold, bonus", "fractions, only in e-mode", "getUserEMode() and getEModeCategoryData()");
+    }
+
+    /// <summary>Returns the conversion from the oracle's base units to dollars.</summary>
+    private async Task<Func<double, double>> ReadCurrencyAsync(ChainReader chain, Address oracle)
+    {
+        var results = await chain.CallEachAsync(oracle, "BASE_CURRENCY()", "BASE_CURRENCY_UNIT()");
+        var currency = results[0].GetAddress();
+        double unit = results[1].GetInteger(0, 1, long.MaxValue);
+        if (currency.IsZero == options.QuotePrice.HasValue)
+        {
+            throw new ImportException(ImportFailure.InvalidInput, currency.IsZero
+                ? "the pool's oracle quotes in dollars, so --quote-price has no effect; leave it out"
+                : $"the pool's oracle quotes in the token {currency}; give its dollar price with --quote-price");
+        }
+
+        return amount => amount / unit * (options.QuotePrice ?? 1);
+    }
+}

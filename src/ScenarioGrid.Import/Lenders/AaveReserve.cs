@@ -1,0 +1,161 @@
+using System.Numerics;
+using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>One reserve of an Aave v3 pool.</summary>
+/// <remarks>Source: DataTypes.sol (ReserveDataLegacy, ReserveConfigurationMap), which all versions share.</remarks>
+internal sealed class AaveReserve
+{
+    /// <summary>The most reserves that a user's bitmap can represent.</summary>
+    public const int MaxCount = 128;
+
+    /// <summary>The decimals of a ray, which is Aave's format for indexes and rates.</summary>
+    public const int RayDecimals = 27;
+
+    public const double BasisPoints = 10_000;
+
+    private readonly BigInteger _configuration;
+    private readonly CallResult _price;
+
+    private AaveReserve(Erc20Token token, CallResult[] results)
+    {
+        var data = results[0];
+        Token = token;
+        _configuration = data.GetUnsigned(0);
+        Id = (int)data.GetInteger(7, 0, MaxCount - 1);
+        SupplyToken = data.GetAddress(8);
+        StableDebtToken = data.GetAddress(9);
+        DebtToken = data.GetAddress(10);
+        RateStrategy = data.GetAddress(11);
+
+        // The indexes in the reserve's data are those of its last transaction. These include interest since then.
+        SupplyIndex = results[1].GetUnsigned(0, 128);
+        DebtIndex = results[2].GetUnsigned(0, 128);
+        _price = results[3];
+        Deficit = results[4].Succeeded ? results[4].GetUnsigned(0, 128) : null;
+        PriceSource = results[5].Succeeded ? results[5].GetAddress() : null;
+        if (LoanToValue > Threshold || Threshold > 1 || Bonus > 1 || ProtocolFee > 1 || ReserveFactor > 1)
+        {
+            throw data.Invalid("risk parameters that Aave does not allow");
+        }
+    }
+
+    public Erc20Token Token { get; }
+
+    /// <summary>The position of the reserve in bitmaps. It differs from its place in the list if one was dropped.
+    /// </summary>
+    public int Id { get; }
+
+    public Address SupplyToken { get; }
+
+    public Address DebtToken { get; }
+
+    public Address StableDebtToken { get; }
+
+    public Address RateStrategy { get; }
+
+    public Address? PriceSource { get; }
+
+    public BigInteger SupplyIndex { get; }
+
+    public BigInteger DebtIndex { get; }
+
+    /// <summary>Bad debt that was written off, in base units, or null before version 3.3.</summary>
+    public BigInteger? Deficit { get; }
+
+    /// <summary>The sum of the scaled variable debts of all accounts.</summary>
+    public BigInteger ScaledDebt { get; private set; }
+
+    /// <summary>The debt at stable rates in base units. Version 3.2 removed such debt.</summary>
+    public BigInteger StableDebt { get; private set; }
+
+    /// <summary>The base units that the reserve can pay out.</summary>
+    public BigInteger Cash { get; private set; }
+
+    public double LoanToValue => GetBits(0, 16) / BasisPoints;
+
+    public double Threshold => GetBits(16, 16) / BasisPoints;
+
+    public double Bonus => ToBonus(GetBits(32, 16));
+
+    public bool IsPaused => GetBits(60, 1) == 1;
+
+    public bool IsFrozen => GetBits(57, 1) == 1;
+
+    public double ReserveFactor => GetBits(64, 16) / BasisPoints;
+
+    public double ProtocolFee => GetBits(152, 16) / BasisPoints;
+
+    /// <summary>The e-mode category before version 3.2, in which an asset could have only one.</summary>
+    public int LegacyCategory => (int)GetBits(168, 8);
+
+    /// <summary>Converts Aave's representation of a bonus, in which 10500 means 5 %.</summary>
+    public static double ToBonus(long basisPoints) => Math.Max(basisPoints - BasisPoints, 0) / BasisPoints;
+
+    /// <summary>Reads the reserves of the given assets.</summary>
+    public static async Task<AaveReserve[]> ReadAsync(ChainReader chain, Address pool, Address oracle, Address[] assets)
+    {
+        var tokens = await Erc20Token.ReadAsync(chain, assets);
+        var results = await chain.CallForEachAsync(assets, asset =>
+        [
+            new(pool, "getReserveData(address)", asset),
+            new(pool, "getReserveNormalizedIncome(address)", asset),
+            new(pool, "getReserveNormalizedVariableDebt(address)", asset),
+            new(oracle, "getAssetPrice(address)", asset),
+            new(pool, "getReserveDeficit(address)", asset),
+            new(oracle, "getSourceOfAsset(address)", asset),
+        ]);
+        var reserves = tokens.Zip(results, (token, result) => new AaveReserve(token, result)).ToArray();
+        if (reserves.DistinctBy(reserve => reserve.Id).Count() < reserves.Length)
+        {
+            throw results[0][0].Invalid("a reserve id that occurs twice");
+        }
+
+        var totals = await chain.CallForEachAsync(reserves, reserve =>
+        [
+            new(reserve.DebtToken, "scaledTotalSupply()"),
+            new(reserve.StableDebtToken, "totalSupply()"),
+            new(pool, "getVirtualUnderlyingBalance(address)", reserve.Token.Address),
+            new(reserve.Token.Address, "balanceOf(address)", reserve.SupplyToken),
+        ]);
+        foreach (var (reserve, total) in reserves.Zip(totals))
+        {
+            reserve.ScaledDebt = total[0].GetUnsigned(0, 128);
+            reserve.StableDebt = total[1].Succeeded ? total[1].GetUnsigned(0, 128) : 0;
+            reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
+        }
+
+        return reserves;
+    }
+
+    /// <summary>Returns the oracle's price in its base units per whole token.</summary>
+    public BigInteger GetPrice() => _price.GetUnsigned(0, 128) is { IsZero: false } price
+        ? price
+        : throw _price.Invalid($"a price of 0 for {Token.Symbol}");
+
+    /// <summary>Converts a scaled balance to whole tokens, including interest.</summary>
+    public double ToTokens(BigInteger scaled, BigInteger index) =>
+        Erc20Token.ToDouble(scaled * index, Token.Decimals + RayDecimals);
+
+    /// <summary>Returns the reserve as an asset of a book, without a price factor.</summary>
+    public BookAsset ToAsset(double price)
+    {
+        // In a book, a bonus without a threshold means that a deposit can be seized, which Aave does not allow.
+        var asset = new BookAsset(Token.Symbol, price, Threshold, Threshold > 0 ? Bonus : 0, Factor: "");
+        return asset with
+        {
+            LoanToValue = LoanToValue,
+            BorrowCap = GetCap(80),
+            SupplyCap = GetCap(116),
+            Cash = Token.ToTokens(Cash),
+            ProtocolFee = ProtocolFee,
+        };
+    }
+
+    /// <summary>Returns a cap in whole tokens. Aave stores 0 for no cap.</summary>
+    private double? GetCap(int firstBit) => GetBits(firstBit, 36) is > 0 and var cap ? cap : null;
+
+    private long GetBits(int first, int count) => (long)((_configuration >> first) & ((1L << count) - 1));
+}

@@ -1,0 +1,63 @@
+using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Rpc;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>Finds all borrowers of a lender, which no contract lists, and proves that none is missing.</summary>
+internal static class BorrowerSearch
+{
+    /// <summary>Reads the accounts of the listed borrowers and of those that the logs name.</summary>
+    /// <param name="chain">The chain.</param>
+    /// <param name="borrowEvent">The event that names a debtor.</param>
+    /// <param name="options">The list of borrowers and the blocks to scan.</param>
+    /// <param name="readAccounts">Reads the accounts that have debt, among addresses in ascending order.</param>
+    /// <param name="findGaps">Describes each difference between the accounts' debts and the contract's totals.</param>
+    /// <exception cref="ImportException">The debts do not add up, or the node gives no usable answer.</exception>
+    public static async Task<T[]> RunAsync<T>(ChainReader chain, AccountEvent borrowEvent, LenderOptions options,
+        Func<Address[], Task<T[]>> readAccounts, Func<T[], IEnumerable<string>> findGaps)
+    {
+        if (options.FromBlock > chain.Block.Number)
+        {
+            throw new ImportException(ImportFailure.InvalidInput,
+                $"--from-block {options.FromBlock} is after the imported block, {chain.Block.Number}");
+        }
+
+        using var scan = options.Borrowers is null || options.FromBlock is not null
+            ? new LogScan(chain, borrowEvent)
+            : null;
+        while (true)
+        {
+            var logged = scan is null ? null : await scan.RunAsync(options.FromBlock, options.MaxLogRange);
+            var candidates = (logged?.AsEnumerable() ?? []).Union(options.Borrowers ?? []);
+            var accounts = await readAccounts([.. candidates.Order()]);
+            var gaps = findGaps(accounts).ToList();
+            if (gaps.Count == 0)
+            {
+                return accounts;
+            }
+
+            // The provider may have left out events, so its answers must not be used again.
+            scan?.ClearCache();
+            if (scan is not { HasUsedCache: true })
+            {
+                throw new ImportException(ImportFailure.InvalidData, "the import is incomplete, and nothing was "
+                    + $"written. The debts of the {accounts.Length} borrowers found do not add up to the contract's "
+                    + $"totals: {string.Join("; ", gaps)}. {GetAdvice(options, scan)}");
+            }
+
+            chain.Options.OnMessage("debt is missing, so the logs are scanned again without the cache");
+        }
+    }
+
+    private static string GetAdvice(LenderOptions options, LogScan? scan)
+    {
+        if (scan is null)
+        {
+            return "Complete the file of --borrowers, or add --from-block with the block at which it was complete";
+        }
+
+        var earlier = scan.FirstBlock > 0 ? $"Scan blocks before {scan.FirstBlock} with --from-block. " : "";
+        var range = options.MaxLogRange is null ? "--log-range 1000" : "a smaller --log-range";
+        return $"{earlier}If the provider omits logs without an error, try {range}, another provider or --borrowers";
+    }
+}

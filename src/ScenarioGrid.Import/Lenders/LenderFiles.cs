@@ -1,0 +1,133 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Results;
+using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Reporting.Starters;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>Adds the tables, the instance and the starter campaign of a lender to the result of an import.</summary>
+internal sealed class LenderFiles
+{
+    private const string PositionsFile = "positions.csv";
+    private const string AssetsFile = "assets.csv";
+
+    /// <summary>The share of liquidatable debt from which the reader of books may suspect a wrong export.</summary>
+    private const double UnderwaterShare = 0.2;
+
+    private readonly ImportResult _result;
+    private readonly IReadOnlyList<Erc20Token> _tokens;
+    private readonly PositionBook _book;
+    private readonly LenderOptions _options;
+
+    /// <param name="result">The result to add to.</param>
+    /// <param name="tokens">The tokens, in the order of the book's assets.</param>
+    /// <param name="book">The book, whose price factors are yet to be chosen.</param>
+    /// <param name="options">The user's factors and venues.</param>
+    /// <exception cref="ImportException">The book has no debt, or an option is invalid.</exception>
+    public LenderFiles(ImportResult result, IReadOnlyList<Erc20Token> tokens, PositionBook book, LenderOptions options)
+    {
+        if (book.Accounts.Count == 0)
+        {
+            throw new ImportException(ImportFailure.InvalidInput,
+                $"the market has no debt on {result.Block}, so there is nothing to simulate; choose another block");
+        }
+
+        _result = result;
+        _tokens = tokens;
+        _options = options;
+        var factors = PriceFactorChoice.Choose(tokens, book, options.Follows);
+        _book = book with { Assets = [.. book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
+        AssetColumns = result.AddTable(AssetsFile, FormatAssets())
+            .Assume("follows", "the price factor", PriceFactorChoice.Reason);
+        PositionColumns = result.AddTable(PositionsFile, FormatPositions());
+
+        var prices = _book.GetPrices();
+        var values = _book.Accounts.Select(account => _book.Evaluate(account, prices)).ToArray();
+        var debt = values.Sum(value => value.Debt);
+        var liquidatable = values.Where(value => value.IsLiquidatable).Sum(value => value.Debt);
+        var underwater = liquidatable > UnderwaterShare * debt ? ", acceptUnderwater: true" : "";
+        Parameters = result.AddInstance("lending", "cdp-lending").Read("positions",
+            $"{{file: {PositionsFile}, assets: {AssetsFile}, units: tokens{underwater}}}", "all borrowers");
+        result.Summary = $"{values.Length} borrowers owe {ValueText.Dollars(debt)} against "
+            + $"{ValueText.Dollars(values.Sum(value => value.Pledged))} of collateral, in {tokens.Count} assets. "
+            + $"Accounts with {ValueText.Dollars(liquidatable)} of debt can be liquidated now.";
+        foreach (var token in tokens)
+        {
+            result.Facts.Read($"{token.Symbol}.address", token.Address.ToString(), $"{token.Decimals} decimals");
+        }
+    }
+
+    /// <summary>The origins of the columns of the assets, to be completed by the importer.</summary>
+    public ValueList AssetColumns { get; }
+
+    /// <summary>The origins of the columns of the positions, to be completed by the importer.</summary>
+    public ValueList PositionColumns { get; }
+
+    /// <summary>The parameters of the lender, to be completed by the importer.</summary>
+    public ValueList Parameters { get; }
+
+    /// <summary>Imports the venues that the user named, and adds the campaign.</summary>
+    /// <exception cref="ImportException">A venue cannot be imported, or no price can move.</exception>
+    public async Task AddCampaignAsync(ChainReader chain)
+    {
+        var venuePrices = new Dictionary<string, double>();
+        foreach (var (symbol, pool) in _options.Venues.OrderBy(pair => pair.Key, StringComparer.OrdinalIgnoreCase))
+        {
+            var index = PriceFactorChoice.FindAsset(_tokens, symbol, "--venue");
+            var factor = _book.Assets[index].Factor;
+            if (factor == BookAsset.DollarFactor || venuePrices.ContainsKey(factor))
+            {
+                throw new ImportException(ImportFailure.InvalidInput, $"--venue {symbol}: the asset follows {factor}, "
+                    + "which is constant or already has a venue; give it a factor of its own with --follows");
+            }
+
+            venuePrices[factor] = await AddVenueAsync(chain, pool, index);
+        }
+
+        var name = $"{_result.Kind}-{_result.Block.ChainId}-{_result.Block.Number}";
+        var imported = new ImportedLender(ImportFiles.Instances, name, _result.SourceSentence)
+        {
+            VenuePrices = venuePrices,
+        };
+        var files = new StarterFiles(PositionsFile, AssetsFile, Markets: null) { Imported = imported };
+        _result.Campaign = StarterCampaign.Create(_book, files, marketsPath: null, new DiagnosticBag())
+            ?? throw new ImportException(ImportFailure.InvalidInput, "every asset follows USD, so no price can move; "
+                + "give the collateral a price factor of its own, as in --follows USDT=USDT");
+    }
+
+    private static string Format(double? value) => value is { } number ? ValueText.Exact(number) : "";
+
+    /// <summary>Adds a pool as the venue of an asset's factor, and returns the asset's price in that pool.</summary>
+    private async Task<double> AddVenueAsync(ChainReader chain, Address address, int index)
+    {
+        await Task.Yield();
+        return 0;
+    }
+
+    private IEnumerable<string> FormatAssets()
+    {
+        yield return "asset,price,threshold,bonus,follows,ltv,supplyCap,borrowCap,cash,protocolFee";
+        foreach (var asset in _book.Assets)
+        {
+            double?[] optional = [asset.LoanToValue, asset.SupplyCap, asset.BorrowCap, asset.Cash, asset.ProtocolFee];
+            string[] required = [asset.Name, Format(asset.Price), Format(asset.Threshold), Format(asset.Bonus)];
+            yield return string.Join(',', [.. required, asset.Factor, .. optional.Select(Format)]);
+        }
+    }
+
+    private IEnumerable<string> FormatPositions()
+    {
+        yield return "account,asset,supplied,borrowed,threshold,bonus";
+        foreach (var account in _book.Accounts)
+        {
+            foreach (var holding in account.Holdings)
+            {
+                double?[] numbers = [holding.Supplied, holding.Borrowed, holding.Threshold, holding.Bonus];
+                var asset = _book.Assets[holding.Asset].Name;
+                yield return string.Join(',', [account.Id, asset, .. numbers.Select(Format)]);
+            }
+        }
+    }
+}

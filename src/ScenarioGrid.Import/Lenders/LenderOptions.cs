@@ -1,0 +1,27 @@
+using ScenarioGrid.Import.Chains;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>The settings that imports of lenders share.</summary>
+public sealed record LenderOptions
+{
+    /// <summary>The first block whose logs are scanned for borrowers, or null for the contract's first block.</summary>
+    public long? FromBlock { get; init; }
+
+    /// <summary>Known borrowers, or null. With a list, logs are scanned only if <see cref="FromBlock"/> is set.
+    /// </summary>
+    public IReadOnlyCollection<Address>? Borrowers { get; init; }
+
+    /// <summary>The most blocks in one request for logs, or null to find the provider's limit.</summary>
+    public long? MaxLogRange { get; init; }
+
+    /// <summary>The dollar price of the unit in which the lender's oracle quotes, or null if that is the dollar.
+    /// </summary>
+    public double? QuotePrice { get; init; }
+
+    /// <summary>Price factors by the symbols of assets. They replace the factors that the importer assumes.</summary>
+    public IReadOnlyDictionary<string, string> Follows { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The Uniswap pools in which liquidators sell, by the symbol of the collateral.</summary>
+    public IReadOnlyDictionary<string, Address> Venues { get; init; } = new Dictionary<string, Address>();
+}

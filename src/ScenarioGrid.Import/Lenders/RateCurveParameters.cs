@@ -1,0 +1,29 @@
+using ScenarioGrid.Import.Results;
+
+namespace ScenarioGrid.Import.Lenders;
+
+/// <summary>A borrow rate that is linear in utilisation on each side of a kink. Rates are fractions per year.</summary>
+/// <param name="Kink">The utilisation at the kink.</param>
+/// <param name="Base">The rate at a utilisation of 0.</param>
+/// <param name="Slope">The increase up to the kink.</param>
+/// <param name="SlopeHigh">The further increase up to a utilisation of 1.</param>
+internal sealed record RateCurveParameters(double Kink, double Base, double Slope, double SlopeHigh)
+{
+    /// <summary>Adds the parameters of cdp-lending. A value outside a parameter's range is limited to it.</summary>
+    public void AddTo(ValueList parameters, Origin origin, string source)
+    {
+        void Add(string name, double value, double min, double max, string unit)
+        {
+            var limited = Math.Clamp(value, min, max);
+            var text = ValueText.Exact(Math.Round(100 * limited, 10)) + unit;
+            parameters.Add(limited == value
+                ? new ImportedValue(name, text, origin, source)
+                : new ImportedValue(name, text, Origin.Assumed, $"{ValueText.Exact(value)} is out of range"));
+        }
+
+        Add("rateKink", Kink, 0.05, 0.99, " %");
+        Add("rateBase", Base, 0, 1, " %/yr");
+        Add("rateSlope", Slope, 0, 2, " %/yr");
+        Add("rateSlopeHigh", SlopeHigh, 0, 10, " %/yr");
+    }
+}

@@ -1,0 +1,15 @@
+namespace ScenarioGrid.Reporting.Starters;
+
+/// <summary>An included file that defines the instance <c>lending</c> of a <see cref="StarterCampaign"/>.</summary>
+/// <param name="File">The name of the file.</param>
+/// <param name="CampaignName">The name of the campaign.</param>
+/// <param name="Source">A sentence for the description that states where the data comes from.</param>
+public sealed record ImportedLender(string File, string CampaignName, string Source)
+{
+    /// <summary>The price factors whose venues the file also defines, each with the price of its venue's token.
+    /// </summary>
+    public IReadOnlyDictionary<string, double> VenuePrices { get; init; } = new Dictionary<string, double>();
+
+    /// <summary>Returns the name of the venue of a price factor.</summary>
+    public static string GetVenueName(string factor) => new StarterFactor(factor, []).Prefix + "-venue";
+}
