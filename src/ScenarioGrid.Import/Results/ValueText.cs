@@ -17,6 +17,29 @@ internal static class ValueText
     /// <param name="decimals">4 for basis points, 18 for a wad and 27 for a ray.</param>
     public static string Percent(BigInteger value, int decimals) => $"{Erc20Token.FormatFixedPoint(value, decimals - 2)} %";
 
+    /// <summary>Formats a fraction as a percentage with at most four significant digits.</summary>
+    public static string Percent(double fraction) => $"{QuantityFormat.Number(100 * fraction)} %";
+
+    /// <summary>Formats a number with at most four significant digits, such as 1.25M.</summary>
+    public static string Number(double value) => QuantityFormat.Text(value, Count.Info);
+
+    /// <summary>Formats a duration exactly, in the largest unit that divides it.</summary>
+    public static string Duration(long seconds) => seconds switch
+    {
+        0 => "0s",
+        _ when seconds % TimeSpan.SecondsPerDay == 0 => $"{seconds / TimeSpan.SecondsPerDay}d",
+        _ when seconds % TimeSpan.SecondsPerHour == 0 => $"{seconds / TimeSpan.SecondsPerHour}h",
+        _ when seconds % TimeSpan.SecondsPerMinute == 0 => $"{seconds / TimeSpan.SecondsPerMinute}min",
+        _ => $"{seconds}s",
+    };
+
+    /// <summary>Formats a duration in a suitable unit, with at most four significant digits.</summary>
+    public static string RoundedDuration(long seconds) => QuantityFormat.Text(seconds, Second.Info);
+
+    /// <summary>Formats seconds since 1970 in ISO 8601.</summary>
+    public static string Time(long timestamp) =>
+        DateTimeOffset.FromUnixTimeSeconds(timestamp).ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+
     /// <summary>Formats an amount with three significant digits, such as 36.1M USD.</summary>
     public static string Dollars(double value) =>
         $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 3), Count.Info)} USD";

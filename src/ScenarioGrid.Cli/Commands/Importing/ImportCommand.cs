@@ -18,6 +18,11 @@ internal static class ImportCommand
         {
             LenderImports.CreateAave(),
             LenderImports.CreateMorpho(),
+            ContractImports.CreateUniswapV2(),
+            ContractImports.CreateUniswapV3(),
+            ContractImports.CreateSafe(),
+            ContractImports.CreateGovernor(),
+            ContractImports.CreateChainlink(),
         };
 
     /// <summary>Returns true if an import has a URL among its arguments, which no error message may repeat.</summary>

@@ -1,0 +1,25 @@
+using System.CommandLine;
+using ScenarioGrid.Cli.Arguments;
+
+namespace ScenarioGrid.Cli.Commands.Importing;
+
+/// <summary>An optional number with a range, such as a price.</summary>
+internal sealed class AmountOption(string name, string unit, string description, double min, double max)
+{
+    public Option<double?> Option { get; } = new(name) { Description = description, HelpName = unit };
+
+    /// <summary>Creates an option for the dollar price of a token, with the range of a market's price.</summary>
+    public static AmountOption CreatePrice(string name, string description) => new(name, "usd", description, 1e-9, 1e9);
+
+    /// <summary>Creates the option for the dollar value at stake.</summary>
+    public static AmountOption CreateValue(string description) => new("--value", "usd", description, 1, 1e12);
+
+    /// <summary>Returns the number, or null if it is not given.</summary>
+    public double? Read(ParseResult parsed)
+    {
+        var value = parsed.GetValue(Option);
+        CommonOptions.Require(
+            value is null || (value >= min && value <= max), $"{name} must be between {min:0.#########} and {max:0}");
+        return value;
+    }
+}

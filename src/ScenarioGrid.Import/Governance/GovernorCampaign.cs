@@ -1,0 +1,73 @@
+using ScenarioGrid.Import.Results;
+
+namespace ScenarioGrid.Import.Governance;
+
+/// <summary>The figures by which a governor's starter campaign is scaled.</summary>
+/// <param name="VotingTime">The time from a proposal to the end of its vote, in seconds.</param>
+/// <param name="Timelock">The time from the end of a vote to execution, in seconds.</param>
+/// <param name="Treasury">The dollar value that a proposal can take.</param>
+/// <param name="Supply">The supply of the voting token, in whole tokens.</param>
+/// <param name="TokenPrice">The dollar price of that token.</param>
+internal sealed record GovernorFigures(
+    long VotingTime, long Timelock, double Treasury, double Supply, double TokenPrice);
+
+/// <summary>The starter campaign for a governor, which tests timelocks and a veto against bought votes.</summary>
+internal static class GovernorCampaign
+{
+    private const long Day = TimeSpan.SecondsPerDay;
+
+    /// <summary>The share of the token's supply that is in pools, and that is traded each day (assumed).</summary>
+    private const double TradedShare = 0.02;
+
+    /// <summary>The tolerated expected loss as a share of the treasury (assumed).</summary>
+    private const double LimitShare = 0.02;
+
+    private static readonly long[] s_addedTimelocks = [0, 2 * Day, 7 * Day];
+
+    public static string Format(ImportResult result, string symbol, GovernorFigures figures)
+    {
+        var timelocks = s_addedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
+            .Distinct().ToArray();
+        var horizon = ((figures.VotingTime + timelocks[^1]) / Day + 7) * Day;
+
+        // The bounds are those of the parameters.
+        var capitalisation = figures.Supply * figures.TokenPrice;
+        var liquidity = ValueText.Dollars(Math.Clamp(TradedShare * capitalisation, 1e3, 1e11));
+        var budget = ValueText.Dollars(Math.Min(capitalisation, 1e11));
+        var volume = ValueText.Number(Math.Clamp(TradedShare * figures.Supply, 1, 1e15));
+        return $$"""
+            {{StarterText.Header}}
+            campaign: governor
+            description: >-
+              Can an attacker take the treasury with bought or bribed votes of {{symbol}}, and would a longer timelock
+              or a veto by 4 of 8 guardians prevent it? The turnout, the price of a vote and the absence of a veto
+              today are ASSUMED.
+              {{result.SourceSentence}}
+            include: [{{ImportFiles.Instances}}]
+            seed: 1
+            paths: 512
+            scenario:
+              horizon: {{ValueText.Duration(horizon)}}
+              instances:
+                # This venue represents all exchanges together. It holds 2 % of the token's market value.
+                exchange: {kind: constant-product-venue, market: token, liquidity: {{liquidity}}, liquiditySpeed: 0 /yr}
+                dao: {vetoThreshold: 4, detectionTime: 1d}
+              stress:
+                # The budget is the market value of all tokens, so only the profit limits the attack.
+                - {name: buyer, at: 1h, attack: vote-buying, governance: dao, market: token, venue: exchange,
+                   source: bribed, bribe: 6 %, budget: {{budget}}, dailyVolume: {{volume}} token}
+            sweep:
+              dao.timelock: [{{string.Join(", ", timelocks.Select(ValueText.Duration))}}]
+              dao.guardians: [0, 8]
+            current: {dao.timelock: {{ValueText.Duration(figures.Timelock)}}, dao.guardians: 0}
+            uncertainties:
+              dao.detectionTime: [2d]
+            objectives:
+              decision-time: minimise dao.decisionTime.p50
+              loss: {report: dao.stolen.mean}
+            limits:
+              - dao.isCaptured.prob < 2 %
+              - dao.stolen.mean < {{ValueText.Dollars(LimitShare * figures.Treasury)}}  # 2 % of the treasury
+            """;
+    }
+}
