@@ -465,12 +465,13 @@ public sealed class CdpLending : Component, IPositionHolder
         var liquidatedShare = Vec.Where(mayLiquidate, Vec.Clamp(maxShare, 0, 1));
         keepers.Slices[i] += Vec.Where(liquidatedShare > 0, liquidatedShare / roundShare);
 
-        // Setting the balances to exactly zero excludes the cohort from all later ticks.
+        // A share of a cohort stands for some of its accounts. A single account keeps its debt while it has collateral.
         var isFullyClosed = exhaustsCollateral & (liquidatedShare >= 1);
+        var writesOff = isFullyClosed | (exhaustsCollateral & !Loans.IsSingleAccount(position));
         position.ClosedShare += Vec.Where(exhaustsCollateral | (closeFactor >= 1), liquidatedShare);
         var debtRepaid = liquidatedShare * maxRepayment;
         var collateralSeized = liquidatedShare * maxSeizure;
-        var badDebt = Vec.Where(exhaustsCollateral, liquidatedShare * (position.Debt - maxRepayment));
+        var badDebt = Vec.Where(writesOff, liquidatedShare * (position.Debt - maxRepayment));
         context.UnliquidatedDebt += Vec.Where(isOpen, maxRepayment - debtRepaid);
         context.Sold += collateralSeized * keeperShare;
         context.Seized += collateralSeized;
@@ -478,6 +479,8 @@ public sealed class CdpLending : Component, IPositionHolder
         context.BadDebt += badDebt;
         budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
         context.RecordLiquidations(liquidatedShare * terms.Calls * position.Debt / position.Size);
+
+        // Setting the balances to exactly zero excludes the cohort from all later ticks.
         position.Collateral = Vec.Select(isFullyClosed, 0, Vec.Max(position.Collateral - collateralSeized, 0));
         position.Debt = Vec.Select(isFullyClosed, 0, Vec.Max(position.Debt - debtRepaid - badDebt, 0));
         var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;

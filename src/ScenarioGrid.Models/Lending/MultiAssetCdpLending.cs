@@ -119,9 +119,10 @@ internal sealed class MultiAssetCdpLending : Component, IPositionHolder
         loans.SettleWithKeepers(ref scan, taken, transactions * scan.GasCost, i);
         loans.RecordTransactions(ref scan, transactions, i);
 
-        // Seizing the last collateral closes every debt of the account.
-        var closedLegs = _planner.SelectAllDebts(position, call.TakesAll, i);
-        var closedDebt = Vec.Select(call.TakesAll, position.DebtShare * share, taken.Debt);
+        // Seizing the last collateral closes every debt. A share of a merged row stands for some of its accounts.
+        var writesOff = call.TakesAll & ((share >= 1) | (loans.BookRows.RowAccounts[position.Index, i] > 1));
+        var closedLegs = _planner.SelectAllDebts(position, writesOff, i);
+        var closedDebt = Vec.Select(writesOff, position.DebtShare * share, taken.Debt);
         var closed = new Exchange(closedLegs, seized, closedDebt);
         var badDebt = Vec.Max(closed.Debt * loans.PriceFactors.GetMarketValues(closedLegs, i).Debt - paid, 0);
         loans.RecordLiquidation(ref position, share, closed, _planner.Selection, badDebt, i);

@@ -40,6 +40,17 @@ public abstract class LendingRulesTests(LenderForm form)
         Assert.True(rig["lateLiquidations"] > 400_000);
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(10, true)]
+    public void A_single_account_keeps_its_debt_while_it_has_collateral(int accounts, bool isWrittenOff)
+    {
+        var rig = new RulesRig(form, CreateBook(Weth with { Cash = 50 }, accounts: accounts), []);
+        StepAtHealth(rig, 0.6);
+        Assert.Equal(50 * 1000 / 1.045, rig.Repaid, 1e-6);
+        Assert.Equal(isWrittenOff, rig["badDebtRealised"] > 0);
+    }
+
     [Fact]
     public void Collateral_that_is_pledged_later_adds_to_the_cash()
     {

@@ -402,6 +402,13 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         return position.IsLiquidatable.Any;
     }
 
+    /// <summary>Returns the paths on which a position is one account of a book.</summary>
+    public Mask IsSingleAccount(in Position position)
+    {
+        const double RoundingError = 1e-9;
+        return Borrowers.HasBook ? position.Debt <= position.Size * (1 + RoundingError) : false;
+    }
+
     /// <summary>Returns the debt of one of the attacker's positions. Among real accounts, the loan is one.</summary>
     private Vec AttackerPositionSize(int i) =>
         Borrowers.HasBook ? Vec.Select(AttackerDebt[i] > 0, AttackerDebt[i], 1) : _p.Borrowers.PositionSize;
