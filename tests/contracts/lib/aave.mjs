@@ -10,7 +10,7 @@ import { packagePath } from './packages.mjs';
 
 export const TREASURY = account(1);
 export const PRICE_DECIMALS = 8;
-const VARIABLE_RATE = 2;
+export const VARIABLE_RATE = 2;
 const AAVE_30_ARTIFACTS = '@aave/core-v3/artifacts/contracts';
 
 /** The settings of a reserve that does not state its own. All are fractions, and rates are per year. */
@@ -247,6 +247,12 @@ class AaveMarket {
   async owedBy(user, symbol) {
     const { token, debtToken } = this.reserves[symbol];
     return token.fromUnits(await debtToken.call('balanceOf', user));
+  }
+
+  /** Returns the debt that a reserve has written off. Version 3.0 writes nothing off. */
+  async deficit(symbol) {
+    const { token } = this.reserves[symbol];
+    return this.#isVersion30 ? 0 : token.fromUnits(await this.pool.call('getReserveDeficit', token.address));
   }
 }
 

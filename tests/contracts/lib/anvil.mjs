@@ -2,6 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import { Chain } from './chain.mjs';
 import { anvilPackage, packagePath } from './packages.mjs';
 
@@ -34,9 +36,15 @@ export async function startAnvil(extraOptions = []) {
     throw new Error(`The package ${anvilPackage()} is not installed. Run tests/contracts/install.sh.`);
   }
 
-  const child = spawn(program, [...OPTIONS, ...extraOptions], { stdio: ['ignore', 'pipe', 'inherit'] });
+  // The node writes the states of old blocks to disk, by default below the home folder.
+  const cache = fs.mkdtempSync(path.join(os.tmpdir(), 'anvil-'));
+  const options = [...OPTIONS, '--cache-path', cache, ...extraOptions];
+  const child = spawn(program, options, { stdio: ['ignore', 'pipe', 'inherit'] });
   const exited = once(child, 'exit');
-  const kill = () => child.kill('SIGKILL');
+  const kill = () => {
+    child.kill('SIGKILL');
+    fs.rmSync(cache, { recursive: true, force: true, maxRetries: 3 });
+  };
   const exitWithFailure = () => process.exit(1);
   process.once('exit', kill);
   process.once('SIGINT', exitWithFailure);

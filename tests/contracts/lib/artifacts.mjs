@@ -17,6 +17,7 @@ const AAVE_36_SOURCES = [
   'instances/VariableDebtTokenInstance.sol',
   'misc/AaveOracle.sol',
   'misc/DefaultReserveInterestRateStrategyV2.sol',
+  'misc/PriceOracleSentinel.sol',
   'protocol/configuration/ACLManager.sol',
   'protocol/configuration/PoolAddressesProvider.sol',
   'protocol/libraries/helpers/Errors.sol',
