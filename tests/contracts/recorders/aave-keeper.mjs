@@ -1,7 +1,7 @@
 // A scripted keeper for Aave. It has unlimited capital, pays no gas and values tokens at the oracle's prices.
 // It knows none of the protocol's formulas: it finds what a liquidation yields by trying it on the contracts.
 import { MaxUint256 } from 'ethers';
-import { TREASURY } from '../lib/aave.mjs';
+import { PRICE_DECIMALS, TREASURY } from '../lib/aave.mjs';
 import { ownArtifact } from '../lib/artifacts.mjs';
 import { Revert } from '../lib/chain.mjs';
 import { fromUnits } from '../lib/numbers.mjs';
@@ -21,6 +21,19 @@ const HEALTHY = 10n ** 18n;
 export async function deployKeeper(aave) {
   const contract = await aave.chain.deploy(ownArtifact('AaveKeeper'), [aave.pool.address, aave.oracle.address]);
   return new Keeper(aave, contract);
+}
+
+/** Returns the reserves' deficits plus each account's debt in excess of its collateral, in USD. */
+export async function readBadDebt(aave, borrowers, prices) {
+  let badDebt = 0;
+  for (const symbol of new Set(borrowers.flatMap(borrower => Object.keys(borrower.debt)))) {
+    badDebt += (await aave.deficit(symbol)) * prices[symbol];
+  }
+  for (const { address } of borrowers) {
+    const { totalCollateralBase, totalDebtBase } = await aave.pool.call('getUserAccountData', address);
+    badDebt += Math.max(fromUnits(totalDebtBase - totalCollateralBase, PRICE_DECIMALS), 0);
+  }
+  return badDebt;
 }
 
 class Keeper {
@@ -44,7 +57,7 @@ class Keeper {
    * that has lost its last collateral.
    */
   async liquidate(borrower, prices, strategy = 'most-profitable') {
-    const result = { calls: 0, repaid: 0, received: 0, fee: 0, badDebt: 0 };
+    const result = { calls: 0, repaid: 0, received: 0, fee: 0, writtenOff: 0 };
     let mayStopShort = strategy === 'two-step';
     let isHealthy = false;
     while (!isHealthy) {
@@ -63,7 +76,10 @@ class Keeper {
 
     if (result.calls > 0 && !isHealthy) {
       const { collaterals, debts } = await this.#readBalances(borrower, prices);
-      result.badDebt += collaterals.length === 0 ? sum(debts.map(debt => debt.value)) : 0;
+      // Rounding can leave a few of a collateral's smallest units in the account.
+      if (collaterals.every(collateral => collateral.value < MIN_PROFIT)) {
+        result.writtenOff += sum(debts.map(debt => debt.value));
+      }
     }
     return result;
   }
@@ -145,7 +161,7 @@ class Keeper {
     result.fee += value(collateral.symbol, feesAfter - feesBefore);
     for (const deficit of version === '3.0' ? [] : pool.events(receipt, 'DeficitCreated')) {
       const symbol = Object.keys(reserves).find(name => reserves[name].token.address === deficit.debtAsset);
-      result.badDebt += value(symbol, deficit.amountCreated);
+      result.writtenOff += value(symbol, deficit.amountCreated);
     }
   }
 }

@@ -3,7 +3,7 @@ import { VARIABLE_RATE, deployAave } from '../lib/aave.mjs';
 import { ownArtifact } from '../lib/artifacts.mjs';
 import { account, revertReason } from '../lib/chain.mjs';
 import { fromUnits, roundToDigits } from '../lib/numbers.mjs';
-import { deployKeeper } from './aave-keeper.mjs';
+import { deployKeeper, readBadDebt } from './aave-keeper.mjs';
 import { INITIAL_PRICES, MARKET, accountAtHealth, toTokens } from './aave-positions.mjs';
 import { DAY, Draws, HOUR, YEAR, mapValues, recordEach } from './support.mjs';
 
@@ -67,7 +67,7 @@ function liquidationInputs() {
     add('several assets', mixed(drawHealth(i), draws.logUniform(5e4, 3e7)));
   }
 
-  for (const debt of [500, 1700, 1990, 2010, 2500]) {
+  for (const debt of [1050, 1700, 1990, 2010, 2500]) {
     for (const health of [0.99, 0.96, 0.9, 0.8]) {
       add('small positions', plain(health, debt));
     }
@@ -108,8 +108,10 @@ async function liquidate(aave, keeper, { account: position, prices, cash = {}, s
   await aave.setPrices(prices);
 
   const health = await aave.healthFactor(BORROWER);
-  const result = await keeper.liquidate(borrower, { ...INITIAL_PRICES, ...prices }, strategy);
-  return mapValues({ health, ...result }, value => roundToDigits(value, 13));
+  const allPrices = { ...INITIAL_PRICES, ...prices };
+  const { calls, repaid, received, fee } = await keeper.liquidate(borrower, allPrices, strategy);
+  const badDebt = await readBadDebt(aave, [borrower], allPrices);
+  return mapValues({ health, calls, repaid, received, fee, badDebt }, value => roundToDigits(value, 13));
 }
 
 function rateInputs() {
@@ -161,12 +163,14 @@ async function realiseLoss(aave, keeper, { deposits, account: position, safeAcco
   await aave.open(BORROWER, position);
   await aave.open(OTHER_BORROWER, safeAccount);
   await aave.setPrices(prices);
-  const { badDebt } = await keeper.liquidate({ address: BORROWER, ...position }, { ...INITIAL_PRICES, ...prices });
+  const borrower = { address: BORROWER, ...position };
+  const allPrices = { ...INITIAL_PRICES, ...prices };
+  await keeper.liquidate(borrower, allPrices);
+  const badDebt = await readBadDebt(aave, [borrower], allPrices);
   const rates = await readRates(aave);
 
   await aave.chain.advanceTime(seconds);
-  const laterBadDebt = (await aave.owedBy(BORROWER, 'USDC')) + (await aave.deficit('USDC'));
-  return { badDebt, ...rates, laterBadDebt };
+  return { badDebt, ...rates, laterBadDebt: await readBadDebt(aave, [borrower], allPrices) };
 }
 
 /** `elapsed` is the time since the end of a pause or an outage, or since the last update of a silent feed. */

@@ -1,8 +1,7 @@
 // Records a whole crisis on both versions of Aave: a generated book, hourly prices, interest and a scripted keeper.
-import { PRICE_DECIMALS, deployAave } from '../lib/aave.mjs';
+import { deployAave } from '../lib/aave.mjs';
 import { account } from '../lib/chain.mjs';
-import { fromUnits } from '../lib/numbers.mjs';
-import { deployKeeper } from './aave-keeper.mjs';
+import { deployKeeper, readBadDebt } from './aave-keeper.mjs';
 import { INITIAL_PRICES, MARKET, toTokens, valueOf, weightedValue } from './aave-positions.mjs';
 import { Draws, HOUR, mapValues, roundInput, sum } from './support.mjs';
 
@@ -155,22 +154,9 @@ async function replay(aave, keeper, borrowers, path, strategy) {
       }
     } while (results.length > earlierResults);
     const total = key => roundToCents(sum(results.map(result => result[key])));
-    steps.push({ calls: total('calls'), repaid: total('repaid'), badDebt: total('badDebt') });
+    steps.push({ calls: total('calls'), repaid: total('repaid'), writtenOff: total('writtenOff') });
   }
   return { finalBadDebt: roundToCents(await readBadDebt(aave, borrowers, prices)), steps };
-}
-
-/** Returns the reserves' deficits plus each account's debt in excess of its collateral, in USD. */
-async function readBadDebt(aave, borrowers, prices) {
-  let badDebt = 0;
-  for (const symbol of Object.keys(aave.reserves)) {
-    badDebt += (await aave.deficit(symbol)) * prices[symbol];
-  }
-  for (const { address } of borrowers) {
-    const { totalCollateralBase, totalDebtBase } = await aave.pool.call('getUserAccountData', address);
-    badDebt += Math.max(fromUnits(totalDebtBase - totalCollateralBase, PRICE_DECIMALS), 0);
-  }
-  return badDebt;
 }
 
 function roundToCents(value) {

@@ -11,6 +11,12 @@ const WINDOW_BLOCKS = 50;
 const WINDOW_SECONDS = WINDOW_BLOCKS * BLOCK_SECONDS;
 const INITIAL_PRICE = 2000;
 
+/** Pools with the decimals of WBTC/WETH and of USDC/WETH. */
+const V3_POOLS = [
+  { base: 'token0', decimals0: 8, decimals1: 18, price: 20, fee: 3000, seed: 1 },
+  { base: 'token1', decimals0: 6, decimals1: 18, price: 2000, fee: 500, seed: 2 },
+];
+
 export async function recordUniswapV2(chain) {
   const [base, quote] = await deployOrderedTokens(chain, 18, 18);
   const reserves = { baseReserve: 10_000, quoteReserve: 10_000 * INITIAL_PRICE };
@@ -54,10 +60,10 @@ export async function recordUniswapV2(chain) {
 }
 
 export async function recordUniswapV3(chain) {
-  const pools = [
-    await recordV3Swaps(chain, { base: 'token0', decimals0: 8, decimals1: 18, price: 20, fee: 3000, seed: 1 }),
-    await recordV3Swaps(chain, { base: 'token1', decimals0: 6, decimals1: 18, price: 2000, fee: 500, seed: 2 }),
-  ];
+  const pools = [];
+  for (const settings of V3_POOLS) {
+    pools.push(await chain.withSnapshot(() => recordV3Swaps(chain, settings)));
+  }
 
   const [base, quote] = await deployOrderedTokens(chain, 18, 18);
   const market = await deployUniswapV3(chain, base, quote, { price: INITIAL_PRICE });

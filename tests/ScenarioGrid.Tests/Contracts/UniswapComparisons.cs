@@ -1,0 +1,106 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Models.Oracles;
+using ScenarioGrid.Models.Venues;
+using ScenarioGrid.Testing;
+using ScenarioGrid.Tests.Engine.Loading;
+using static System.FormattableString;
+
+namespace ScenarioGrid.Tests.Contracts;
+
+/// <summary>Compares the pools and twap-oracle with the recordings of Uniswap v2 and v3.</summary>
+internal static class UniswapComparisons
+{
+    private const string NoOtherTraders = "arbitrage: false, turnover: 0 /yr, liquiditySpeed: 0 /yr";
+
+    private static readonly V2Recording V2 = Recordings.Read<V2Recording>("uniswap-v2");
+    private static readonly V3Recording V3 = Recordings.Read<V3Recording>("uniswap-v3");
+
+    public static void CompareV2Swaps(Comparison comparison)
+    {
+        using var folder = new MarketDataFolder();
+        var campaign = folder.Bind(Invariant(
+            $"kind: constant-product-venue, {NoOtherTraders}, fee: {V2.Fee}, liquidity: {2 * V2.QuoteReserve} USD"));
+        foreach (var swap in V2.Swaps)
+        {
+            CompareSwap(comparison, campaign, V2.QuoteReserve / V2.BaseReserve, swap, outputUnit: 0);
+        }
+    }
+
+    public static void CompareV3Swaps(Comparison comparison)
+    {
+        foreach (var pool in V3.Pools)
+        {
+            using var folder = new MarketDataFolder { Spot = pool.Price };
+            folder.Write(pool.Ticks.Select(t => Invariant($"{t.Tick},{t.LiquidityNet}")).Prepend("tick,liquidity_net"));
+            var ticks = Invariant($"base: {pool.Base}, decimals0: {pool.Decimals0}, decimals1: {pool.Decimals1}, ")
+                + $"sqrtPriceX96: {pool.SqrtPriceX96}, quotePrice: 1 USD, file: data.csv";
+            var campaign = folder.Bind(Invariant(
+                $"kind: concentrated-liquidity-venue, {NoOtherTraders}, fee: {pool.Fee}, ticks: {{{ticks}}}"));
+            foreach (var swap in pool.Swaps)
+            {
+                var outputDecimals = swap.SellsBase == (pool.Base == "token0") ? pool.Decimals1 : pool.Decimals0;
+                CompareSwap(comparison, campaign, pool.Price, swap, Math.Pow(10, -outputDecimals));
+            }
+        }
+    }
+
+    public static void CompareV2Twap(Comparison comparison) => CompareTwap(
+        comparison, V2.Twap, new() { Mean = TwapOracle.Average.Arithmetic, Cadence = new(V2.Twap.BlockSeconds) });
+
+    public static void CompareV3Twap(Comparison comparison) =>
+        CompareTwap(comparison, V3.Twap, new() { WholeTicks = true, Cadence = new(V3.Twap.BlockSeconds) });
+
+    /// <summary>Compares an oracle that samples once a minute and does not round to price ticks.</summary>
+    public static void CompareV3TwapWithDefaults(Comparison comparison) => CompareTwap(comparison, V3.Twap, new());
+
+    private static void CompareSwap(
+        Comparison comparison, Campaign campaign, double price, Swap swap, double outputUnit)
+    {
+        var venue = MarketDataFolder.Create<Venue>(campaign);
+        var ports = venue.VenuePorts;
+        var harness = new Harness(venue).Set(ports.MarketPrice, price).Start();
+        harness.Set(swap.SellsBase ? ports.Sell : ports.Buy, swap.AmountIn).Step();
+
+        var amountIn = swap.SellsBase ? ports.SoldBase.Span[0] : ports.SpentQuote.Span[0];
+        var amountOut = swap.SellsBase ? ports.Proceeds.Span[0] : ports.BoughtBase.Span[0];
+        comparison.Add(swap, "input", swap.Answer.AmountIn, amountIn);
+        comparison.Add(swap, "output", swap.Answer.AmountOut, amountOut, rounding: outputUnit);
+        if (swap.Answer.Spot is { } spot)
+        {
+            comparison.Add(swap, "spot price", spot, ports.Spot.Span[0]);
+        }
+    }
+
+    private static void CompareTwap(Comparison comparison, Twap twap, TwapOracle.Parameters parameters)
+    {
+        var oracle = new TwapOracle(parameters with { Window = new(twap.WindowSeconds) });
+        var spot = oracle.PoolObservations.VenueSpot;
+        var harness = new Harness(oracle, seconds: twap.BlockSeconds).Set(spot, twap.InitialSpot).Start();
+        foreach (var block in twap.Blocks)
+        {
+            harness.Set(spot, block.Spot).Step();
+            if (block.Mean is { } mean)
+            {
+                comparison.Add(block, "mean price", mean, oracle.OracleAnswer.Price.Span[0]);
+            }
+        }
+    }
+
+    private sealed record V2Recording(double Fee, double BaseReserve, double QuoteReserve, Swap[] Swaps, Twap Twap);
+
+    private sealed record V3Recording(V3Pool[] Pools, Twap Twap);
+
+    private sealed record V3Pool(
+        string Base, int Decimals0, int Decimals1, int Price, double Fee, string SqrtPriceX96, V3Tick[] Ticks,
+        Swap[] Swaps);
+
+    private sealed record V3Tick(int Tick, string LiquidityNet);
+
+    private sealed record Swap(bool SellsBase, double AmountIn, SwapResult Answer);
+
+    private sealed record SwapResult(double AmountIn, double AmountOut, double? Spot);
+
+    private sealed record Twap(double BlockSeconds, double WindowSeconds, double InitialSpot, TwapBlock[] Blocks);
+
+    private sealed record TwapBlock(double Spot, double? Mean);
+}
