@@ -4,7 +4,7 @@ namespace ScenarioGrid.Conventions.Tests;
 internal static class Repository
 {
     private static readonly string[] OutputFolders =
-        ["bin", "obj", "runs", "artifacts", "TestResults", "BenchmarkDotNet.Artifacts"];
+        ["bin", "obj", "runs", "artifacts", "TestResults", "BenchmarkDotNet.Artifacts", "node_modules"];
 
     private static readonly string[] SourceFolders = ["src", "tests", "bench", "analyzers", "samples"];
 

@@ -23,6 +23,10 @@ const RECORDINGS = {
   'uniswap-v3': { packages: ['@uniswap/v3-core'], record: recordUniswapV3 },
   'crisis-crash': { packages: [...AAVE_30, ...AAVE_36], record: chain => recordCrisis(chain, 'crash') },
   'crisis-squeeze': { packages: [...AAVE_30, ...AAVE_36], record: chain => recordCrisis(chain, 'squeeze') },
+  'crisis-squeeze-without-interest': {
+    packages: AAVE_36,
+    record: chain => recordCrisis(chain, 'squeeze-without-interest'),
+  },
 };
 
 /** Formats JSON with one line for each element of a list of objects, so that a diff shows which cases changed. */

@@ -37,6 +37,11 @@ namespace ScenarioGrid.Models.Oracles;
 /// pool is touched in a substep with probability 1 - exp(-h / touchInterval).
 /// </para>
 /// <para>
+/// With a cadence of one block, the price equals that of Uniswap v2, or that of v3 if wholeTicks is true. A longer
+/// cadence is inexact while a short spike leaves the window: by up to 3 % for two blocks at three times the price, with
+/// the default cadence and a window of 10 minutes.
+/// </para>
+/// <para>
 /// Sources: the oracles of Uniswap v2 (arithmetic) and v3 (geometric, price ticks, cardinality). The limit of 9116
 /// price ticks per block comes from the truncated oracle (a Uniswap v4 hook). The median is specific to ScenarioGrid.
 /// </para>

@@ -4,17 +4,18 @@ using static System.FormattableString;
 namespace ScenarioGrid.Tests.Contracts;
 
 /// <summary>Compares both forms of cdp-lending with the recording of one version of Aave.</summary>
-/// <param name="rules">The name of the rule set, which is also that of the recording.</param>
-internal sealed class AaveComparisons(string rules)
+/// <param name="rules">The name of the rule set.</param>
+/// <param name="recordingName">The name of the recording.</param>
+internal sealed class AaveComparisons(string rules, string recordingName)
 {
     private const double Hour = 3600;
 
-    private readonly AaveRecording _recording = Recordings.Read<AaveRecording>(rules);
+    private readonly AaveRecording _recording = Recordings.Read<AaveRecording>(recordingName);
 
     /// <summary>Compares the health factors of the accounts with one collateral, or of those with several.</summary>
-    public void CompareHealth(Comparison comparison, bool hasSeveralCollaterals)
+    public void CompareHealth(Comparison comparison, bool hasSeveral)
     {
-        var cases = _recording.Liquidations.Where(item => item.Account.Collateral.Count > 1 == hasSeveralCollaterals);
+        var cases = _recording.Liquidations.Where(item => (item.Account.Collateral.Count > 1) == hasSeveral);
         foreach (var item in cases)
         {
             var book = new SteppedLender(CreateBook(item.Account), LenderForm.SeveralAssets, ticks: 1).Positions;
@@ -40,6 +41,7 @@ internal sealed class AaveComparisons(string rules)
                 comparison.Add(item, $"{form}: repaid", answer.Repaid, lender.Repaid);
                 comparison.Add(item, $"{form}: received", answer.Received, lender.Received);
                 comparison.Add(item, $"{form}: protocol fee", answer.Fee, lender.Fee);
+                comparison.Add(item, $"{form}: written off", answer.WrittenOff, lender["badDebtRealised"], scale: debt);
                 comparison.Add(item, $"{form}: bad debt", answer.BadDebt, lender["badDebt"], scale: debt);
             }
         }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using static System.FormattableString;
 
 namespace ScenarioGrid.Tests.Contracts;
@@ -34,7 +35,7 @@ internal sealed class Comparison(double bound)
         LargestDifference = Math.Max(LargestDifference, difference);
         if (!(difference <= bound))
         {
-            var input = System.Text.Json.JsonSerializer.Serialize(recordedCase);
+            var input = JsonSerializer.Serialize(recordedCase);
             _failures.Add(Invariant($"{quantity} is {actual} instead of {expected}, which differs by {difference:G2} ")
                 + Invariant($"with a bound of {bound}, in {input}"));
         }

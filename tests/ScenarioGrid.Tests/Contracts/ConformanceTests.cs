@@ -36,6 +36,18 @@ public sealed class ConformanceTests
         Assert.True(comparison.Failures.Count == 0, string.Join('\n', comparison.Failures));
     }
 
+    [Theory]
+    [InlineData("several assets")]
+    [InlineData("small positions")]
+    public void The_recorded_liquidations_distinguish_the_two_versions_of_Aave(string group)
+    {
+        var comparison = new Comparison(bound: 0.01);
+
+        new AaveComparisons("aave-3.0", recordingName: "aave-3.6").CompareLiquidations(comparison, group);
+
+        Assert.NotEmpty(comparison.Failures);
+    }
+
     [Fact]
     public void The_documentation_states_the_measured_differences()
     {
@@ -45,7 +57,7 @@ public sealed class ConformanceTests
         ValidationPage.AssertTable("conformance", [.. header, .. rows]);
     }
 
-    /// <summary>Rounds the difference up to a power of ten, so that a change in the last bits is not reported.</summary>
+    /// <summary>Rounds a small difference up to a power of ten, so that the last bits do not matter.</summary>
     private static string Describe(Comparison comparison)
     {
         const double SmallestReported = 1e-14;
@@ -55,13 +67,14 @@ public sealed class ConformanceTests
         }
 
         var exponent = Math.Ceiling(Math.Log10(Math.Max(comparison.LargestDifference, SmallestReported)));
-        var largest = exponent < -3 ? Invariant($"< 1e{exponent}") : Invariant($"{comparison.LargestDifference:0e0}");
+        var isSmall = exponent < -7;
+        var largest = isSmall ? Invariant($"< 1e{exponent}") : Invariant($"{comparison.LargestDifference:0.0e0}");
         return Invariant($"{comparison.Cases} | {largest} | {comparison.Bound:0e0}");
     }
 
     private static IEnumerable<Check> GetAaveChecks(string version)
     {
-        var aave = new AaveComparisons($"aave-{version}");
+        var aave = new AaveComparisons($"aave-{version}", $"aave-{version}");
         var protocol = $"Aave {version}";
         Check Liquidations(string group) =>
             new(protocol, $"Liquidations: {group}", 1e-8, comparison => aave.CompareLiquidations(comparison, group));
@@ -71,7 +84,8 @@ public sealed class ConformanceTests
         var meanThresholdBound = version == "3.0" ? 2e-4 : 1e-8;
         var yearBound = version == "3.0" ? 2e-4 : 1e-7;
         yield return new(protocol, "Health factor, one collateral", 1e-8, c => aave.CompareHealth(c, false));
-        yield return new(protocol, "Health factor, several", meanThresholdBound, c => aave.CompareHealth(c, true));
+        yield return new(
+            protocol, "Health factor, several collaterals", meanThresholdBound, c => aave.CompareHealth(c, true));
         yield return Liquidations("one pair");
         yield return Liquidations("e-mode");
         yield return Liquidations("collateral lent out");

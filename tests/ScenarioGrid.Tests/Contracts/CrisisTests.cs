@@ -16,6 +16,7 @@ public sealed class CrisisTests
     public static TheoryData<string, string> Crises => new()
     {
         { "crash", "aave-3.0" }, { "crash", "aave-3.6" }, { "squeeze", "aave-3.0" }, { "squeeze", "aave-3.6" },
+        { "squeeze-without-interest", "aave-3.6" },
     };
 
     [Theory]
@@ -56,10 +57,10 @@ public sealed class CrisisTests
     {
         List<string> lines =
         [
-            "| Crisis | Rules | Keeper on the contracts | `pairChoice` | Liquidated | Difference | Bad debt | Difference |",
+            "| Crisis | Rules | Scripted keeper | `pairChoice` | Liquidated | Difference | Bad debt | Difference |",
             "|---|---|---|---|--:|--:|--:|--:|",
         ];
-        foreach (var crisis in (string[])["crash", "squeeze"])
+        foreach (var crisis in (string[])["crash", "squeeze", "squeeze-without-interest"])
         {
             var recording = Read(crisis);
             lines.AddRange(recording.Runs.Where(run => run.Strategy == MostProfitable)
@@ -84,7 +85,8 @@ public sealed class CrisisTests
         var liquidated = Compare(run.Liquidated, simulated.Liquidated);
         var badDebt = Compare(run.FinalBadDebt, simulated.BadDebt);
         var keeper = run.Strategy.Replace('-', ' ');
-        return $"| {crisis} | `{run.Rules}` | {keeper} | `{pairChoice}` | {liquidated} | {badDebt} |";
+        var name = crisis.Replace('-', ' ');
+        return $"| {name} | `{run.Rules}` | {keeper} | `{pairChoice}` | {liquidated} | {badDebt} |";
     }
 
     private static CrisisRecording Read(string crisis) => Recordings.Read<CrisisRecording>($"crisis-{crisis}");

@@ -26,7 +26,9 @@ internal sealed record AaveLiquidation(
     string Group, RecordedAccount Account, Amounts Prices, AaveLiquidation.Result Answer, Amounts? Cash = null,
     string? Strategy = null)
 {
-    internal sealed record Result(double Health, int Calls, double Repaid, double Received, double Fee, double BadDebt);
+    /// <summary>The bad debt is the debt that was written off, plus any debt in excess of the collateral.</summary>
+    internal sealed record Result(
+        double Health, int Calls, double Repaid, double Received, double Fee, double WrittenOff, double BadDebt);
 }
 
 /// <summary>The rates of USDC, and the relative growth of its debt after each number of seconds.</summary>

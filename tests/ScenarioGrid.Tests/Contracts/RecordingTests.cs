@@ -14,7 +14,8 @@ public sealed class RecordingTests
     public void A_recording_was_made_with_the_versions_of_the_lock_file(string name)
     {
         var lockFile = JsonNode.Parse(File.ReadAllText(Path.Combine(Recordings.ScriptFolder, "package-lock.json")))!;
-        string GetLockedVersion(string package) => (string)lockFile["packages"]![$"node_modules/{package}"]!["version"]!;
+        string? GetLockedVersion(string package) =>
+            (string?)lockFile["packages"]?[$"node_modules/{package}"]?["version"];
 
         var versions = Recordings.Read<Versions>(name);
 

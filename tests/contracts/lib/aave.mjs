@@ -239,16 +239,6 @@ class AaveMarket {
     return fromUnits(data.healthFactor, 18);
   }
 
-  async suppliedBy(user, symbol) {
-    const { token, aToken } = this.reserves[symbol];
-    return token.fromUnits(await aToken.call('balanceOf', user));
-  }
-
-  async owedBy(user, symbol) {
-    const { token, debtToken } = this.reserves[symbol];
-    return token.fromUnits(await debtToken.call('balanceOf', user));
-  }
-
   /** Returns the debt that a reserve has written off. Version 3.0 writes nothing off. */
   async deficit(symbol) {
     const { token } = this.reserves[symbol];

@@ -109,9 +109,9 @@ async function liquidate(aave, keeper, { account: position, prices, cash = {}, s
 
   const health = await aave.healthFactor(BORROWER);
   const allPrices = { ...INITIAL_PRICES, ...prices };
-  const { calls, repaid, received, fee } = await keeper.liquidate(borrower, allPrices, strategy);
+  const result = await keeper.liquidate(borrower, allPrices, strategy);
   const badDebt = await readBadDebt(aave, [borrower], allPrices);
-  return mapValues({ health, calls, repaid, received, fee, badDebt }, value => roundToDigits(value, 13));
+  return mapValues({ health, ...result, badDebt }, value => roundToDigits(value, 13));
 }
 
 function rateInputs() {

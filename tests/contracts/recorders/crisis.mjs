@@ -1,5 +1,5 @@
 // Records a whole crisis on both versions of Aave: a generated book, hourly prices, interest and a scripted keeper.
-import { deployAave } from '../lib/aave.mjs';
+import { RESERVES, deployAave } from '../lib/aave.mjs';
 import { account } from '../lib/chain.mjs';
 import { deployKeeper, readBadDebt } from './aave-keeper.mjs';
 import { INITIAL_PRICES, MARKET, toTokens, valueOf, weightedValue } from './aave-positions.mjs';
@@ -9,57 +9,67 @@ const DEPOSITOR = account(100);
 const ACCOUNTS = 150;
 const HOURS = 36;
 
+const CRASH = {
+  seed: 20210519,
+  jumps: {
+    4: { WETH: 0.08, WBTC: 0.05 },
+    10: { WETH: -0.12, WBTC: -0.08, LINK: -0.15 },
+    16: { WETH: -0.3, WBTC: -0.22, LINK: -0.5 },
+    17: { wstETH: -0.1 },
+    24: { WETH: -0.2, WBTC: -0.1, wstETH: -0.03 },
+    30: { WETH: 0.15, WBTC: 0.1, LINK: 0.2, wstETH: 0.08 },
+  },
+  cashShare: {},
+  settings: MARKET.settings,
+  versions: ['3.0', '3.6'],
+  strategies: ['most-profitable', 'largest-balances'],
+};
+
+const SQUEEZE = {
+  seed: 20220613,
+  jumps: {
+    6: { WETH: -0.15, WBTC: -0.1, LINK: -0.1 },
+    12: { WETH: -0.25, WBTC: -0.25, LINK: -0.3 },
+    20: { wstETH: -0.09 },
+    26: { WETH: -0.2, WBTC: -0.1, LINK: -0.2 },
+  },
+  cashShare: { WETH: 0.02 },
+  settings: MARKET.settings,
+  versions: ['3.0', '3.6'],
+  strategies: ['most-profitable'],
+};
+
 /**
  * `jumps` are log returns by hour, on top of the random moves. wstETH also has the returns of WETH. The jumps are
  * larger than the margin of many accounts, so they cause bad debt although the keeper acts at once.
- * `cashShare` is the share of an asset's deposits that is not lent out. By default no reserve runs out of cash.
+ * `cashShare` is the share of an asset's deposits that is not lent out. Other reserves do not run out of cash.
  */
 const CRISES = {
-  crash: {
-    seed: 20210519,
-    jumps: {
-      4: { WETH: 0.08, WBTC: 0.05 },
-      10: { WETH: -0.12, WBTC: -0.08, LINK: -0.15 },
-      16: { WETH: -0.3, WBTC: -0.22, LINK: -0.5 },
-      17: { wstETH: -0.1 },
-      24: { WETH: -0.2, WBTC: -0.1, wstETH: -0.03 },
-      30: { WETH: 0.15, WBTC: 0.1, LINK: 0.2, wstETH: 0.08 },
-    },
-    cashShare: {},
-    strategies: ['most-profitable', 'largest-balances'],
-  },
-  squeeze: {
-    seed: 20220613,
-    jumps: {
-      6: { WETH: -0.15, WBTC: -0.1, LINK: -0.1 },
-      12: { WETH: -0.25, WBTC: -0.25, LINK: -0.3 },
-      20: { wstETH: -0.09 },
-      26: { WETH: -0.2, WBTC: -0.1, LINK: -0.2 },
-    },
-    cashShare: { WETH: 0.02 },
-    strategies: ['most-profitable'],
-  },
+  crash: CRASH,
+  squeeze: SQUEEZE,
+  'squeeze-without-interest': { ...SQUEEZE, settings: { ...MARKET.settings, slope1: 0, slope2: 0 }, versions: ['3.6'] },
 };
 
 export async function recordCrisis(chain, name) {
-  const crisis = CRISES[name];
-  const draws = new Draws(crisis.seed);
-  const { accounts, deposits } = generateBook(draws, crisis.cashShare);
-  const prices = generatePrices(draws, crisis.jumps);
+  const { seed, jumps, cashShare, settings, versions, strategies } = CRISES[name];
+  const draws = new Draws(seed);
+  const { accounts, deposits } = generateBook(draws, cashShare);
+  const prices = generatePrices(draws, jumps);
+  const reserves = mapValues(RESERVES, reserve => ({ ...reserve, ...settings }));
 
   const runs = [];
-  for (const version of ['3.0', '3.6']) {
+  for (const version of versions) {
     await chain.withSnapshot(async () => {
-      const aave = await deployAave(chain, version);
+      const aave = await deployAave(chain, version, { reserves });
       const keeper = await deployKeeper(aave);
       const borrowers = await openBook(aave, accounts, deposits);
-      for (const strategy of crisis.strategies) {
+      for (const strategy of strategies) {
         const answer = await chain.withSnapshot(() => replay(aave, keeper, borrowers, prices, strategy));
         runs.push({ rules: `aave-${version}`, strategy, ...answer });
       }
     });
   }
-  return { ...MARKET, stepSeconds: HOUR, deposits, accounts, prices, runs };
+  return { ...MARKET, settings, stepSeconds: HOUR, deposits, accounts, prices, runs };
 }
 
 /** Returns the borrowers by descending debt, and the tokens of a depositor that does not borrow. */
