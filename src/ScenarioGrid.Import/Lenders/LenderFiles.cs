@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Pools;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Kernel.Positions;
@@ -15,6 +16,9 @@ internal sealed class LenderFiles
 
     /// <summary>The share of liquidatable debt from which the reader of books may suspect a wrong export.</summary>
     private const double UnderwaterShare = 0.2;
+
+    /// <summary>The largest relative difference between the prices of a venue and of the oracle.</summary>
+    private const double MaxVenueDeviation = 0.05;
 
     private readonly ImportResult _result;
     private readonly IReadOnlyList<Erc20Token> _tokens;
@@ -102,8 +106,30 @@ internal sealed class LenderFiles
     /// <summary>Adds a pool as the venue of an asset's factor, and returns the asset's price in that pool.</summary>
     private async Task<double> AddVenueAsync(ChainReader chain, Address address, int index)
     {
-        await Task.Yield();
-        return 0;
+        var asset = _book.Assets[index];
+        var pool = await PoolReader.ReadAsync(chain, address);
+        ImportException Invalid(string text) => new(ImportFailure.InvalidInput, $"--venue {asset.Name}: {text}");
+        var token = Array.Find([pool.Token0, pool.Token1], token => token.Address == _tokens[index].Address)
+            ?? throw Invalid($"the pool trades {pool.Token0.Symbol} and {pool.Token1.Symbol}, neither of which is the "
+                + $"lender's {asset.Name} at {_tokens[index].Address}; choose a pool of that token");
+        var other = pool.GetOther(token);
+        var quote = _book.Assets.Where((_, position) => _tokens[position].Address == other.Address).FirstOrDefault()
+            ?? throw Invalid($"the pool's other token, {other.Symbol}, has no price, because no borrower holds it; "
+                + "choose a pool whose other token is a borrowed asset");
+        var price = pool.AddTo(_result, ImportedLender.GetVenueName(asset.Factor), token, quote.Price);
+        if (Math.Abs(price / asset.Price - 1) > MaxVenueDeviation)
+        {
+            throw Invalid($"the pool's price is {ValueText.Dollars(price)}, more than 5 % from the oracle's "
+                + $"{ValueText.Dollars(asset.Price)}; choose a pool that is actively traded");
+        }
+
+        if (quote.Factor != BookAsset.DollarFactor)
+        {
+            _result.Warn($"The venue of {asset.Name} pays in {quote.Name}, which the campaign values at its present "
+                + $"price. This overstates the venue's depth in dollars after a fall of {quote.Name}.");
+        }
+
+        return price;
     }
 
     private IEnumerable<string> FormatAssets()

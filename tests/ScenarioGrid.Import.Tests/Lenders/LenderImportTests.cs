@@ -1,0 +1,165 @@
+using System.Numerics;
+using System.Text.Json.Nodes;
+using ScenarioGrid.Import.Lenders;
+using ScenarioGrid.Import.Results;
+using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Import.Tests.Nodes;
+
+namespace ScenarioGrid.Import.Tests.Lenders;
+
+/// <summary>The checks, the options and the files of a lender's import.</summary>
+public sealed class LenderImportTests
+{
+    [Fact]
+    public async Task One_missing_base_unit_of_debt_fails_the_import()
+    {
+        var aave = new FakeAave(borrowers: 1);
+        aave.Node.Define(FakeAave.GetDebtToken(0), "scaledTotalSupply()", 1_000_000_001);
+
+        var error = await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync());
+
+        Assert.Equal(ImportFailure.InvalidData, error.Failure);
+    }
+
+    [Theory]
+    [InlineData(0, 1.0001)]
+    [InlineData(0, 0.9999)]
+    [InlineData(1, 1.0001)]
+    [InlineData(5, 0.99999)]
+    public async Task A_pool_that_values_an_account_differently_fails_the_import(int word, double factor)
+    {
+        var aave = new FakeAave(borrowers: 1);
+        double[] totals = [4000e8, 1000e8, 0, 8000, 7500, 3.2e18];
+        totals[word] *= factor;
+        aave.Node.Define(FakeAave.Pool, "getUserAccountData(address)", [.. totals.Select(total => (BigInteger)total)]);
+
+        var error = await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync());
+
+        Assert.Contains(aave.Borrowers[0].ToString(), error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_list_of_borrowers_replaces_the_logs_and_gives_the_same_files()
+    {
+        var aave = new FakeAave();
+        var scanned = ImportFiles.Format(await aave.ImportAsync());
+        using var folder = new TempFolder();
+        await File.WriteAllTextAsync(folder["positions.csv"], scanned["positions.csv"]);
+        aave.Node.Requests.Clear();
+
+        var listed = await aave.ImportAsync(new() { Borrowers = BorrowerFile.Read(folder["positions.csv"]) });
+
+        Assert.Equal(scanned, ImportFiles.Format(listed));
+        Assert.DoesNotContain("eth_getLogs", aave.Node.Requests);
+    }
+
+    [Fact]
+    public async Task An_old_list_and_the_logs_since_then_complete_each_other()
+    {
+        var aave = new FakeAave();
+        var options = new LenderOptions { Borrowers = aave.Borrowers[..30], FromBlock = 500 };
+
+        var result = await aave.ImportAsync(options);
+
+        Assert.Equal(60, ImportedBook.Read(result).Accounts.Count);
+        await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync(options with { FromBlock = 501 }));
+        await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync(options with { FromBlock = null }));
+    }
+
+    [Theory]
+    [InlineData("0x12\n", ":1")]
+    [InlineData("account\n\n0x0000000000000000000000000000000000000001\nalice\n", ":4")]
+    [InlineData("0x87870Bca3F3fD6335C3F4ce8392D69350B4fA4e2", ":1")]
+    [InlineData("account\n", "0 addresses")]
+    public void An_invalid_list_of_borrowers_is_rejected_with_the_line(string text, string expected)
+    {
+        using var folder = new TempFolder();
+        File.WriteAllText(folder["list"], text);
+
+        var error = Assert.Throws<ImportException>(() => BorrowerFile.Read(folder["list"]));
+
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Hostile_and_repeated_symbols_give_a_valid_campaign()
+    {
+        string[] symbols =
+        [
+            "=cmd|' /C calc'!A0", "a,b\n\"c\": {x", "", "WETH", "weth", "\u001b[2J", "1INCH", "BTC.b", "chain", "true",
+            "null", "USD", FakeNode.Key, "USD₮0",
+        ];
+
+        var result = await new FakeAave(collaterals: symbols).ImportAsync();
+
+        Assert.Empty(ImportedBook.LoadCampaign(result).Warnings);
+        Assert.Equal(symbols.Length + 1, ImportedBook.Read(result).Assets.Count);
+        Assert.All(ImportFiles.Format(result).Values, text =>
+        {
+            Assert.Matches(@"^[ -~\n]*$", text);
+            Assert.DoesNotContain(FakeNode.Key, text, StringComparison.Ordinal);
+        });
+    }
+
+    [Fact]
+    public async Task A_market_with_the_most_reserves_gives_a_valid_campaign()
+    {
+        var symbols = Enumerable.Range(1, 127).Select(number => $"T{number}").ToArray();
+
+        var result = await new FakeAave(borrowers: 140, symbols).ImportAsync();
+
+        Assert.NotNull(ImportedBook.LoadCampaign(result));
+        Assert.Equal(128, ImportedBook.Read(result).Assets.Count);
+    }
+
+    [Fact]
+    public async Task Only_a_known_stablecoin_at_par_is_assumed_to_be_constant()
+    {
+        var aave = new FakeAave(collaterals: ["WETH", "wstETH", "sUSDe", "DAI", "weETH"]);
+
+        var result = await aave.ImportAsync(new() { Follows = new Dictionary<string, string> { ["WEETH"] = "eth" } });
+
+        var factors = ImportedBook.Read(result).Assets.Select(asset => asset.Factor);
+        Assert.Equal(["USD", "ETH", "WSTETH", "SUSDE", "DAI", "ETH"], factors);
+        Assert.Contains("name: susde-depeg", result.Campaign, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_untested_revision_is_marked_as_assumed_with_a_warning()
+    {
+        var aave = new FakeAave();
+        aave.Node.Define(FakeAave.Pool, "POOL_REVISION()", 11);
+
+        var result = await aave.ImportAsync();
+
+        Assert.Equal(Origin.Assumed, result.Instances[0].Parameters.Items.Single(item => item.Name == "rules").Origin);
+        Assert.Single(result.Warnings);
+    }
+
+    [Fact]
+    public async Task An_oracle_in_another_currency_needs_the_price_of_that_currency()
+    {
+        var aave = new FakeAave();
+        aave.Node.Define(FakeAave.Oracle, "BASE_CURRENCY()", FakeNode.At(9));
+
+        await Assert.ThrowsAsync<ImportException>(() => aave.ImportAsync());
+        var result = await aave.ImportAsync(new() { QuotePrice = 3 });
+
+        Assert.Equal([3, 6000], ImportedBook.Read(result).GetPrices());
+    }
+
+    [Fact]
+    public async Task The_provenance_has_the_block_and_an_origin_for_every_column()
+    {
+        var files = ImportFiles.Format(await new FakeAave().ImportAsync());
+
+        var provenance = JsonNode.Parse(files[ImportFiles.Provenance])!;
+        Assert.Equal([31_337, 1000], [(int)provenance["chainId"]!, (int)provenance["blockNumber"]!]);
+        Assert.Contains((string)provenance["blockHash"]!, files[ImportFiles.Campaign], StringComparison.Ordinal);
+        foreach (var table in provenance["tables"]!.AsArray())
+        {
+            var described = table!["columns"]!.AsArray().SelectMany(column => ((string)column!["name"]!).Split(", "));
+            Assert.Equal(files[(string)table["file"]!].Split('\n')[0].Split(',').Order(), described.Order());
+        }
+    }
+}

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Starts a local chain, deploys Aave 3.6 and a Uniswap v3 pool, opens 40 accounts, imports them and runs the starter
+# campaign to a recommendation. It needs Node.js 20, npm and jq. See docs/import.md.
+#
+# usage: tests/contracts/import-demo.sh [FOLDER]
+# FOLDER receives the import and the run. Without it, they go to a temporary folder that is deleted.
+set -euo pipefail
+root=$(cd "$(dirname "$0")/../.." && pwd)
+source "$root/tests/contracts/imports/demo-chain.sh"
+folder=${1:-}
+if [ -z "$folder" ]; then
+  folder=$(mktemp -d)
+  trap 'rm -rf "$folder"' EXIT
+fi
+
+echo "== Starting anvil, deploying Aave and a pool, and opening accounts"
+start_demo_chain 40
+
+echo "== Importing Aave, with the pool as the venue for WETH"
+"$root/scenariogrid" import aave-v3 "$aave" --venue "WETH=$pool" --dir "$folder/aave" --no-cache
+
+echo "== Running the starter campaign without the node"
+input=${DEMO_CHAIN[1]}
+node_id=$DEMO_CHAIN_PID
+exec {input}>&-
+wait "$node_id"
+"$root/scenariogrid" run "$folder/aave/campaign.yaml" --runs "$folder/runs" --id demo
+
+# The exit code of `run` shows that the limits are met. This confirms that the report also recommends an action.
+"$root/scenariogrid" report demo --runs "$folder/runs" --format json --out - |
+  jq -e '.recommendation.action | . == "keep" or . == "change"' >/dev/null
