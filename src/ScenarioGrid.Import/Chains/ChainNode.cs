@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Numerics;
 using Nethereum.Hex.HexTypes;
 using Nethereum.RPC.Eth;
@@ -87,8 +88,10 @@ internal sealed class ChainNode(ChainOptions options, CancellationToken stop) : 
 
     private static BlockParameter ToParameter(long block) => new((ulong)block);
 
-    private static long ToInteger(HexBigInteger? number, long max) =>
-        number is not null && number.Value >= 0 && number.Value <= max ? (long)number.Value : throw Malformed();
+    private static long ToInteger(HexBigInteger? number, long max) => number?.HexValue is ['0', 'x', .. var digits]
+        && ulong.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var value) && value <= (ulong)max
+        ? (long)value
+        : throw Malformed();
 
     private static Address ToAddress(object[]? topics, int index)
     {

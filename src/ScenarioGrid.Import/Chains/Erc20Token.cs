@@ -72,6 +72,8 @@ internal sealed record Erc20Token(Address Address, string Symbol, int Decimals)
             return $"token-{address.ToString()[^6..]}";
         }
 
-        return char.IsAsciiLetter(symbol[0]) ? symbol : $"token-{symbol}";
+        // Tables take the word "null" for an empty cell.
+        var isUsable = char.IsAsciiLetter(symbol[0]) && !symbol.Equals("null", StringComparison.OrdinalIgnoreCase);
+        return isUsable ? symbol : $"token-{symbol}";
     }
 }

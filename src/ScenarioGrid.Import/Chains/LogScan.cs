@@ -107,7 +107,8 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
         var gaps = new List<BlockRange>();
         var next = FirstBlock;
         var lastBlock = chain.Block.Number;
-        foreach (var range in cached.Where(range => range.First <= lastBlock).OrderBy(range => range.First))
+        var relevant = cached.Where(range => range.Length > 0 && range.First <= lastBlock);
+        foreach (var range in relevant.OrderBy(range => range.First))
         {
             gaps.Add(new BlockRange(next, range.First - 1));
             next = Math.Max(next, range.Last + 1);

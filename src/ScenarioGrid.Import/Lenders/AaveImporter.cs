@@ -170,7 +170,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
             .Read("threshold, bonus, ltv, protocolFee", "fractions", Configuration)
             .Read("supplyCap, borrowCap", "tokens", Configuration)
             .Read("cash", "tokens", "getVirtualUnderlyingBalance(), or the balance of the aToken before version 3.1");
-        files.PositionColumns.Read("account", "the address", "every account with debt")
+        files.PositionColumns
             .Read("supplied", "tokens used as collateral", "scaledBalanceOf() times getReserveNormalizedIncome()")
             .Read("borrowed", "tokens", "scaledBalanceOf() times getReserveNormalizedVariableDebt(), plus stable debt")
             .Read("threshold, bonus", "fractions, only in e-mode", "getUserEMode() and getEModeCategoryData()");

@@ -45,7 +45,9 @@ internal sealed class LenderFiles
         _book = book with { Assets = [.. book.Assets.Zip(factors, (asset, factor) => asset with { Factor = factor })] };
         AssetColumns = result.AddTable(AssetsFile, FormatAssets())
             .Assume("follows", "the price factor", PriceFactorChoice.Reason);
-        PositionColumns = result.AddTable(PositionsFile, FormatPositions());
+        PositionColumns = result.AddTable(PositionsFile, FormatPositions())
+            .Read("account", "the address", "every account with debt")
+            .Read("asset", "the symbol", "symbol()");
 
         var prices = _book.GetPrices();
         var values = _book.Accounts.Select(account => _book.Evaluate(account, prices)).ToArray();

@@ -95,7 +95,7 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
             .Read("price of the collateral", $"relative to {loanToken.Symbol}", "price() of the oracle")
             .Read("threshold, bonus", "fractions", "the LLTV in idToMarketParams(), from which the bonus follows")
             .Read("cash", "tokens", "totalSupplyAssets less totalBorrowAssets in market()");
-        files.PositionColumns.Read("account", "the address", "every account with debt")
+        files.PositionColumns
             .Read("supplied", "tokens", "the collateral in position()")
             .Read("borrowed", "tokens", "the shares in position(), with interest up to the block");
     }

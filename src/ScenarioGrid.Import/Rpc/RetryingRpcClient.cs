@@ -63,9 +63,9 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         {
             return await request(this);
         }
-        catch (Exception e) when (e is RpcResponseFormatException or JsonException or FormatException
-            or ArgumentException or InvalidCastException)
+        catch (Exception e) when (e is not (RpcRejectionException or OperationCanceledException))
         {
+            // Nethereum throws many types of exception, including Exception itself, with text from the node.
             throw new RpcRejectionException(RejectionCause.Unknown, "the node's result has the wrong format");
         }
     }

@@ -24,9 +24,9 @@ public sealed partial class RpcEndpoint
                 Encoding.UTF8.GetBytes(userInfo.Contains(':', StringComparison.Ordinal) ? userInfo : userInfo + ":"));
         }
 
-        // Some providers put the key into the name of the host.
-        var text = $"{url.UserInfo}/{url.Host}/{url.PathAndQuery}";
-        var parts = Separator().Split($"{text}/{Uri.UnescapeDataString(text)}").Append(BasicCredentials ?? "");
+        // The key may be in any part after the scheme, including the host, and a node may repeat it in any form.
+        string[] forms = [url.OriginalString, url.AbsoluteUri, Uri.UnescapeDataString(url.OriginalString)];
+        var parts = forms.SelectMany(form => Separator().Split(form).Skip(1)).Append(BasicCredentials ?? "");
         _secrets = [.. parts.Where(part => part.Length >= MinSecretLength).OrderByDescending(part => part.Length)];
     }
 

@@ -98,17 +98,19 @@ async function setUpMorpho(loanToken, collateralToken, terms) {
   return market;
 }
 
-/** Finds each debt by repaying all of its shares, and then restores the chain. */
-function describeMorpho(market) {
-  return chain.withSnapshot(async () => {
-    const debts = {};
-    for (let index = 0; index < 10; index++) {
-      const user = borrower(index);
-      const { borrowShares } = await morpho.call('position', market.id, user);
-      await market.loanToken.send('mint', user, market.loanToken.toUnits(1e9));
-      const receipt = await morpho.sendFrom(user, 'repay', market.parameters, 0, borrowShares, user, '0x');
-      debts[user.toLowerCase()] = market.loanToken.fromUnits(morpho.events(receipt, 'Repay')[0].assets);
-    }
-    return { id: market.id, debts };
-  });
+async function describeMorpho(market) {
+  const debts = {};
+  for (let index = 0; index < 10; index++) {
+    const user = borrower(index);
+    debts[user.toLowerCase()] = await chain.withSnapshot(() => repayAll(market, user));
+  }
+  return { id: market.id, debts };
+}
+
+/** Repays all of a user's shares, and returns the amount that the contract takes for them. */
+async function repayAll(market, user) {
+  const { borrowShares } = await morpho.call('position', market.id, user);
+  await market.loanToken.send('mint', user, market.loanToken.toUnits(1e9));
+  const receipt = await morpho.sendFrom(user, 'repay', market.parameters, 0, borrowShares, user, '0x');
+  return market.loanToken.fromUnits(morpho.events(receipt, 'Repay')[0].assets);
 }
