@@ -98,7 +98,7 @@ public sealed class StarterCampaign
         var links = $"chain: chain, market: {Quote(factor.Market)}";
         var venue = FindVenuePrice(factor) is null
             ? $"{{kind: aggregator-venue, {links}, depthAt2Percent: {depth}}}  # ASSUMED"
-            : $"{{{links}}}  # ASSUMED to be the only pool that liquidators use";
+            : $"{{{links}, refillTime: 10m}}  # ASSUMED: the refill, and that liquidators use no other pool";
         return $$"""
 
                 # {{Quote(factor.Name)}}: accounts supply or owe {{Dollars(value)}} that follow it.
