@@ -34,9 +34,13 @@ internal static class RuleSets
     };
 
     /// <summary>Returns the terms of an asset under the rules.</summary>
-    public static AssetTerms Apply(CdpLending.Parameters p, AssetTerms terms) => p.Rules == LendingRules.MorphoBlue
-        ? terms with { BonusFollowsThreshold = true, Ltv = Quantity.None, Cash = Quantity.None, ProtocolFee = 0 }
-        : terms with { ProtocolFee = terms.ProtocolFee < Quantity.None ? terms.ProtocolFee : p.ProtocolFee };
+    public static AssetTerms Apply(CdpLending.Parameters p, AssetTerms terms)
+    {
+        var fee = terms.ProtocolFee < Quantity.None ? terms.ProtocolFee : p.ProtocolFee.Value;
+        return p.Rules == LendingRules.MorphoBlue
+            ? terms with { BonusFollowsThreshold = true, Ltv = Quantity.None, Cash = Quantity.None, ProtocolFee = 0 }
+            : terms with { ProtocolFee = fee };
+    }
 
     /// <summary>Returns the treatment of bad debt under the rules.</summary>
     public static BadDebtRule GetBadDebtRule(LendingRules rules) => rules switch
