@@ -11,6 +11,7 @@ internal sealed class AaveComparisons(string rules, string recordingName)
     private const double Hour = 3600;
 
     private readonly AaveRecording _recording = Recordings.Read<AaveRecording>(recordingName);
+    private readonly Dictionary<AaveLiquidation, Dictionary<LenderForm, SteppedLender>> _liquidated = [];
 
     /// <summary>Compares the health factors of the accounts with one collateral, or of those with several.</summary>
     public void CompareHealth(Comparison comparison, bool hasSeveral)
@@ -18,7 +19,7 @@ internal sealed class AaveComparisons(string rules, string recordingName)
         var cases = _recording.Liquidations.Where(item => (item.Account.Collateral.Count > 1) == hasSeveral);
         foreach (var item in cases)
         {
-            var book = new SteppedLender(CreateBook(item.Account), LenderForm.SeveralAssets, ticks: 1).Positions;
+            var book = Liquidate(item)[LenderForm.SeveralAssets].Positions;
             double[] prices = [.. book.Assets.Select(asset => item.Prices.GetValueOrDefault(asset.Name, asset.Price))];
             var borrower = book.Accounts.Select(account => book.Evaluate(account, prices)).Single(v => v.Debt > 0);
             comparison.Add(item, "health factor", item.Answer.Health, borrower.HealthFactor);
@@ -29,15 +30,10 @@ internal sealed class AaveComparisons(string rules, string recordingName)
     {
         foreach (var item in _recording.Liquidations.Where(candidate => candidate.Group == group))
         {
-            var book = CreateBook(item.Account) with { Cash = item.Cash ?? [] };
-            string[] keys = item.Strategy is null ? [] : [$"keeperStrategy: {item.Strategy}"];
-            foreach (var form in book.Forms)
+            var answer = item.Answer;
+            var debt = _recording.Reserves.Sum(r => r.Price * item.Account.Debt.GetValueOrDefault(r.Symbol));
+            foreach (var (form, lender) in Liquidate(item))
             {
-                var lender = new SteppedLender(book, form, ticks: 1, keys);
-                var debt = lender["debt"];
-                lender.SetPrices(item.Prices).Step();
-
-                var answer = item.Answer;
                 comparison.Add(item, $"{form}: repaid", answer.Repaid, lender.Repaid);
                 comparison.Add(item, $"{form}: received", answer.Received, lender.Received);
                 comparison.Add(item, $"{form}: protocol fee", answer.Fee, lender.Fee);
@@ -118,6 +114,21 @@ internal sealed class AaveComparisons(string rules, string recordingName)
                 comparison.Add(item, $"{form}", item.Answer, lender.Probe(item.Prices));
             }
         }
+    }
+
+    /// <summary>Returns each form of the lender after the tick of a liquidation. Each case runs only once.</summary>
+    private Dictionary<LenderForm, SteppedLender> Liquidate(AaveLiquidation item)
+    {
+        if (!_liquidated.TryGetValue(item, out var lenders))
+        {
+            var book = CreateBook(item.Account) with { Cash = item.Cash ?? [] };
+            string[] keys = item.Strategy is null ? [] : [$"keeperStrategy: {item.Strategy}"];
+            lenders = book.Forms.ToDictionary(
+                form => form, form => new SteppedLender(book, form, ticks: 1, keys).SetPrices(item.Prices).Step());
+            _liquidated.Add(item, lenders);
+        }
+
+        return lenders;
     }
 
     private static void Interrupt(SteppedLender lender, AaveInterruption item)

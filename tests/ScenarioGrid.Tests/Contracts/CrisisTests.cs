@@ -13,6 +13,9 @@ public sealed class CrisisTests
 
     private const string MostProfitable = "most-profitable";
 
+    /// <summary>Results that several tests need. The tests of one class do not run in parallel.</summary>
+    private static readonly Dictionary<string, (double Liquidated, double BadDebt)> Results = [];
+
     public static TheoryData<string, string> Crises => new()
     {
         { "crash", "aave-3.0" }, { "crash", "aave-3.6" }, { "squeeze", "aave-3.0" }, { "squeeze", "aave-3.6" },
@@ -23,11 +26,10 @@ public sealed class CrisisTests
     [MemberData(nameof(Crises))]
     public void Liquidations_and_bad_debt_are_within_one_percent_of_the_contracts(string crisis, string rules)
     {
-        var recording = Read(crisis);
-        var contracts = recording.Runs.Single(run => run.Rules == rules && run.Strategy == MostProfitable);
+        var contracts = Read(crisis).Runs.Single(run => run.Rules == rules && run.Strategy == MostProfitable);
         var tolerance = Bound * contracts.Liquidated;
 
-        var simulated = Simulate(recording, rules, MostProfitable);
+        var simulated = Simulate(crisis, rules, MostProfitable);
 
         // Otherwise a model without any bad debt would pass.
         Assert.True(contracts.FinalBadDebt > 2 * tolerance);
@@ -62,23 +64,21 @@ public sealed class CrisisTests
         ];
         foreach (var crisis in (string[])["crash", "squeeze", "squeeze-without-interest"])
         {
-            var recording = Read(crisis);
-            lines.AddRange(recording.Runs.Where(run => run.Strategy == MostProfitable)
-                .Select(run => Describe(crisis, recording, run, MostProfitable)));
+            lines.AddRange(Read(crisis).Runs.Where(run => run.Strategy == MostProfitable)
+                .Select(run => Describe(crisis, run, MostProfitable)));
         }
 
-        var crash = Read("crash");
-        foreach (var run in crash.Runs)
+        foreach (var run in Read("crash").Runs)
         {
-            lines.Add(Describe("crash", crash, run, run.Strategy == MostProfitable ? "pro-rata" : MostProfitable));
+            lines.Add(Describe("crash", run, run.Strategy == MostProfitable ? "pro-rata" : MostProfitable));
         }
 
         ValidationPage.AssertTable("crises", lines);
     }
 
-    private static string Describe(string crisis, CrisisRecording recording, CrisisRun run, string pairChoice)
+    private static string Describe(string crisis, CrisisRun run, string pairChoice)
     {
-        var simulated = Simulate(recording, run.Rules, pairChoice);
+        var simulated = Simulate(crisis, run.Rules, pairChoice);
         string Compare(double contracts, double model) =>
             Invariant($"{contracts / 1e6:0.00}M | {100 * (model - contracts) / run.Liquidated:+0.00;-0.00;0.00} %");
 
@@ -99,11 +99,17 @@ public sealed class CrisisTests
             TickSeconds = recording.StepSeconds,
         };
 
-    private static (double Liquidated, double BadDebt) Simulate(
-        CrisisRecording recording, string rules, string pairChoice)
+    private static (double Liquidated, double BadDebt) Simulate(string crisis, string rules, string pairChoice)
     {
-        var campaign = CreateBook(recording, rules).Load(LenderForm.SeveralAssets, $"pairChoice: {pairChoice}");
-        var means = CampaignRuns.RunMeans(campaign with { StressCases = StressCaseSet.None });
-        return (means("lender.liquidated"), means("lender.badDebt"));
+        var key = $"{crisis} {rules} {pairChoice}";
+        if (!Results.TryGetValue(key, out var result))
+        {
+            var campaign = CreateBook(Read(crisis), rules).Load(LenderForm.SeveralAssets, $"pairChoice: {pairChoice}");
+            var means = CampaignRuns.RunMeans(campaign with { StressCases = StressCaseSet.None });
+            result = (means("lender.liquidated"), means("lender.badDebt"));
+            Results.Add(key, result);
+        }
+
+        return result;
     }
 }
