@@ -17,6 +17,7 @@ public class SiloContractTests
     public void All_instruments_of_the_meter_are_found()
     {
         var created = Repository.Files("src", ".cs").Select(Repository.Read)
+            .Select(text => text.Replace("Parameter.Create", "", StringComparison.Ordinal))
             .Sum(text => text.Split("eter.Create").Length - 1);
         Assert.Equal(created, SiloContract.Metrics.Count);
     }

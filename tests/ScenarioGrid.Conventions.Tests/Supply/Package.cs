@@ -15,6 +15,10 @@ internal sealed record Package(string Name, string Version, string Licence, stri
     {
         ["CommandLineParser"] = "MIT", ["diskann-garnet"] = "MIT", ["K4os.Compression.LZ4"] = "MIT",
         ["KeraLua"] = "MIT", ["System.Security.Cryptography.ProtectedData"] = "MIT",
+        ["Nethereum.ABI"] = "MIT", ["Nethereum.Contracts"] = "MIT", ["Nethereum.Hex"] = "MIT",
+        ["Nethereum.JsonRpc.Client"] = "MIT", ["Nethereum.Merkle.Patricia"] = "MIT", ["Nethereum.Model"] = "MIT",
+        ["Nethereum.RLP"] = "MIT", ["Nethereum.RPC"] = "MIT", ["Nethereum.Util"] = "MIT",
+        ["Nethereum.Util.Rest"] = "MIT",
     };
 
     private static readonly string Folder = Environment.GetEnvironmentVariable("NUGET_PACKAGES")

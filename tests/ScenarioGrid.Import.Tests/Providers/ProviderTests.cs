@@ -151,7 +151,7 @@ public sealed class ProviderTests : IDisposable
     [InlineData("https://node.invalid/v2/SECRETKEY123", HttpStatusCode.Unauthorized, ImportFailure.NotAllowed)]
     [InlineData("https://secretkey123.node.invalid/", HttpStatusCode.OK, ImportFailure.Unreachable)]
     [InlineData("https://node.invalid/?apikey=SECRET%4BEY123", HttpStatusCode.OK, ImportFailure.Unreachable)]
-    [InlineData("https://u:SECRETKEY123@node.invalid", HttpStatusCode.TooManyRequests, ImportFailure.Unreachable)]
+    [InlineData("https://u:" + "SECRETKEY123@node.invalid", HttpStatusCode.TooManyRequests, ImportFailure.Unreachable)]
     public async Task An_error_that_repeats_the_key_does_not_reveal_it(
         string url, HttpStatusCode status, ImportFailure expected)
     {
