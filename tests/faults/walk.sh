@@ -14,8 +14,10 @@ cleanup() {
 }
 trap cleanup EXIT
 cd "$work"
+# A small budget of further paths still exercises the simulations after the sweep.
+crisis=("$root/examples/coupled-crisis.yaml" --paths 16 --set extraPaths=256)
 grid cluster up --silos 3 | tee up
-id=$(grid submit "$root/examples/coupled-crisis.yaml" --paths 16 --id survivor --no-wait)
+id=$(grid submit "${crisis[@]}" --id survivor --no-wait)
 victim=$(sed -n 's/^silo 2 *pid \([0-9]*\).*/\1/p' up)
 for _ in $(seq 600); do
   grid cluster status -o json | grep -q "$id cell" && break
@@ -32,7 +34,7 @@ ignore_verdict grid wait "$id" --timeout 10m
 ignore_verdict grid show "$id" --cluster local
 grid report "$id" --format md --out "$work/report.md"
 head -n 3 "$work/report.md"
-ignore_verdict grid run "$root/examples/coupled-crisis.yaml" --paths 16 --id alone >/dev/null 2>&1
+ignore_verdict grid run "${crisis[@]}" --id alone >/dev/null 2>&1
 cluster=$(sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$id/manifest.json")
 alone=$(sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' runs/alone/manifest.json)
 test -n "$cluster"

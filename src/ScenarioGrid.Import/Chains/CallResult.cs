@@ -84,7 +84,13 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
     public ImportException Invalid(string what) => new(ImportFailure.InvalidData,
         $"{call} returned {what}; the contract is not of a supported kind, or the node's data is wrong");
 
-    private ReadOnlySpan<byte> GetWord(int word) => word < WordCount
-        ? data.AsSpan(word * WordBytes, WordBytes)
-        : throw Invalid(Succeeded ? "too few values" : "nothing, or reverted");
+    private ReadOnlySpan<byte> GetWord(int word)
+    {
+        if (word >= WordCount)
+        {
+            throw Invalid(Succeeded ? "too few values" : "nothing, or reverted");
+        }
+
+        return data.AsSpan(word * WordBytes, WordBytes);
+    }
 }

@@ -19,7 +19,8 @@ internal sealed class ContractCall(Address target, string signature, params BigI
     public Address Target => target;
 
     /// <summary>The selector and the encoded arguments.</summary>
-    public byte[] Data { get; } = [.. s_selectors.GetOrAdd(signature, ComputeSelector), .. arguments.SelectMany(Encode)];
+    public byte[] Data { get; } =
+        [.. s_selectors.GetOrAdd(signature, ComputeSelector), .. arguments.SelectMany(Encode)];
 
     public override string ToString() => $"{signature} on {target}";
 

@@ -153,10 +153,10 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         {
             using var response = await _http.PostAsync(_options.Endpoint.Url, content, _stop);
             var body = ParseObject(await response.Content.ReadAsByteArrayAsync(_stop));
-            var hasError = body?["error"] is { Type: not JTokenType.Null };
-            return response.IsSuccessStatusCode && !hasError && body?["result"] is { } result
+            var error = body?["error"] is { Type: not JTokenType.Null } stated ? stated : null;
+            return response.IsSuccessStatusCode && error is null && body?["result"] is { } result
                 ? new RpcResponseMessage(request.Id, result)
-                : throw Reject(response, hasError ? body!["error"] : null);
+                : throw Reject(response, error);
         }
         catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
         {
@@ -178,7 +178,9 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     private RpcRejectionException Reject(HttpResponseMessage response, JToken? error)
     {
         var cause = Classify(response.StatusCode);
-        var message = response.IsSuccessStatusCode ? "the response is not JSON-RPC" : $"HTTP {(int)response.StatusCode}";
+        var message = response.IsSuccessStatusCode
+            ? "the response is not JSON-RPC"
+            : $"HTTP {(int)response.StatusCode}";
         if (error is not null)
         {
             var fields = error as JObject;
