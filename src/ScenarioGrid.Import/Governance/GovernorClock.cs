@@ -58,7 +58,7 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
     {
         var source = Origin == Origin.Read
             ? $"{name}()"
-            : $"{name}() is {units} blocks, of {ValueText.Number(UnitSeconds)} s each";
+            : $"{name}() in blocks ({units}), times {ValueText.Number(UnitSeconds)} s";
         return new ImportedValue(name, ValueText.Duration(ToSeconds(units)), Origin, source);
     }
 

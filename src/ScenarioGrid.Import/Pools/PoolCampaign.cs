@@ -32,7 +32,8 @@ internal static class PoolCampaign
             campaign: {{result.Kind}}
             description: >-
               How much can a lending market lend against {{symbol}} if its liquidators sell only in this pool? The
-              lender, its borrowers, the crash and the time that the pool takes to refill are ASSUMED.
+              lender, its borrowers, the crash and the time that the pool takes to refill are ASSUMED. The answer
+              is too high if no other market exists from which arbitrageurs can refill it.
               {{result.SourceSentence}}
             include: [{{ImportFiles.Instances}}]
             seed: 1
