@@ -10,6 +10,9 @@ internal sealed record PriceBars(long Seconds, IReadOnlyList<PriceBars.Bar> Bars
     private const long Minute = TimeSpan.SecondsPerMinute;
     private const long Hour = TimeSpan.SecondsPerHour;
 
+    /// <summary>The number of rows that a price file needs.</summary>
+    private const int MinBars = 3;
+
     /// <summary>The share of bars without an update above which calibration warns about stale prices.</summary>
     private const double MaxHeldShare = 0.05;
 
@@ -23,12 +26,12 @@ internal sealed record PriceBars(long Seconds, IReadOnlyList<PriceBars.Bar> Bars
 
     /// <summary>Returns the shortest bars of which nearly all have an update, or else the longest.</summary>
     /// <param name="rounds">Rounds with positive answers, in the order of time.</param>
-    /// <returns>The bars, or null if the history is shorter than two bars of any length.</returns>
+    /// <returns>The bars, or null if the history is too short for a price file.</returns>
     public static PriceBars? Create(FeedRound[] rounds)
     {
         var isLong = rounds[^1].Time - rounds[0].Time >= MinSpanForHours;
         var candidates = s_lengths.Where(seconds => seconds >= Hour || !isLong)
-            .Select(seconds => Create(rounds, seconds)).Where(bars => bars.Bars.Count >= 2).ToArray();
+            .Select(seconds => Create(rounds, seconds)).Where(bars => bars.Bars.Count >= MinBars).ToArray();
         return Array.Find(candidates, bars => bars.HeldCount <= MaxHeldShare * bars.Bars.Count)
             ?? candidates.LastOrDefault();
     }

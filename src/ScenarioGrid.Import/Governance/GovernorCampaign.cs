@@ -22,13 +22,16 @@ internal static class GovernorCampaign
     /// <summary>The tolerated expected loss as a share of the treasury (assumed).</summary>
     private const double LimitShare = 0.02;
 
-    private static readonly long[] s_addedTimelocks = [0, 2 * Day, 7 * Day];
+    private static readonly long[] s_addedTimelocks = [0, 2 * Day, 7 * Day, 14 * Day];
 
     public static string Format(ImportResult result, string symbol, GovernorFigures figures)
     {
         var timelocks = s_addedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
             .Distinct().ToArray();
         var horizon = ((figures.VotingTime + timelocks[^1]) / Day + 7) * Day;
+
+        // Ticks that suit a proposal of a few hours would make the weeks of the longest timelock too slow to simulate.
+        var ticks = figures.VotingTime + figures.Timelock < Day ? "\n  tick: 1h\n  stressTick: 1h" : "";
 
         // The bounds are those of the parameters.
         var capitalisation = figures.Supply * figures.TokenPrice;
@@ -47,7 +50,7 @@ internal static class GovernorCampaign
             seed: 1
             paths: 512
             scenario:
-              horizon: {{ValueText.Duration(horizon)}}
+              horizon: {{ValueText.Duration(horizon)}}{{ticks}}
               instances:
                 # This venue represents all exchanges together. It holds 2 % of the token's market value.
                 exchange: {kind: constant-product-venue, market: token, liquidity: {{liquidity}}, liquiditySpeed: 0 /yr}

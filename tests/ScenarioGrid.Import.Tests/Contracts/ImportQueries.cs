@@ -39,14 +39,18 @@ internal static class ImportQueries
     ];
 
     /// <summary>Writes the files and loads the starter campaign, which must have no warning.</summary>
-    public static Campaign LoadCampaign(this ImportResult result)
+    public static Campaign LoadCampaign(this ImportResult result, params string[] overrides)
     {
         using var folder = new TempFolder();
         ImportFiles.Write(ImportFiles.Format(result), folder.Path);
-        var campaign = CampaignLoader.Load(folder[ImportFiles.Campaign], BuiltInComponents.Catalog);
+        var campaign = CampaignLoader.Load(folder[ImportFiles.Campaign], BuiltInComponents.Catalog, overrides);
         Assert.Empty(campaign.Warnings);
         return campaign;
     }
+
+    /// <summary>Loads a pool's campaign without the providers' flows, which would change the depth in the first tick.
+    /// </summary>
+    public static Campaign LoadPool(this ImportResult result) => result.LoadCampaign("pool.liquiditySpeed=0 /yr");
 
     /// <summary>Opens the campaign's pool at its market's price, and sends it one order.</summary>
     /// <param name="campaign">A starter campaign for a pool.</param>

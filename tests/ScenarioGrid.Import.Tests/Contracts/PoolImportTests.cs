@@ -57,7 +57,7 @@ public sealed class PoolImportTests : IDisposable
     [Fact]
     public async Task A_sale_within_the_current_range_follows_the_pools_liquidity()
     {
-        var campaign = (await DefineV3().ImportAsync(V3)).LoadCampaign();
+        var campaign = (await DefineV3().ImportAsync(V3)).LoadPool();
 
         Assert.Equal(5e6 * 997 / (5e6 + 997), campaign.Trade(isSale: true, 1000), 1e-6);
     }
@@ -111,8 +111,8 @@ public sealed class PoolImportTests : IDisposable
     }
 
     [Theory]
-    [InlineData("token0", 3, "0.75 USD", "6000000 USD")]
-    [InlineData("abc", 3, "0.75 USD", "6000000 USD")]
+    [InlineData("token0", 3.0, "0.75 USD", "6000000 USD")]
+    [InlineData("abc", 3.0, "0.75 USD", "6000000 USD")]
     [InlineData("0x0000000000000000000000000000000ABC000003", 0.5, "2 USD", "4000000 USD")]
     [InlineData(null, null, "4 USD", "8000000 USD")]
     public async Task The_quote_token_and_its_price_determine_the_dollar_values(

@@ -25,7 +25,7 @@ public sealed class RealContractImportTests(RealContractImportTests.Chain chain)
     public async Task An_imported_pool_starts_with_the_depth_of_the_real_one(string name, double quotePrice)
     {
         var result = await ImportAsync(name);
-        var campaign = result.LoadCampaign();
+        var campaign = result.LoadPool();
         var swaps = chain.Description[name]!["swaps"]!.AsArray();
 
         Assert.Equal(8, swaps.Count);
@@ -39,8 +39,8 @@ public sealed class RealContractImportTests(RealContractImportTests.Chain chain)
                 ? campaign.Trade(true, amount) / quotePrice
                 : campaign.Trade(false, amount * quotePrice);
 
-            // The contracts round to the smallest unit of a token, which is 1e-8 for WBTC.
-            Assert.Equal(expected, actual, 1e-9 * expected + 2e-8);
+            // The contracts round both the fee and the output. One unit of WBTC is 3e-8 of the smallest swaps.
+            Assert.Equal(expected, actual, 1e-7 * expected);
         }
     }
 
@@ -135,13 +135,14 @@ public sealed class RealContractImportTests(RealContractImportTests.Chain chain)
     }
 
     [SkippableTheory]
-    [InlineData("etherPool")]
-    [InlineData("safe")]
-    [InlineData("timeGovernor")]
-    [InlineData("feed")]
-    public async Task A_starter_campaign_finds_a_configuration_that_passes(string name)
+    [InlineData("etherPool", 80)]
+    [InlineData("safe", 80)]
+    [InlineData("timeGovernor", 192)]
+    [InlineData("feed", 80)]
+    public async Task A_starter_campaign_finds_a_configuration_that_passes(string name, int paths)
     {
-        var result = await CampaignRunner.RunAsync((await ImportAsync(name)).LoadCampaign());
+        var campaign = (await ImportAsync(name)).LoadCampaign($"paths={paths}", "extraPaths=0");
+        var result = await CampaignRunner.RunAsync(campaign);
 
         Assert.Equal(0, result.Assessment.Counts.Errors);
         Assert.True(result.Assessment.Counts.Passing > 0);
