@@ -157,9 +157,12 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
             start = (await chain.GetBlockAsync(Math.Min(block, chain.Block.Number))).Timestamp;
         }
 
-        return start >= chain.Block.Timestamp
-            ? throw Reject($"the history must start before {chain.Block}; check --since or --from-block")
-            : start ?? (Rounds is null ? chain.Block.Timestamp - DefaultHistory : 0);
+        if (start >= chain.Block.Timestamp)
+        {
+            throw Reject($"the history must start before {chain.Block}; check --since or --from-block");
+        }
+
+        return start ?? (Rounds is null ? chain.Block.Timestamp - DefaultHistory : 0);
     }
 
     /// <summary>Adds the table of all rounds, and returns those with a positive answer.</summary>

@@ -28,6 +28,7 @@ internal static class GovernorCampaign
     {
         var timelocks = s_addedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
             .Distinct().ToArray();
+        var sweep = string.Join(", ", timelocks.Select(ValueText.Duration));
         var horizon = ((figures.VotingTime + timelocks[^1]) / Day + 7) * Day;
 
         // Ticks that suit a proposal of a few hours would make the weeks of the longest timelock too slow to simulate.
@@ -60,7 +61,7 @@ internal static class GovernorCampaign
                 - {name: buyer, at: 1h, attack: vote-buying, governance: dao, market: token, venue: exchange,
                    source: bribed, bribe: 6 %, budget: {{budget}}, dailyVolume: {{volume}} token}
             sweep:
-              dao.timelock: [{{string.Join(", ", timelocks.Select(ValueText.Duration))}}]
+              dao.timelock: [{{sweep}}]
               dao.guardians: [0, 8]
             current: {dao.timelock: {{ValueText.Duration(figures.Timelock)}}, dao.guardians: 0}
             uncertainties:
