@@ -308,7 +308,8 @@ public static class CampaignFile
             if (needed > paths)
             {
                 problems.Warn(nodes!.Items[i], "PATHS", FormattableString.Invariant(
-                    $"{limit.Text} cannot pass in a sweep with only {paths} paths; set paths to {needed} or more"));
+                    $"{limit.Text} needs {needed} paths to pass, but the sweep has {paths}; set paths to {needed} or ")
+                    + "more, or the verdict depends on the further paths that extraPaths allows");
             }
         }
     }

@@ -5,7 +5,8 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The reader of the YAML files that a campaign lists under <c>include</c>.</summary>
-/// <remarks>An included file has the shape of a campaign, but contains only instances and correlations.</remarks>
+/// <remarks>An included file has the shape of a campaign, but contains only instances, correlations and notes on
+/// their source.</remarks>
 /// <param name="folders">The folders that the campaign may read.</param>
 internal sealed class IncludedFiles(InputFolders folders)
 {
@@ -18,8 +19,12 @@ internal sealed class IncludedFiles(InputFolders folders)
     /// <summary>The maximum length of a chain of files that include each other, not counting the campaign.</summary>
     public const int MaxDepth = 4;
 
+    private const string DescriptionKey = "description";
+    private const string WarningsKey = "warnings";
+
     private readonly Dictionary<string, byte[]> _contents = new(StringComparer.Ordinal);
     private readonly List<string> _origin = [];
+    private readonly List<string> _notes = [];
 
     /// <summary>One line for each file of the last merge, with its name and hash.</summary>
     public IReadOnlyList<string> Origin => _origin;
@@ -32,6 +37,7 @@ internal sealed class IncludedFiles(InputFolders folders)
     public SpecMap? Merge(SpecMap root, DiagnosticBag problems)
     {
         _origin.Clear();
+        _notes.Clear();
         if (!root.TryGet(Key, out _))
         {
             return root;
@@ -43,7 +49,7 @@ internal sealed class IncludedFiles(InputFolders folders)
             CheckInstancesAreDeclared(root, merged, problems);
         }
 
-        return problems.HasErrors ? null : merged;
+        return problems.HasErrors ? null : AppendNotes(merged);
     }
 
     private static SpecMap? FindInstances(SpecMap root) =>
@@ -69,7 +75,7 @@ internal sealed class IncludedFiles(InputFolders folders)
 
     private static void CheckKeys(SpecMap file, KeyReader keys)
     {
-        keys.CheckKnown(file, ["version", Key, "scenario"]);
+        keys.CheckKnown(file, ["version", Key, DescriptionKey, WarningsKey, "scenario"]);
         if (file.TryGet("version", out _))
         {
             keys.Integer(file, "version", CampaignFile.Version, CampaignFile.Version, defaultValue: null);
@@ -136,7 +142,50 @@ internal sealed class IncludedFiles(InputFolders folders)
         }
 
         CheckKeys(map, keys);
+        ReadNotes(map, keys);
         return Expand(map, [.. chain, path], problems);
+    }
+
+    /// <summary>Collects the description and the warnings of an included file, and reports the warnings.</summary>
+    private void ReadNotes(SpecMap file, KeyReader keys)
+    {
+        if (keys.OptionalText(file, DescriptionKey) is { } description)
+        {
+            _notes.Add(description);
+        }
+
+        foreach (var item in keys.OptionalList(file, WarningsKey)?.Items ?? [])
+        {
+            if (keys.As<SpecScalar>(item, WarningsKey, "a list of texts") is { } warning)
+            {
+                keys.Problems.Warn(warning, "INPUT_DATA", warning.Text);
+                _notes.Add($"Warning: {warning.Text}");
+            }
+        }
+    }
+
+    /// <summary>Adds the notes to the campaign's description, so that the stored run and its reports have them.
+    /// </summary>
+    private SpecMap AppendNotes(SpecMap root)
+    {
+        root.TryGet(DescriptionKey, out var own);
+        if (_notes.Count == 0 || own is not (null or SpecScalar))
+        {
+            return root;
+        }
+
+        var result = root.CopyUnder(null, "");
+        var text = string.Join(' ', _notes.Prepend((own as SpecScalar)?.Text.Trim()).OfType<string>());
+        var place = own ?? root;
+        var description = new SpecScalar(
+            result, DescriptionKey, place.File, place.Line, place.Column, text, isPlain: false, textColumn: 0);
+        result.Append(new SpecEntry(DescriptionKey, place.Line, place.Column, description));
+        foreach (var entry in root.Entries.Where(entry => entry.Key != DescriptionKey))
+        {
+            result.Append(entry);
+        }
+
+        return result;
     }
 
     private string? FindProblem(string name, string path, IReadOnlyList<string> chain)

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Import.Chains;
 /// </remarks>
 /// <param name="call">The call.</param>
 /// <param name="data">The returned bytes, which are empty if the call reverted.</param>
-/// <param name="endpoint">The endpoint, whose parts are removed from any text.</param>
+/// <param name="endpoint">The endpoint, whose key is removed from any text.</param>
 internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint endpoint)
 {
     private const int WordBytes = 32;
@@ -60,7 +60,7 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
     public string GetText()
     {
         var bytes = WordCount == 1 ? GetWord(0).TrimEnd((byte)0) : GetBytes(GetTarget(0), MaxTextBytes);
-        return endpoint.Clean(Encoding.UTF8.GetString(bytes));
+        return endpoint.CleanData(Encoding.UTF8.GetString(bytes));
     }
 
     /// <summary>Returns the index of the word to which an offset points.</summary>

@@ -72,7 +72,7 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
             + $"{ValueText.Time(rounds[^1].Time)}. They suggest a heartbeat of "
             + $"{ValueText.RoundedDuration(triggers.Heartbeat)} and a deviation threshold of "
             + $"{ValueText.Percent(triggers.Deviation)}.";
-        result.Campaign = FeedCampaign.Format(result, name, triggers.Deviation);
+        result.Campaign = FeedCampaign.Format(name, triggers.Deviation);
     }
 
     /// <summary>Removes the characters that have a meaning in YAML, Markdown or HTML.</summary>
@@ -159,7 +159,8 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
 
         if (start >= chain.Block.Timestamp)
         {
-            throw Reject($"the history must start before {chain.Block}; check --since or --from-block");
+            throw Reject($"the history must start before block {chain.Block.Number} ({chain.Block.Time}); "
+                + "check --since or --from-block");
         }
 
         return start ?? (Rounds is null ? chain.Block.Timestamp - DefaultHistory : 0);
@@ -192,8 +193,8 @@ public sealed class ChainlinkImporter(Address address) : Importer(Kind, address)
         var positive = Array.FindAll(rounds, round => round.Answer.Sign > 0);
         if (reader.MissingCount > 0 || positive.Length < rounds.Length)
         {
-            result.Warn($"{PriceFile} leaves out rounds without an answer of their own ({reader.MissingCount}) and "
-                + $"answers that are not positive ({rounds.Length - positive.Length}).");
+            result.Warn($"Rounds that {PriceFile} omits because they have no positive answer: "
+                + $"{reader.MissingCount + rounds.Length - positive.Length}.");
         }
 
         return positive;

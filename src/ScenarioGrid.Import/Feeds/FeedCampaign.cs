@@ -7,7 +7,7 @@ internal static class FeedCampaign
 {
     private static readonly double[] s_deviationMultiples = [0.25, 0.5, 1, 2];
 
-    public static string Format(ImportResult result, string name, double deviation)
+    public static string Format(string name, double deviation)
     {
         var deviations = s_deviationMultiples.Select(multiple => Math.Min(multiple * deviation, 1)).Distinct();
         return $$"""
@@ -17,7 +17,6 @@ internal static class FeedCampaign
               Does the feed {{name}} stay within 5 % of the market, a usual liquidation bonus, in a crash like that
               of 10 October 2025? A lower deviation threshold reduces the error, but needs more updates. The present
               threshold is ESTIMATED from the history. The crash and the latency are ASSUMED.
-              {{result.SourceSentence}}
             include: [{{ImportFiles.Instances}}]
             seed: 1
             paths: 256

@@ -24,7 +24,7 @@ internal static class GovernorCampaign
 
     private static readonly long[] s_addedTimelocks = [0, 2 * Day, 7 * Day, 14 * Day];
 
-    public static string Format(ImportResult result, string symbol, GovernorFigures figures)
+    public static string Format(string symbol, GovernorFigures figures)
     {
         var timelocks = s_addedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
             .Distinct().ToArray();
@@ -46,13 +46,14 @@ internal static class GovernorCampaign
               Can an attacker take the treasury with bought or bribed votes of {{symbol}}, and would a longer timelock
               or a veto by 4 of 8 guardians prevent it? The turnout, the price of a vote and the absence of a veto
               today are ASSUMED.
-              {{result.SourceSentence}}
             include: [{{ImportFiles.Instances}}]
             seed: 1
             paths: 512
             scenario:
               horizon: {{ValueText.Duration(horizon)}}{{ticks}}
               instances:
+                # A market from 'scenariogrid calibrate' can replace this one.
+                token: {kind: gbm-market, spot: {{ValueText.Exact(figures.TokenPrice)}} USD, volatility: 80 %/yr}
                 # This venue represents all exchanges together. It holds 2 % of the token's market value.
                 exchange: {kind: constant-product-venue, market: token, liquidity: {{liquidity}}, liquiditySpeed: 0 /yr}
                 dao: {vetoThreshold: 4, detectionTime: 1d}

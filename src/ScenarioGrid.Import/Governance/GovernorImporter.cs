@@ -54,13 +54,13 @@ public sealed class GovernorImporter(Address address) : Importer(Kind, address)
         var treasury = await AddTreasuryAsync(chain, result, dao, token, timelock.Executor, supply);
         await AddOtherPowersAsync(chain, result, token);
         dao.Assume("guardians", "0", "no veto; if a multisig can cancel proposals, set guardians and vetoThreshold");
-        AddMarket(result, token);
+        WarnWithoutPrice(result, token);
 
         result.Summary = $"A proposal needs {ValueText.Number(quorum)} {token.Symbol} of a supply of "
             + $"{ValueText.Number(supply)}. It can be executed after {ValueText.RoundedDuration(votingTime)} of delay "
             + $"and voting, and a timelock of {ValueText.RoundedDuration(timelock.Delay)}.";
         var figures = new GovernorFigures(votingTime, timelock.Delay, treasury, supply, TokenPrice ?? 1);
-        result.Campaign = GovernorCampaign.Format(result, token.Symbol, figures);
+        result.Campaign = GovernorCampaign.Format(token.Symbol, figures);
     }
 
     /// <summary>Adds the three periods, and returns the time from a proposal to the end of its vote.</summary>
@@ -182,12 +182,8 @@ public sealed class GovernorImporter(Address address) : Importer(Kind, address)
         }
     }
 
-    private void AddMarket(ImportResult result, Erc20Token token)
+    private void WarnWithoutPrice(ImportResult result, Erc20Token token)
     {
-        var reason = TokenPrice is null ? "not read; see --token-price" : "--token-price";
-        result.AddInstance("token", "gbm-market")
-            .Assume("spot", $"{ValueText.Exact(TokenPrice ?? 1)} USD", reason)
-            .Assume("volatility", "80 %/yr", "fit it with 'scenariogrid calibrate'");
         if (TokenPrice is null)
         {
             result.Warn($"The price of {token.Symbol} is not read. Without --token-price it is set to 1 USD, so every "

@@ -53,7 +53,8 @@ internal sealed record GovernorTimelock(Address Executor, long Delay, string Sou
 
         if (isController)
         {
-            result.Warn("Other proposers and administrators of the timelock are not read. They need no vote.");
+            result.Warn("Other proposers and administrators of the timelock are not read. "
+                + "They can act without a vote.");
         }
 
         var delay = results[isController ? 0 : 2].GetInteger(0, 0, uint.MaxValue);

@@ -14,7 +14,7 @@ internal static class SafeCampaign
     /// <summary>The number of owners below which the campaign also tries a larger Safe.</summary>
     private const int LargerSigners = 7;
 
-    public static string Format(ImportResult result, int signers, int threshold, double value, int moduleCount)
+    public static string Format(int signers, int threshold, double value, int moduleCount)
     {
         var step = (signers + MaxThresholds - 1) / MaxThresholds;
         var thresholds = Enumerable.Range(1, signers).Where(count => (count - threshold) % step == 0);
@@ -31,7 +31,6 @@ internal static class SafeCampaign
               {{caveat}}Is {{threshold}} of {{signers}} the right threshold for this Safe? A low one makes a theft with
               stolen keys likely, and a high one delays payments. The rate at which keys are stolen, their independence
               and the availability of the owners are ASSUMED.
-              {{result.SourceSentence}}
             include: [{{ImportFiles.Instances}}]
             seed: 1
             paths: 256
@@ -40,6 +39,7 @@ internal static class SafeCampaign
               tick: 2h
               instances:
                 safe:
+                  largestOrganisation: 1  # the most keys with one holder, which the chain does not show
                   keyCompromise: 0.1 /yr  # for each owner
                   keyRotation: 2 /yr  # a stolen key stays valid for half a year on average
                   availability: 80 %

@@ -54,11 +54,10 @@ public sealed class SafeImporter(Address address) : Importer(Kind, address)
             .Read("signers", $"{owners.Length}", "getOwners()")
             .Read("threshold", $"{threshold}", "getThreshold()")
             .Assume("value", $"{ValueText.Exact(value)} USD", Value is null ? "not read; see --value" : "--value")
-            .Assume("limit", "none", "a Safe has no outflow limit unless a guard adds one")
-            .Assume("largestOrganisation", "1", "the chain does not show which keys have the same holder");
+            .Assume("limit", "none", "a Safe has no outflow limit unless a guard adds one");
         result.Summary = $"The Safe requires {threshold} of {owners.Length} signatures"
             + (moduleCount > 0 ? $", but its modules ({moduleCount}) can act without any." : " and has no module.");
-        result.Campaign = SafeCampaign.Format(result, owners.Length, threshold, value, moduleCount);
+        result.Campaign = SafeCampaign.Format(owners.Length, threshold, value, moduleCount);
     }
 
     private static async Task WarnAboutNestedSafesAsync(ChainReader chain, Address[] owners, ImportResult result)

@@ -25,6 +25,12 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
     private const int MaxSentinelGrace = 86_400;
 
+    /// <summary>The lowest initial utilisation that the model accepts.</summary>
+    private const double MinUtilisation = 0.05;
+
+    /// <summary>The error in the mean borrow rate per year from which the import warns.</summary>
+    private const double MaxRateDifference = 0.05;
+
     /// <summary>Returns the event that names a debtor. The debtor is onBehalfOf, who may not be the caller.</summary>
     internal static AccountEvent GetBorrowEvent(Address pool) =>
         new(pool, "Borrow(address,address,address,uint256,uint8,uint256,uint16)", AccountTopic: 2);
@@ -56,9 +62,9 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         result.Facts.Read("revision", $"{revision}", "POOL_REVISION()").Read("oracle", $"{oracle}", "getPriceOracle()");
         DescribeColumns(files);
         AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
-        await AddInterestAsync(chain, files.Parameters, book);
+        await AddInterestAsync(chain, result, files.Parameters, book);
         await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
-        DescribeReserves(result, book.Reserves);
+        DescribeReserves(result, reserves, book.Reserves);
         await files.AddCampaignAsync(chain);
     }
 
@@ -98,12 +104,17 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
     }
 
     /// <summary>Adds the rates of the reserve with the most debt, because the model has one rate for all.</summary>
-    private static async Task AddInterestAsync(ChainReader chain, ValueList parameters, AaveBook book)
+    private static async Task AddInterestAsync(
+        ChainReader chain, ImportResult result, ValueList parameters, AaveBook book)
     {
-        var (reserve, _) = book.Reserves.Zip(book.Book.Assets)
-            .MaxBy(pair => pair.First.ToTokens(pair.First.ScaledDebt, pair.First.DebtIndex) * pair.Second.Price);
-        var source = $"that of {reserve.Token.Symbol}, which has the most debt, stands for all reserves";
-        parameters.Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
+        var debts = book.Reserves
+            .Zip(book.Book.Assets, (item, asset) => (Reserve: item, Value: item.Debt * asset.Price)).ToArray();
+        var reserve = debts.MaxBy(debt => debt.Value).Reserve;
+        var source = $"the value of {reserve.Token.Symbol}, which has the most debt, is used for all reserves";
+        var deposits = reserve.Debt + reserve.Token.ToTokens(reserve.Cash);
+        var utilisation = Math.Max(reserve.Debt / deposits, MinUtilisation);
+        parameters.Estimate("initialUtilisation", ValueText.Precise(utilisation), source)
+            .Estimate("reserveFactor", ValueText.Exact(reserve.ReserveFactor), source);
 
         // From version 3.1, one strategy serves all reserves and its functions take the asset.
         string[] names = ["OptimalUsageRatio", "BaseVariableBorrowRate", "VariableRateSlope1", "VariableRateSlope2"];
@@ -114,9 +125,19 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         ]);
         var values = results.Select(pair => Array.Find(pair, call => call.Succeeded)).OfType<CallResult>()
             .Select(call => Erc20Token.ToDouble(call.GetUnsigned(), AaveReserve.RayDecimals)).ToArray();
-        if (values is [var kink, var baseRate, var slope, var slopeHigh])
+        if (values is not [var kink, var baseRate, var slope, var slopeHigh])
         {
-            new RateCurveParameters(kink, baseRate, slope, slopeHigh).AddTo(parameters, Origin.Estimated, source);
+            result.Warn($"The rate strategy of {reserve.Token.Symbol} is unknown, so the rates are assumed.");
+            return;
+        }
+
+        var curve = new RateCurveParameters(kink, baseRate, slope, slopeHigh);
+        curve.AddTo(parameters, Origin.Estimated, source);
+        var meanRate = debts.Sum(debt => debt.Value * debt.Reserve.BorrowRate) / debts.Sum(debt => debt.Value);
+        if (Math.Abs(curve.GetRate(utilisation) - meanRate) > MaxRateDifference)
+        {
+            result.Warn($"All debts start at a rate of {ValueText.Percent(curve.GetRate(utilisation))} a year, but "
+                + $"their mean rate on the chain is {ValueText.Percent(meanRate)}.");
         }
     }
 
@@ -130,9 +151,9 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         }
     }
 
-    private static void DescribeReserves(ImportResult result, AaveReserve[] reserves)
+    private static void DescribeReserves(ImportResult result, AaveReserve[] all, AaveReserve[] held)
     {
-        foreach (var reserve in reserves)
+        foreach (var reserve in all)
         {
             var symbol = reserve.Token.Symbol;
             if (reserve.PriceSource is { } source)
@@ -148,7 +169,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
         void WarnOf(Func<AaveReserve, bool> applies, string text)
         {
-            var symbols = string.Join(", ", reserves.Where(applies).Select(reserve => reserve.Token.Symbol));
+            var symbols = string.Join(", ", held.Where(applies).Select(reserve => reserve.Token.Symbol));
             if (symbols.Length > 0)
             {
                 result.Warn($"{text}: {symbols}.");
@@ -156,8 +177,15 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         }
 
         WarnOf(reserve => reserve.IsPaused, "The campaign liquidates positions in reserves that are now paused");
+        WarnOf(reserve => reserve.GraceEnd >= result.Block.Timestamp,
+            "The campaign ignores the grace period that now blocks liquidations in these reserves");
         WarnOf(reserve => reserve.IsFrozen, "The campaign allows top-ups and new loans in reserves that are frozen");
-        WarnOf(reserve => reserve.Deficit > 0, "The campaign's bad debt omits the deficits that these reserves have");
+        var deficits = all.Where(reserve => reserve.Deficit > 0).Select(
+            reserve => $"{ValueText.Number(reserve.Token.ToTokens(reserve.Deficit!.Value))} {reserve.Token.Symbol}");
+        if (deficits.Any())
+        {
+            result.Warn($"The pool has deficits that the campaign's bad debt omits: {string.Join(", ", deficits)}.");
+        }
     }
 
     private void DescribeColumns(LenderFiles files)

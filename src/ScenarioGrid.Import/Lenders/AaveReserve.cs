@@ -36,6 +36,8 @@ internal sealed class AaveReserve
         _price = results[3];
         Deficit = results[4].Succeeded ? results[4].GetUnsigned(0, 128) : null;
         PriceSource = results[5].Succeeded ? results[5].GetAddress() : null;
+        GraceEnd = results[6].Succeeded ? (long)results[6].GetUnsigned(0, 40) : 0;
+        BorrowRate = Erc20Token.ToDouble(data.GetUnsigned(4, 128), RayDecimals);
         if (LoanToValue > Threshold || Threshold > 1 || Bonus > 1 || ProtocolFee > 1 || ReserveFactor > 1)
         {
             throw data.Invalid("risk parameters that Aave does not allow");
@@ -57,6 +59,15 @@ internal sealed class AaveReserve
     public Address RateStrategy { get; }
 
     public Address? PriceSource { get; }
+
+    /// <summary>The time until which liquidations are blocked after a pause, in seconds since 1970.</summary>
+    public long GraceEnd { get; }
+
+    /// <summary>The variable borrow rate, as a fraction per year.</summary>
+    public double BorrowRate { get; }
+
+    /// <summary>The debt of all accounts in whole tokens.</summary>
+    public double Debt => ToTokens(ScaledDebt, DebtIndex) + Token.ToTokens(StableDebt);
 
     public BigInteger SupplyIndex { get; }
 
@@ -106,6 +117,7 @@ internal sealed class AaveReserve
             new(oracle, "getAssetPrice(address)", asset),
             new(pool, "getReserveDeficit(address)", asset),
             new(oracle, "getSourceOfAsset(address)", asset),
+            new(pool, "getLiquidationGracePeriod(address)", asset),
         ]);
         var reserves = tokens.Zip(results, (token, result) => new AaveReserve(token, result)).ToArray();
         if (reserves.DistinctBy(reserve => reserve.Id).Count() < reserves.Length)

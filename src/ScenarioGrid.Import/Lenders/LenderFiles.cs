@@ -56,9 +56,12 @@ internal sealed class LenderFiles
         var underwater = liquidatable > UnderwaterShare * debt ? ", acceptUnderwater: true" : "";
         Parameters = result.AddInstance("lending", "cdp-lending").Read("positions",
             $"{{file: {PositionsFile}, assets: {AssetsFile}, units: tokens{underwater}}}", "all borrowers");
+        var state = liquidatable > 0
+            ? $"Accounts that owe {ValueText.Dollars(liquidatable)} have a health factor below 1."
+            : "No account has a health factor below 1.";
         result.Summary = $"{values.Length} borrowers owe {ValueText.Dollars(debt)} against "
             + $"{ValueText.Dollars(values.Sum(value => value.Pledged))} of collateral, in {tokens.Count} assets. "
-            + $"Accounts with {ValueText.Dollars(liquidatable)} of debt can be liquidated now.";
+            + state;
         foreach (var token in tokens)
         {
             result.Facts.Read($"{token.Symbol}.address", token.Address.ToString(), $"{token.Decimals} decimals");
@@ -92,11 +95,7 @@ internal sealed class LenderFiles
             venuePrices[factor] = await AddVenueAsync(chain, pool, index);
         }
 
-        var name = $"{_result.Kind}-{_result.Block.ChainId}-{_result.Block.Number}";
-        var imported = new ImportedLender(ImportFiles.Instances, name, _result.SourceSentence)
-        {
-            VenuePrices = venuePrices,
-        };
+        var imported = new ImportedLender(ImportFiles.Instances, _result.Kind) { VenuePrices = venuePrices };
         var files = new StarterFiles(PositionsFile, AssetsFile, Markets: null) { Imported = imported };
         _result.Campaign = StarterCampaign.Create(_book, files, marketsPath: null, new DiagnosticBag())
             ?? throw new ImportException(ImportFailure.InvalidInput, "every asset follows USD, so no price can move; "

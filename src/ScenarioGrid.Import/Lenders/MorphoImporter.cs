@@ -84,8 +84,8 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
 
     private double GetLoanPrice(Erc20Token loanToken) => options.QuotePrice
         ?? (loanToken.HasDollarSymbol ? 1 : throw new ImportException(ImportFailure.InvalidInput,
-            $"the market lends {loanToken.Symbol}, and has no price in dollars; give that of {loanToken.Symbol} at "
-            + "the imported block with --quote-price"));
+            $"the market lends {loanToken.Symbol}, and has no price in dollars; give the dollar price of "
+            + $"{loanToken.Symbol} at the imported block with --quote-price"));
 
     private void DescribeColumns(LenderFiles files, Erc20Token loanToken, double loanPrice)
     {

@@ -17,6 +17,7 @@ internal static class PriceFactorChoice
     private const double MinOwnShare = 0.01;
 
     private const double MaxStablecoinDeviation = 0.02;
+    private const int MaxNameLength = 32;
 
     /// <summary>The reason that provenance.json gives for the factors.</summary>
     public const string Reason = "chosen from the symbol and the size of each asset; change it with --follows";
@@ -40,10 +41,14 @@ internal static class PriceFactorChoice
             .Select((token, index) => Choose(token, book.Assets[index].Price, values[index] >= minOwnValue)).ToArray();
         foreach (var (symbol, factor) in chosen)
         {
-            factors[FindAsset(tokens, symbol, "--follows")] = factor.All(char.IsAsciiLetterOrDigit)
-                ? factor.ToUpperInvariant()
+            var name = factor.ToUpperInvariant();
+            var isValid = name.Length <= MaxNameLength && name.All(char.IsAsciiLetterOrDigit)
+                && name is not ("CHAIN" or "LENDING");
+            factors[FindAsset(tokens, symbol, "--follows")] = isValid
+                ? name
                 : throw new ImportException(ImportFailure.InvalidInput,
-                    $"--follows {symbol}: the name of a price factor must have only letters and digits");
+                    $"--follows {symbol}: the name of a price factor must have at most {MaxNameLength} letters and "
+                    + "digits, and cannot be 'chain' or 'lending'");
         }
 
         return factors;

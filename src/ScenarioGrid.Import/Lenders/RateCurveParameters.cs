@@ -9,13 +9,18 @@ namespace ScenarioGrid.Import.Lenders;
 /// <param name="SlopeHigh">The further increase up to a utilisation of 1.</param>
 internal sealed record RateCurveParameters(double Kink, double Base, double Slope, double SlopeHigh)
 {
+    /// <summary>Returns the borrow rate at a utilisation.</summary>
+    public double GetRate(double utilisation) => utilisation <= Kink && Kink > 0
+        ? Base + Slope * utilisation / Kink
+        : Base + Slope + SlopeHigh * (utilisation - Kink) / (1 - Kink);
+
     /// <summary>Adds the parameters of cdp-lending. A value outside a parameter's range is limited to it.</summary>
     public void AddTo(ValueList parameters, Origin origin, string source)
     {
         void Add(string name, double value, double min, double max, string unit)
         {
             var limited = Math.Clamp(value, min, max);
-            var text = ValueText.Exact(Math.Round(100 * limited, 10)) + unit;
+            var text = ValueText.Exact(Math.Round(100 * limited, 6)) + unit;
             parameters.Add(limited == value
                 ? new ImportedValue(name, text, origin, source)
                 : new ImportedValue(name, text, Origin.Assumed, $"{ValueText.Exact(value)} is out of range"));

@@ -84,7 +84,7 @@ internal abstract class ImportedPool(Address address, PoolToken first, PoolToken
         var reserve = GetReserve(token);
         if (token.ToTokens(held.Balance + 1) >= reserve * (1 - BalanceTolerance))
         {
-            result.AddCheck($"The pool's balance of {token.Symbol} covers its reserve of {ValueText.Number(reserve)}.");
+            result.AddCheck($"The pool's balance covers its reserve of {ValueText.Number(reserve)} {token.Symbol}.");
             return;
         }
 

@@ -16,12 +16,17 @@ internal static class PoolCampaign
     private static readonly double[] s_debtMultiples = [0.03, 0.1, 0.3, 1, 3, 10];
 
     /// <summary>Returns the text of the campaign.</summary>
-    /// <param name="result">The import, which has the instances <c>pool</c> and <c>base</c>.</param>
+    /// <param name="kind">The kind of import.</param>
     /// <param name="symbol">The symbol of the base token.</param>
     /// <param name="quoteReserve">The dollar value of the pool's quote tokens.</param>
-    /// <param name="hasQuoteMarket">Whether the import also has the market <c>quote</c>.</param>
-    public static string Format(ImportResult result, string symbol, double quoteReserve, bool hasQuoteMarket)
+    /// <param name="price">The dollar price of the base token.</param>
+    /// <param name="quotePrice">The dollar price of the quote token if it gets a market, or else null.</param>
+    public static string Format(string kind, string symbol, double quoteReserve, double price, double? quotePrice)
     {
+        string FormatMarket(string name, double spot) =>
+            $"{name}: {{kind: merton-jump-market, spot: {ValueText.Precise(spot)} USD, volatility: 80 %/yr}}";
+        var hasQuoteMarket = quotePrice is not null;
+        var quoteMarket = quotePrice is { } given ? $"\n    {FormatMarket("quote", given)}" : "";
         var debts = s_debtMultiples.Select(multiple => QuantityFormat.Rounded(multiple * quoteReserve, 1))
             .Select(debt => ValueText.Dollars(Math.Max(debt, MinDebt))).Distinct();
         var size = ValueText.Percent(-Fall);
@@ -29,12 +34,11 @@ internal static class PoolCampaign
         var correlations = hasQuoteMarket ? "\n  correlations:\n    - {between: [base, quote], correlation: 0.7}" : "";
         return $$"""
             {{StarterText.Header}}
-            campaign: {{result.Kind}}
+            campaign: {{kind}}
             description: >-
               How much can a lending market lend against {{symbol}} if its liquidators sell only in this pool? The
               lender, its borrowers, the crash and the time that the pool takes to refill are ASSUMED. The answer
               is too high if no other market exists from which arbitrageurs can refill it.
-              {{result.SourceSentence}}
             include: [{{ImportFiles.Instances}}]
             seed: 1
             paths: 256
@@ -42,6 +46,8 @@ internal static class PoolCampaign
               horizon: 16h
               tick: 3m
               instances:
+                # A market from 'scenariogrid calibrate' can replace each market here. Keep its spot.
+                {{FormatMarket("base", price)}}{{quoteMarket}}
                 chain: {kind: proof-of-stake-chain}  # Ethereum's blocks and gas prices
                 # Arbitrageurs refill the pool from other markets. This time often decides the result.
                 pool: {market: base{{quoteSlot}}, chain: chain, refillTime: 5m}
@@ -60,6 +66,7 @@ internal static class PoolCampaign
             objectives:
               debt: maximise lent.mean
               loss: {report: lending.badDebt.es95}
+              liquidated: {report: lending.liquidated.mean}
             limits:
               - lending.shortfallShare.p95 < 1 %
             """;

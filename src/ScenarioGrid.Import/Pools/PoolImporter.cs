@@ -4,7 +4,7 @@ using ScenarioGrid.Import.Rpc;
 
 namespace ScenarioGrid.Import.Pools;
 
-/// <summary>Imports a Uniswap pool as a venue, with a market for its base token.</summary>
+/// <summary>Imports a Uniswap pool as a venue.</summary>
 /// <param name="kind"><see cref="UniswapV2"/> or <see cref="UniswapV3"/>.</param>
 /// <param name="address">The pool.</param>
 public sealed class PoolImporter(string kind, Address address) : Importer(kind, address)
@@ -32,20 +32,12 @@ public sealed class PoolImporter(string kind, Address address) : Importer(kind, 
         var baseToken = pool.GetOther(quoteToken);
         var quotePrice = GetQuotePrice(quoteToken, result);
         var price = pool.AddTo(result, "pool", baseToken, quotePrice);
-        result.AddInstance("base", "merton-jump-market")
-            .Read("spot", $"{ValueText.Exact(price)} USD",
-                $"the pool's price of {baseToken.Symbol}, at the ASSUMED price of {quoteToken.Symbol}")
-            .Assume("volatility", "80 %/yr", "fit it with 'scenariogrid calibrate'");
+        result.Facts.Read("price", $"{ValueText.Precise(price)} USD",
+            $"the pool's price of {baseToken.Symbol}, at the ASSUMED price of {quoteToken.Symbol}");
 
         var isQuotePegged = Math.Abs(quotePrice - 1) <= PegTolerance;
         var hasQuoteMarket = !isQuotePegged && pool.AcceptsQuoteMarket;
-        if (hasQuoteMarket)
-        {
-            result.AddInstance("quote", "merton-jump-market")
-                .Assume("spot", $"{ValueText.Exact(quotePrice)} USD", $"--quote-price for {quoteToken.Symbol}")
-                .Assume("volatility", "80 %/yr", "fit it with 'scenariogrid calibrate'");
-        }
-        else if (!quoteToken.HasDollarSymbol || !isQuotePegged)
+        if (!hasQuoteMarket && (!quoteToken.HasDollarSymbol || !isQuotePegged))
         {
             result.Warn($"{quoteToken.Symbol} is assumed to keep its dollar price. If it falls together with "
                 + $"{baseToken.Symbol}, the pool is thinner than in the campaign.");
@@ -56,7 +48,8 @@ public sealed class PoolImporter(string kind, Address address) : Importer(kind, 
             + $"{ValueText.Dollars(pool.GetValue(quoteToken) * quotePrice)}, and prices {baseToken.Symbol} at "
             + $"{ValueText.Number(price)} USD.";
         var quoteReserve = pool.GetReserve(quoteToken) * quotePrice;
-        result.Campaign = PoolCampaign.Format(result, baseToken.Symbol, quoteReserve, hasQuoteMarket);
+        result.Campaign = PoolCampaign.Format(
+            result.Kind, baseToken.Symbol, quoteReserve, price, hasQuoteMarket ? quotePrice : null);
     }
 
     private static void WarnAboutCrash(ImportedPool pool, Erc20Token baseToken, ImportResult result)

@@ -3,7 +3,9 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Import.Results;
 
@@ -18,6 +20,8 @@ public static class ImportFiles
 
     /// <summary>The block, the origin of each value, the checks and the hashes of the imported files.</summary>
     public const string Provenance = "provenance.json";
+
+    private const int MaxProvenanceBytes = 16 << 20;
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
     {
@@ -52,7 +56,8 @@ public static class ImportFiles
         if (File.Exists(folder) || (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()))
         {
             throw new ImportException(ImportFailure.InvalidInput,
-                $"{folder} exists and is not an empty folder; choose another folder with --dir");
+                $"{folder} exists and is not an empty folder; choose another folder with --dir, or refresh an "
+                + "earlier import with --update");
         }
     }
 
@@ -69,7 +74,7 @@ public static class ImportFiles
             // The campaign comes last, so that a killed process leaves nothing that can be run.
             foreach (var (name, text) in files.OrderBy(file => file.Key == Campaign))
             {
-                Storage.AtomicFile.Write(Path.Combine(folder, name), file => file.Write(Encoding.UTF8.GetBytes(text)));
+                WriteFile(folder, name, text);
             }
         }
         catch (IOException)
@@ -79,17 +84,95 @@ public static class ImportFiles
         }
     }
 
+    /// <summary>Checks that a folder has an earlier import of a contract, and that no imported file was edited.
+    /// </summary>
+    /// <exception cref="ImportException">An update would mix two contracts, or would lose an edit.</exception>
+    public static void CheckUpdate(string folder, Address address)
+    {
+        ImportException Invalid(string text) => new(ImportFailure.InvalidInput, $"--update: {text}");
+        var path = Path.Combine(folder, Provenance);
+        var earlier = ReadProvenance(path);
+        if (earlier?.Address != address.ToString() || earlier.Sha256 is null)
+        {
+            throw Invalid($"{path} does not describe an import of {address}; name its folder with --dir");
+        }
+
+        foreach (var (name, hash) in earlier.Sha256)
+        {
+            var file = Path.Combine(folder, Path.GetFileName(name));
+            if (File.Exists(file) && ComputeHash(File.ReadAllText(file)) != hash)
+            {
+                throw Invalid($"{file} was edited and would be replaced; move the changes to {Campaign} or to the "
+                    + "options of the import, and delete the file");
+            }
+        }
+    }
+
+    /// <summary>Replaces the files of an earlier import. The campaign and all other files are kept.</summary>
+    /// <exception cref="IOException">A file cannot be written.</exception>
+    public static void Update(IReadOnlyDictionary<string, string> files, string folder)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+
+        // Without the instances no campaign runs, so an interrupted update cannot mix the data of two blocks.
+        File.Delete(Path.Combine(folder, Instances));
+        var replaced = files.Where(file => file.Key != Campaign || !File.Exists(Path.Combine(folder, Campaign)));
+        foreach (var (name, text) in replaced.OrderBy(file => file.Key == Instances))
+        {
+            WriteFile(folder, name, text);
+        }
+    }
+
+    private static void WriteFile(string folder, string name, string text) =>
+        AtomicFile.Write(Path.Combine(folder, name), file => file.Write(Encoding.UTF8.GetBytes(text)));
+
+    private static EarlierImport? ReadProvenance(string path)
+    {
+        try
+        {
+            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= MaxProvenanceBytes
+                ? JsonSerializer.Deserialize<EarlierImport>(File.ReadAllText(path), s_json)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static string ComputeHash(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static string Quote(string text) => JsonSerializer.Serialize(text, s_json);
+
+    /// <summary>Names the source and the parameters that were not read. Reports show this text.</summary>
+    private static string Describe(ImportResult result)
+    {
+        string List(Origin origin, string heading)
+        {
+            var names = result.Instances.SelectMany(instance => instance.Parameters.Items
+                .Where(value => value.Origin == origin).Select(value => $"{instance.Name}.{value.Name}")).ToList();
+            return names.Count > 0 ? $" {heading}: {string.Join(", ", names)}." : "";
+        }
+
+        return $"The {result.Kind} data was read from {result.Address} on {result.Block}, hash {result.Block.Hash}."
+            + List(Origin.Estimated, "Estimated from that data") + List(Origin.Assumed, "ASSUMED by the import");
+    }
+
     private static string FormatInstances(ImportResult result)
     {
         List<string> lines =
         [
-            $"# Imported as {result.Kind} from {result.Address} on {result.Block},",
-            $"# block hash {result.Block.Hash}.",
+            $"# To change a value, set it in {Campaign}. 'import --update' replaces this file.",
             $"# A parameter that is not listed keeps its default, which is ASSUMED. {Provenance} has further details.",
-            .. result.Warnings.Select(warning => $"# WARNING: {warning}"),
-            "scenario:",
-            "  instances:",
+            $"description: {Quote(Describe(result))}",
         ];
+        if (result.Warnings.Count > 0)
+        {
+            lines.AddRange(result.Warnings.Select(warning => $"  - {Quote(warning)}").Prepend("warnings:"));
+        }
+
+        lines.AddRange("scenario:", "  instances:");
         foreach (var instance in result.Instances)
         {
             lines.AddRange($"    {instance.Name}:", $"      kind: {instance.Kind}");
@@ -104,12 +187,9 @@ public static class ImportFiles
     {
         var instances = result.Instances
             .Select(item => new { item.Name, item.Kind, Parameters = item.Parameters.Items });
-        var tables = result.Tables.Select(table => new
-        {
-            File = table.FileName,
-            Sha256 = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(table.Text))),
-            Columns = table.Columns.Items,
-        });
+        var tables = result.Tables.Select(table => new { File = table.FileName, Columns = table.Columns.Items });
+        var hashes = result.Tables.ToDictionary(table => table.FileName, table => ComputeHash(table.Text));
+        hashes.Add(Instances, ComputeHash(FormatInstances(result)));
         var provenance = new
         {
             result.Kind,
@@ -124,7 +204,10 @@ public static class ImportFiles
             Facts = result.Facts.Items,
             Instances = instances,
             Tables = tables,
+            Sha256 = hashes,
         };
         return JsonSerializer.Serialize(provenance, s_json) + "\n";
     }
+
+    private sealed record EarlierImport(string? Address, Dictionary<string, string>? Sha256);
 }

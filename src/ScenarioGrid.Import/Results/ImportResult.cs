@@ -47,9 +47,6 @@ public sealed class ImportResult(string kind, Address address, PinnedBlock block
     /// <summary>Properties of the contract that the campaign does not represent, or that need attention.</summary>
     public IReadOnlyList<string> Warnings => _warnings;
 
-    /// <summary>A sentence for the campaign's description, by which reports identify the source of the data.</summary>
-    internal string SourceSentence => $"The data was read from {Address} on {Block}, hash {Block.Hash}.";
-
     /// <summary>Adds an instance and returns the list of its parameters.</summary>
     internal ValueList AddInstance(string name, string instanceKind)
     {

@@ -12,10 +12,14 @@ internal static class ValueText
     /// <summary>Returns the shortest text that is parsed to the same number.</summary>
     public static string Exact(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 
+    /// <summary>Formats a computed number with 12 significant digits, which hides the rounding of doubles.</summary>
+    public static string Precise(double value) => value.ToString("G12", CultureInfo.InvariantCulture);
+
     /// <summary>Formats a fixed-point fraction exactly as a percentage.</summary>
     /// <param name="value">The fraction, multiplied by 10 to the power of <paramref name="decimals"/>.</param>
     /// <param name="decimals">4 for basis points, 18 for a wad and 27 for a ray.</param>
-    public static string Percent(BigInteger value, int decimals) => $"{Erc20Token.FormatFixedPoint(value, decimals - 2)} %";
+    public static string Percent(BigInteger value, int decimals) =>
+        $"{Erc20Token.FormatFixedPoint(value, decimals - 2)} %";
 
     /// <summary>Formats a fraction as a percentage with at most four significant digits.</summary>
     public static string Percent(double fraction) => $"{QuantityFormat.Number(100 * fraction)} %";

@@ -107,8 +107,7 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
 
     private static RejectionCause Classify(HttpStatusCode status) => status switch
     {
-        HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable or HttpStatusCode.BadGateway =>
-            RejectionCause.Busy,
+        HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable => RejectionCause.Busy,
         HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.PaymentRequired =>
             RejectionCause.NotAllowed,
         HttpStatusCode.RequestEntityTooLarge => RejectionCause.TooLarge,
@@ -188,7 +187,7 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
             var code = int.TryParse(fields?["code"]?.ToString(), out var number) ? number : 0;
             var stated = RpcRejectionException.Classify(code, text[..Math.Min(text.Length, 1000)]);
             cause = stated == RejectionCause.Unknown || cause == RejectionCause.Busy ? cause : stated;
-            message = $"the node answered: {_options.Endpoint.Clean(text)}";
+            message = $"the node answered: {_options.Endpoint.CleanMessage(text)}";
         }
 
         return new RpcRejectionException(cause, message) { RetryAfter = response.Headers.RetryAfter?.Delta };

@@ -9,9 +9,20 @@ public sealed partial class RpcEndpoint
     private const int MaxLength = 2048;
     private const int MaxShownLength = 200;
 
-    /// <summary>Shorter parts of a URL, such as "v3" or "eth", are not keys.</summary>
-    private const int MinSecretLength = 4;
+    /// <summary>The length from which a piece of a key is hidden, and from which a word with a digit may be a key.
+    /// </summary>
+    private const int PieceLength = 8;
 
+    /// <summary>The length from which any word may be a key.</summary>
+    private const int KeyLength = 16;
+
+    /// <summary>Shorter words of a URL, such as "v3" or "main", are not secret.</summary>
+    private const int MinSecretLength = 5;
+
+    /// <summary>The pieces of the words that look like keys.</summary>
+    private readonly string[] _keyPieces;
+
+    /// <summary>Those pieces, the host and all words of the credentials, the path and the query.</summary>
     private readonly string[] _secrets;
 
     private RpcEndpoint(Uri url)
@@ -26,8 +37,10 @@ public sealed partial class RpcEndpoint
 
         // The key may be in any part after the scheme, including the host, and a node may repeat it in any form.
         string[] forms = [url.OriginalString, url.AbsoluteUri, Uri.UnescapeDataString(url.OriginalString)];
-        var parts = forms.SelectMany(form => Separator().Split(form).Skip(1)).Append(BasicCredentials ?? "");
-        _secrets = [.. parts.Where(part => part.Length >= MinSecretLength).OrderByDescending(part => part.Length)];
+        var words = forms.SelectMany(form => Separator().Split(form)).Append(BasicCredentials ?? "");
+        _keyPieces = [.. words.Where(LooksLikeKey).SelectMany(GetPieces).Distinct()];
+        var others = Separator().Split($"{userInfo}/{url.PathAndQuery}").Append(url.Host);
+        _secrets = [.. _keyPieces, .. others.Where(word => word.Length >= MinSecretLength)];
     }
 
     internal Uri Url { get; }
@@ -52,16 +65,35 @@ public sealed partial class RpcEndpoint
     /// <inheritdoc/>
     public override string ToString() => "[endpoint]";
 
-    /// <summary>Returns text from the node as one short line of printable ASCII, without any part of the URL.</summary>
-    internal string Clean(string text)
+    /// <summary>Returns a message of the node as one short line of printable ASCII, without the URL.</summary>
+    internal string CleanMessage(string text) => Clean(text, _secrets);
+
+    /// <summary>Returns a text of a contract as one short line of printable ASCII, without the key.</summary>
+    /// <remarks>Ordinary words of the URL are kept, because a symbol such as FRAX can occur in a host's name.</remarks>
+    internal string CleanData(string text) => Clean(text, _keyPieces);
+
+    private static bool LooksLikeKey(string word) =>
+        word.Length >= KeyLength || (word.Length >= PieceLength && word.Any(char.IsAsciiDigit));
+
+    private static IEnumerable<string> GetPieces(string word) =>
+        Enumerable.Range(0, word.Length - PieceLength + 1).Select(start => word.Substring(start, PieceLength));
+
+    private static string Clean(string text, string[] secrets)
     {
         var printable = string.Concat(text.Take(2 * MaxLength).Select(c => c is >= ' ' and <= '~' ? c : '?'));
-        foreach (var secret in _secrets)
+        var shown = printable.ToCharArray();
+        for (var start = 0; start < Math.Min(printable.Length, MaxShownLength); start++)
         {
-            printable = printable.Replace(secret, "***", StringComparison.OrdinalIgnoreCase);
+            foreach (var secret in secrets)
+            {
+                if (printable.AsSpan(start).StartsWith(secret, StringComparison.OrdinalIgnoreCase))
+                {
+                    shown.AsSpan(start, secret.Length).Fill('*');
+                }
+            }
         }
 
-        return printable.Length > MaxShownLength ? printable[..MaxShownLength] + "..." : printable;
+        return shown.Length > MaxShownLength ? new string(shown, 0, MaxShownLength) + "..." : new string(shown);
     }
 
     [GeneratedRegex(@"[/?&=:@.]")]

@@ -47,8 +47,9 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
     {
         _ when code == RevertCode || Revert().IsMatch(text) => RejectionCause.Reverted,
         _ when code == RateLimitCode || RateLimit().IsMatch(text) => RejectionCause.Busy,
-        _ when MissingState().IsMatch(text) => RejectionCause.MissingState,
         _ when TooLarge().IsMatch(text) => RejectionCause.TooLarge,
+        _ when MissingState().IsMatch(text) => RejectionCause.MissingState,
+        _ when NotAllowed().IsMatch(text) => RejectionCause.NotAllowed,
         _ => RejectionCause.Unknown,
     };
 
@@ -77,6 +78,9 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
         RegexOptions.IgnoreCase)]
     private static partial Regex MissingState();
 
-    [GeneratedRegex(@"range|more than|too (large|big|wide|many)|\bsize\b|\bgas\b|OutOfGas", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("api.?key|authenticat|unauthori[sz]ed|project.?id", RegexOptions.IgnoreCase)]
+    private static partial Regex NotAllowed();
+
+    [GeneratedRegex(@"\brange|more than|too (large|big|wide|many)|\bsize\b|\bgas\b|OutOfGas", RegexOptions.IgnoreCase)]
     private static partial Regex TooLarge();
 }

@@ -228,8 +228,8 @@ public sealed class ConcentratedLiquidityVenue : Venue
         {
             yield return FormattableString.Invariant(
                 $"the ticks price the base token at {price:G6} USD, but its market starts at {market:G6} USD; ")
-                + "check base, the decimals, quotePrice and the market's spot, or set liquidity to use only the "
-                + "shape of this pool";
+                + "set the market's spot to the pool's price, or check base, the decimals and quotePrice, or set "
+                + "liquidity to use only the shape of this pool";
         }
     }
 

@@ -192,7 +192,8 @@ internal static partial class AssumptionsBlock
             (InputOrigin.SourcedDefault, "sourced defaults"), (InputOrigin.AssumedDefault, "assumed defaults"),
         ];
         var counts = origins.Where(item => inputs.Count(item.Origin) > 0)
-            .Select(item => $"{inputs.Count(item.Origin)} {item.Text}");
+            .Select(item => (Count: inputs.Count(item.Origin), item.Text))
+            .Select(item => $"{item.Count} {(item.Count == 1 ? item.Text.TrimEnd('s') : item.Text)}");
         return inputs.All.Count == 0 ? "None." : $"{Prose.Capitalise(Prose.List(counts))}.";
     }
 

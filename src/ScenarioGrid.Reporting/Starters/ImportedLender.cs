@@ -3,8 +3,7 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <summary>An included file that defines the instance <c>lending</c> of a <see cref="StarterCampaign"/>.</summary>
 /// <param name="File">The name of the file.</param>
 /// <param name="CampaignName">The name of the campaign.</param>
-/// <param name="Source">A sentence for the description that states where the data comes from.</param>
-public sealed record ImportedLender(string File, string CampaignName, string Source)
+public sealed record ImportedLender(string File, string CampaignName)
 {
     /// <summary>The price factors whose venues the file also defines, each with the price of its venue's token.
     /// </summary>

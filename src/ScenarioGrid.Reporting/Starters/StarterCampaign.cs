@@ -27,12 +27,14 @@ public sealed class StarterCampaign
     /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
     private const double LtvWorthShare = 0.0003;
 
+    private readonly PositionBook _book;
     private readonly BookExposure _exposure;
     private readonly StarterFactor[] _factors;
     private readonly StarterFiles _files;
 
-    private StarterCampaign(BookExposure exposure, StarterFactor[] factors, StarterFiles files)
+    private StarterCampaign(PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files)
     {
+        _book = book;
         _exposure = exposure;
         _factors = factors;
         _files = files;
@@ -57,7 +59,7 @@ public sealed class StarterCampaign
                 + "can move; in the column 'follows', give a factor of its own to each asset that may lose its peg");
         }
 
-        return problems.HasErrors ? null : new StarterCampaign(exposure, factors, files).Format();
+        return problems.HasErrors ? null : new StarterCampaign(book, exposure, factors, files).Format();
     }
 
     private static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
@@ -101,7 +103,7 @@ public sealed class StarterCampaign
             : $"{{{links}, refillTime: 10m}}  # ASSUMED: the refill, and that liquidators use no other pool";
         return $$"""
 
-                # {{Quote(factor.Name)}}: accounts supply or owe {{Dollars(value)}} that follow it.
+                # {{Quote(factor.Name)}}: {{Dollars(value)}} of deposits and debt follow this price.
             {{FormatMarket(factor)}}
                 {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, heartbeat: 1h, deviation: 0.5 %}  # ASSUMED
                 {{factor.Prefix}}-venue: {{venue}}
@@ -114,7 +116,7 @@ public sealed class StarterCampaign
     private string FormatMarket(StarterFactor factor)
     {
         var price = FindVenuePrice(factor) is { } venuePrice
-            ? venuePrice.ToString("R", CultureInfo.InvariantCulture) + " USD"
+            ? venuePrice.ToString("G12", CultureInfo.InvariantCulture) + " USD"
             : factor.Assets[0].Asset.Price.ToString("G6", CultureInfo.InvariantCulture) + " USD";
         var peg = $"spot: {price}, par: {price}, runSpeed: 0 /yr";
         return factor switch
@@ -128,22 +130,36 @@ public sealed class StarterCampaign
         };
     }
 
-    private static string FormatStress(StarterFactor factor)
+    private static string FormatStress(StarterShock shock)
     {
-        var jump = $"shock: price-jump, market: {Quote(factor.Market)}";
-        var move = !factor.IsPegged
-            ? $"at: 6h, name: {factor.Prefix}-crash, {jump}, size: -30 %, fall: 12h, recovery: 0s"
-            : $"at: 12h, name: {factor.Prefix}-depeg, {jump}, size: -7 %, fall: 2h, recovery: 0s";
+        var factor = shock.Factor;
+        var jump = $"name: {shock.Name}, shock: price-jump, market: {Quote(factor.Market)}, size: {shock.Size} %";
+        var move = factor.IsPegged
+            ? $"at: 12h, {jump}, fall: 2h, recovery: 0s"
+            : $"at: 6h, {jump}, fall: 12h, recovery: 0s";
         var flight = $"name: {factor.Prefix}-flight, shock: liquidity-flight, venue: {factor.Prefix}-venue";
         return $"    - {{{move}}}\n    - {{at: 6h, {flight}, fraction: 50 %, halfLife: 2h}}";
     }
 
-    private string Format()
+    private static string[] FormatOppositeMoves(IEnumerable<StarterShock> shocks)
     {
         string[] lines =
         [
+            "assumptions:  # moves in the other direction, which also make accounts liquidatable",
+            .. shocks.Where(shock => shock.OppositeSize is not null)
+                .Select(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]"),
+        ];
+        return lines.Length > 1 ? lines : [];
+    }
+
+    private string Format()
+    {
+        var shocks = Array.ConvertAll(_factors, factor => StarterShock.Choose(_book, factor, _factors));
+        string[] lines =
+        [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(), .. FormatOptions(),
-            .. FormatCorrelations(), "  stress:  # ASSUMED", .. _factors.Select(FormatStress), FormatQuestion(), "",
+            .. FormatCorrelations(), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
+            .. FormatOppositeMoves(shocks), FormatQuestion(), "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
@@ -152,7 +168,6 @@ public sealed class StarterCampaign
     {
         var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
         var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
-        var source = _files.Imported is { } imported ? $"\n  {imported.Source}" : "";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
             # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
@@ -160,8 +175,8 @@ public sealed class StarterCampaign
             version: 1
             campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
             description: >-
-              Does the lender get through a crash, and would a lower liquidation threshold help? This is a first draft,
-              in which the depth of the venues, the oracles, the crash and the limit are ASSUMED.{{source}}
+              Does the lender get through large price moves, and would a lower liquidation threshold help? This is a
+              first draft, in which the depth of the venues, the oracles, the moves and the limit are ASSUMED.
             {{include}}seed: 1
             paths: 384
             scenario:
@@ -235,6 +250,17 @@ public sealed class StarterCampaign
         return lines.Length > 1 ? lines : [];
     }
 
+    /// <summary>Returns the debt above collateral of the accounts that owe only dollars.</summary>
+    /// <remarks>A volatile debt shrinks in a crash, so an allowance for it at today's price would hide new losses.
+    /// </remarks>
+    private double GetExistingDollarShortfall()
+    {
+        var prices = _book.GetPrices();
+        bool IsDollar(Holding holding) => _book.Assets[holding.Asset].Factor == BookAsset.DollarFactor;
+        return _book.Accounts.Where(account => account.Holdings.Where(holding => holding.Borrowed > 0).All(IsDollar))
+            .Select(account => _book.Evaluate(account, prices)).Sum(value => Math.Max(value.Debt - value.Pledged, 0));
+    }
+
     private string FormatQuestion()
     {
         var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
@@ -249,7 +275,7 @@ public sealed class StarterCampaign
 
             """;
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
-        var limit = Dollars(_exposure.AtStart.DebtAboveCollateral + LimitShare * _exposure.Debt);
+        var limit = Dollars(GetExistingDollarShortfall() + LimitShare * _exposure.Debt);
         return $"""
             {sweep}objectives:
               loss: minimise lending.badDebt.es99  # decides if a change is required
@@ -258,7 +284,7 @@ public sealed class StarterCampaign
                 worth: {worth} per point  # ASSUMED: 0.03 % of the debt
               disruption: minimise lending.liquidatableAtStart.mean
             limits:
-              - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any debt already above collateral
+              - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral
             """;
     }
 }

@@ -55,6 +55,44 @@ public sealed class StarterCampaignTests : IDisposable
     }
 
     [Fact]
+    public async Task A_book_with_long_and_short_accounts_is_tested_in_both_directions()
+    {
+        await File.WriteAllTextAsync(_folder["p.csv"], """
+            owner id,asset,supplied,borrowed,note
+            saver,WETH,10000,0,
+            long,WETH,100,0,
+            long,DAI,0,140000,
+            short,BTC.b,100,0,
+            short,WETH,0,1200,
+            """);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"]]);
+
+        var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
+        Assert.Empty((await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines);
+        var text = await File.ReadAllTextAsync(campaign);
+        Assert.Contains("market: eth, size: 30 %", text, StringComparison.Ordinal);
+        Assert.Contains("eth-rally.size: [-30 %]", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_limit_allows_for_existing_bad_debt_only_if_a_crash_cannot_shrink_it()
+    {
+        await File.WriteAllTextAsync(_folder["p.csv"], """
+            owner id,asset,supplied,borrowed,note
+            healthy,WETH,1000,0,
+            healthy,DAI,0,950000,
+            dollars,DAI,0,10000,
+            volatile,BTC.b,0,1,
+            """);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"]]);
+
+        var text = await File.ReadAllTextAsync(ended.Expect(ExitCode.Ok).OutLines[0]);
+        Assert.Contains("lending.badDebt.p99 < 20k USD", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Fitted_markets_and_their_correlation_replace_the_assumed_ones()
     {
         await File.WriteAllTextAsync(_folder["m.yaml"], """

@@ -38,13 +38,14 @@ internal static class ImportQueries
             .Select(line => line.Split(',')),
     ];
 
-    /// <summary>Writes the files and loads the starter campaign, which must have no warning.</summary>
+    /// <summary>Writes the files and loads the starter campaign, which must have only the import's warnings.
+    /// </summary>
     public static Campaign LoadCampaign(this ImportResult result, params string[] overrides)
     {
         using var folder = new TempFolder();
         ImportFiles.Write(ImportFiles.Format(result), folder.Path);
         var campaign = CampaignLoader.Load(folder[ImportFiles.Campaign], BuiltInComponents.Catalog, overrides);
-        Assert.Empty(campaign.Warnings);
+        Assert.Equal(result.Warnings, campaign.Warnings.Select(warning => warning.Message));
         return campaign;
     }
 

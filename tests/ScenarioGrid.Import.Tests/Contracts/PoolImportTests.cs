@@ -121,7 +121,7 @@ public sealed class PoolImportTests : IDisposable
         var importer = new PoolImporter(PoolImporter.UniswapV2, s_pool) { Quote = quote, QuotePrice = quotePrice };
         var result = await DefineV2().ImportAsync(importer);
 
-        Assert.Equal(spot, result.GetParameter("base", "spot").Value);
+        Assert.Contains($"spot: {spot},", result.Campaign, StringComparison.Ordinal);
         Assert.Equal(liquidity, result.GetParameter("pool", "liquidity").Value);
         Assert.Equal(Origin.Assumed, result.GetFact("quotePrice").Origin);
         Assert.NotEmpty(result.Warnings);

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Import.Tests.Lenders;
 /// <summary>The view functions of an Aave 3.6 pool on a <see cref="FakeNode"/>, for tests of failures.</summary>
 /// <remarks>
 /// Reserve 0 is USDC, and the others are collateral at 2,000 USD with a threshold of 80 %. All have 6 decimals, and
-/// indexes of 1. Borrower n borrows 1,000 + n USDC against two tokens in block 200 + 10 n.
+/// indexes of 1. Borrower n borrows 1,000 + n USDC against two tokens in block 200 + 10 n. The oracle is also the
+/// rate strategy, which charges no interest.
 /// </remarks>
 internal sealed class FakeAave
 {
@@ -71,7 +72,7 @@ internal sealed class FakeAave
     private static byte[] GetReserveData(int id)
     {
         var terms = id == 0 ? 0 : 7500 | (8000L << 16) | (10_500L << 32);
-        return FakeNode.Words(terms, s_ray, 0, s_ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), 0);
+        return FakeNode.Words(terms, s_ray, 0, s_ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle);
     }
 
     private BigInteger GetBitmap(BigInteger account)
@@ -94,6 +95,12 @@ internal sealed class FakeAave
             .Define(Pool, "getUserEMode(address)", BigInteger.Zero)
             .Define(Pool, "getUserAccountData(address)", words => GetAccountData(words[0]));
         Node.Define(Pool, "getUserConfiguration(address)", words => FakeNode.Words(GetBitmap(words[0])));
+        foreach (var name in (string[])["BaseVariableBorrowRate", "VariableRateSlope1", "VariableRateSlope2"])
+        {
+            Node.Define(Oracle, $"get{name}(address)", BigInteger.Zero);
+        }
+
+        Node.Define(Oracle, "getOptimalUsageRatio(address)", s_ray / 2);
         Node.Define(Provider, "getPriceOracle()", Oracle).Define(Provider, "getPriceOracleSentinel()", BigInteger.Zero);
         Node.Define(Oracle, "BASE_CURRENCY()", BigInteger.Zero)
             .Define(Oracle, "BASE_CURRENCY_UNIT()", PriceUnit)

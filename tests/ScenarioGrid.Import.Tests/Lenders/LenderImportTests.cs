@@ -1,9 +1,11 @@
 using System.Numerics;
 using System.Text.Json.Nodes;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Import.Lenders;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Import.Tests.Nodes;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Import.Tests.Lenders;
 
@@ -149,13 +151,59 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    public async Task A_deficit_and_a_grace_period_are_stated_in_the_stored_campaign()
+    {
+        var aave = new FakeAave();
+        aave.Node.Define(FakeAave.Pool, "getReserveDeficit(address)", 1_713_000_000_000)
+            .Define(FakeAave.Pool, "getLiquidationGracePeriod(address)", aave.Node.Timestamp + 60);
+
+        var campaign = ImportedBook.LoadCampaign(await aave.ImportAsync());
+
+        Assert.Equal(["INPUT_DATA", "INPUT_DATA"], campaign.Warnings.Select(warning => warning.Code));
+        Assert.Contains("1.713M USDC", campaign.Description, StringComparison.Ordinal);
+        Assert.Contains("1.713M USDC", campaign.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_update_keeps_the_campaign_names_the_new_block_and_loses_no_edit()
+    {
+        var aave = new FakeAave();
+        using var folder = new TempFolder();
+        ImportFiles.Write(ImportFiles.Format(await aave.ImportAsync()), folder.Path);
+        await File.AppendAllTextAsync(folder[ImportFiles.Campaign], "labels: {}\n");
+        aave.Node.LatestBlock = 1234;
+
+        ImportFiles.CheckUpdate(folder.Path, FakeAave.Pool);
+        ImportFiles.Update(ImportFiles.Format(await aave.ImportAsync()), folder.Path);
+
+        var campaign = CampaignLoader.Load(folder[ImportFiles.Campaign], BuiltInComponents.Catalog);
+        Assert.Contains("block 1234 ", campaign.Description, StringComparison.Ordinal);
+        Assert.DoesNotContain("block 1000 ", campaign.Text, StringComparison.Ordinal);
+        Assert.Contains("labels:", campaign.Text, StringComparison.Ordinal);
+        Assert.Throws<ImportException>(() => ImportFiles.CheckUpdate(folder.Path, FakeAave.Oracle));
+        await File.AppendAllTextAsync(folder["assets.csv"], "\n");
+        Assert.Throws<ImportException>(() => ImportFiles.CheckUpdate(folder.Path, FakeAave.Pool));
+    }
+
+    [Fact]
+    public async Task The_starter_raises_the_price_of_a_volatile_debt()
+    {
+        var follows = new Dictionary<string, string> { ["USDC"] = "EUR", ["WETH"] = "USD" };
+
+        var result = await new FakeAave().ImportAsync(new() { Follows = follows });
+
+        Assert.Contains("market: eur, size: 30 %", result.Campaign, StringComparison.Ordinal);
+        Assert.NotNull(ImportedBook.LoadCampaign(result));
+    }
+
+    [Fact]
     public async Task The_provenance_has_the_block_and_an_origin_for_every_column()
     {
         var files = ImportFiles.Format(await new FakeAave().ImportAsync());
 
         var provenance = JsonNode.Parse(files[ImportFiles.Provenance])!;
         Assert.Equal([31_337, 1000], [(int)provenance["chainId"]!, (int)provenance["blockNumber"]!]);
-        Assert.Contains((string)provenance["blockHash"]!, files[ImportFiles.Campaign], StringComparison.Ordinal);
+        Assert.Contains((string)provenance["blockHash"]!, files[ImportFiles.Instances], StringComparison.Ordinal);
         foreach (var table in provenance["tables"]!.AsArray())
         {
             var described = table!["columns"]!.AsArray().SelectMany(column => ((string)column!["name"]!).Split(", "));

@@ -150,12 +150,12 @@ public sealed class ProviderTests : IDisposable
     [Theory]
     [InlineData("https://node.invalid/v2/SECRETKEY123", HttpStatusCode.Unauthorized, ImportFailure.NotAllowed)]
     [InlineData("https://secretkey123.node.invalid/", HttpStatusCode.OK, ImportFailure.Unreachable)]
-    [InlineData("https://node.invalid/?apikey=SECRET%4BEY123", HttpStatusCode.OK, ImportFailure.Unreachable)]
+    [InlineData("https://node.invalid/?k=SECRET%4BEY123", HttpStatusCode.OK, ImportFailure.Unreachable)]
     [InlineData("https://u:" + "SECRETKEY123@node.invalid", HttpStatusCode.TooManyRequests, ImportFailure.Unreachable)]
     public async Task An_error_that_repeats_the_key_does_not_reveal_it(
         string url, HttpStatusCode status, ImportFailure expected)
     {
-        var message = $"bad key SECRETKEY123 in {url}\u001b[2J";
+        var message = $"bad key SECRETKEY12 in {url}\u001b[2J";
         var handler = new Responder(_ => LimitingProxy.CreateError(-1, message, status));
 
         var error = await FailAsync(FakeNode.CreateOptions(handler, url));
@@ -163,6 +163,34 @@ public sealed class ProviderTests : IDisposable
         Assert.Equal(expected, error.Failure);
         Assert.DoesNotContain("secret", error.ToString(), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain('\u001b', error.Message);
+    }
+
+    [Fact]
+    public async Task Words_in_the_endpoint_do_not_change_the_symbols()
+    {
+        var aave = new FakeAave(collaterals: ["WAVAX", "frxETH"]);
+
+        var result = await aave.ImportAsync(chain: FakeNode.CreateOptions(aave.Node, "https://wavax.invalid/frxeth"));
+
+        Assert.Equal(ImportFiles.Format(await aave.ImportAsync()), ImportFiles.Format(result));
+    }
+
+    [Theory]
+    [InlineData("Block range limit exceeded. Upgrade to an archive plan", HttpStatusCode.OK)]
+    [InlineData("query returned more than 10000 results", HttpStatusCode.OK)]
+    [InlineData("limit exceeded", HttpStatusCode.OK)]
+    [InlineData("bad gateway", HttpStatusCode.BadGateway)]
+    public async Task Any_rejection_of_a_wide_range_makes_it_narrower(string message, HttpStatusCode status)
+    {
+        using var node = new HttpMessageInvoker(new LimitingProxy(_aave.Node) { RejectEvery = int.MaxValue });
+        var handler = new Responder(request =>
+            node.SendAsync(request, default).Result is { IsSuccessStatusCode: true } response
+                ? response
+                : LimitingProxy.CreateError(-32000, message, status));
+
+        var result = await _aave.ImportAsync(chain: FakeNode.CreateOptions(handler));
+
+        Assert.Equal(60, ImportedBook.Read(result).Accounts.Count);
     }
 
     [Theory]

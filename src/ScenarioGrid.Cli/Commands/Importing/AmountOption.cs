@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
@@ -6,7 +7,7 @@ namespace ScenarioGrid.Cli.Commands.Importing;
 /// <summary>An optional number with a range, such as a price.</summary>
 internal sealed class AmountOption(string name, string unit, string description, double min, double max)
 {
-    public Option<double?> Option { get; } = new(name) { Description = description, HelpName = unit };
+    public Option<string> Option { get; } = new(name) { Description = description, HelpName = unit };
 
     /// <summary>Creates an option for the dollar price of a token, with the range of a market's price.</summary>
     public static AmountOption CreatePrice(string name, string description) => new(name, "usd", description, 1e-9, 1e9);
@@ -17,9 +18,21 @@ internal sealed class AmountOption(string name, string unit, string description,
     /// <summary>Returns the number, or null if it is not given.</summary>
     public double? Read(ParseResult parsed)
     {
-        var value = parsed.GetValue(Option);
-        CommonOptions.Require(
-            value is null || (value >= min && value <= max), $"{name} must be between {min:0.#########} and {max:0}");
+        if (parsed.GetValue(Option) is not { } text)
+        {
+            return null;
+        }
+
+        var digits = text switch
+        {
+            [.. var start, 'k'] => start + "e3",
+            [.. var start, 'M'] => start + "e6",
+            [.. var start, 'B'] => start + "e9",
+            _ => text,
+        };
+        var isNumber = double.TryParse(digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
+        CommonOptions.Require(isNumber && value >= min && value <= max,
+            $"{name} must be a number from {min:0.#########} to {max:0} without a unit, such as 2.5, 25e6 or 25M");
         return value;
     }
 }

@@ -14,7 +14,8 @@ internal static class ImportCommand
 
     public static Command Create() =>
         new(Name, "Read a protocol from its chain and write a starter campaign.\n\n"
-            + $"Set {Secrets.RpcUrlVariable} to the URL of a JSON-RPC node. No other command uses it.")
+            + $"Set {Secrets.RpcUrlVariable} to the URL of a JSON-RPC node, or {Secrets.RpcUrlFileVariable} to the "
+            + "path of a file that contains it.")
         {
             LenderImports.CreateAave(),
             LenderImports.CreateMorpho(),

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
-using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
@@ -35,6 +35,11 @@ internal sealed class ImportSubcommand
     {
         Description = "New or empty folder to write to",
         HelpName = "folder",
+    };
+
+    private readonly Option<bool> _update = new("--update")
+    {
+        Description = "Replace the data of an earlier import in the folder, and keep its campaign.yaml",
     };
 
     private readonly Option<string> _cache = new("--cache")
@@ -70,7 +75,7 @@ internal sealed class ImportSubcommand
         var command = new Command(kind, description + "\n\nThe URL of the JSON-RPC node is read from "
             + $"{Secrets.RpcUrlVariable}, or from the file that {Secrets.RpcUrlFileVariable} names.")
         {
-            shared._address, shared._block, shared._folder,
+            shared._address, shared._block, shared._folder, shared._update,
         };
         CommonOptions.AddTo(command, [.. options, shared._chainId, shared._timeout, shared._cache, shared._noCache]);
         command.SetAction((parsed, stop) => shared.RunAsync(parsed, createImporter, stop));
@@ -113,25 +118,35 @@ internal sealed class ImportSubcommand
         var importer = createImporter(parsed, ParseAddress(parsed.GetRequiredValue(_address), "the address"));
         var folder = parsed.GetValue(_folder)!;
         CommonOptions.Require(folder.Length > 0, "--dir needs the name of a folder");
-        ImportFiles.CheckFolder(folder);
+        var isUpdate = parsed.GetValue(_update);
+        if (isUpdate)
+        {
+            ImportFiles.CheckUpdate(folder, importer.Address);
+        }
+        else
+        {
+            ImportFiles.CheckFolder(folder);
+        }
+
         var terminal = new Terminal(noColor: false);
         var result = await importer.RunAsync(GetOptions(parsed, terminal), stop);
         Terminal.WriteError($"finished after {result.RequestCount} requests");
         var files = ImportFiles.Format(result);
         files.Add("scenariogrid.schema.json", XmlDocs.CreateSchema(parsed.GetDocumentedCatalog()) + "\n");
-        ImportFiles.Write(files, folder);
+        Action<IReadOnlyDictionary<string, string>, string> write = isUpdate ? ImportFiles.Update : ImportFiles.Write;
+        write(files, folder);
         Print(result, terminal);
         terminal.WriteItem("Files:   ", $"{string.Join(", ", files.Keys)} in {folder}");
 
         var campaign = Path.Combine(folder, ImportFiles.Campaign);
         try
         {
-            await CampaignArguments.ReadAsync(campaign, parsed.GetCatalog());
+            CampaignLoader.Load(campaign, parsed.GetCatalog());
         }
-        catch (CommandException e)
+        catch (CampaignException e)
         {
             throw new CommandException(ExitCode.Failed,
-                $"the data is complete, but the starter campaign must be changed before it can run:\n{e.Message}");
+                $"the data is complete, but the campaign must be changed before it can run:\n{e.Message}");
         }
 
         Terminal.WriteError($"next: review the values marked ASSUMED, then: scenariogrid run {campaign}");

@@ -40,14 +40,16 @@ internal sealed class LenderImports
         HelpName = "asset=pool",
     };
 
-    private readonly Option<double?> _quotePrice = new("--quote-price") { HelpName = "usd" };
+    private readonly AmountOption _quotePrice;
 
-    private Option[] Options => [_venues, _follows, _quotePrice, _fromBlock, _borrowers, _logRange];
+    private LenderImports(string priceDescription) =>
+        _quotePrice = new AmountOption("--quote-price", "usd", priceDescription, 1e-9, MaxPrice);
+
+    private Option[] Options => [_venues, _follows, _quotePrice.Option, _fromBlock, _borrowers, _logRange];
 
     public static Command CreateAave()
     {
-        var options = new LenderImports();
-        options._quotePrice.Description = "Dollar price of the oracle's base currency, if that is not the dollar";
+        var options = new LenderImports("Dollar price of the oracle's base currency, if that is not the dollar");
         return ImportSubcommand.Create(AaveImporter.Kind,
             "Import the borrowers, reserves and rules of an Aave v3 pool.\n\n"
             + "The import fails unless the borrowers' debts add up to the pool's, and each health factor agrees with "
@@ -59,8 +61,7 @@ internal sealed class LenderImports
 
     public static Command CreateMorpho()
     {
-        var options = new LenderImports();
-        options._quotePrice.Description = "Dollar price of the loan token. It is required unless that is a stablecoin";
+        var options = new LenderImports("Dollar price of the loan token. It is required unless that is a stablecoin");
         var market = new Option<string>("--market")
         {
             Description = "Id of the market: 0x and 64 hexadecimal digits",
@@ -94,18 +95,16 @@ internal sealed class LenderImports
         var fromBlock = parsed.GetValue(_fromBlock);
         var logRange = parsed.GetValue(_logRange);
         var borrowers = parsed.GetValue(_borrowers);
-        var price = parsed.GetValue(_quotePrice);
         CommonOptions.Require(fromBlock is null or >= 0, "--from-block must not be negative");
         CommonOptions.Require(logRange is null or (>= 1 and <= int.MaxValue), "--log-range must be from 1 to 2^31 - 1");
         CommonOptions.Require(logRange is null || borrowers is null || fromBlock is not null,
             "--log-range has no effect, because --borrowers without --from-block scans no logs");
-        CommonOptions.Require(price is null or (> 0 and <= MaxPrice), "--quote-price must be above 0 and at most 1e7");
         return new LenderOptions
         {
             FromBlock = fromBlock,
             MaxLogRange = logRange,
             Borrowers = borrowers is null ? null : BorrowerFile.Read(borrowers),
-            QuotePrice = price,
+            QuotePrice = _quotePrice.Read(parsed),
             Follows = ParsePairs(parsed, _follows),
             Venues = ParsePairs(parsed, _venues).ToDictionary(
                 pair => pair.Key, pair => ImportSubcommand.ParseAddress(pair.Value, $"the pool of --venue {pair.Key}")),

@@ -1,0 +1,71 @@
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Reporting.Starters;
+
+/// <summary>The price shock of one factor in a <see cref="StarterCampaign"/>, in the direction that harms the book.
+/// </summary>
+/// <remarks>A fall of a borrowed asset makes accounts safer, so a campaign with only falls could pass falsely.
+/// </remarks>
+/// <param name="Factor">The factor.</param>
+/// <param name="Size">The move in percent.</param>
+/// <param name="OppositeSize">A move in the other direction that also puts debt at risk, or null.</param>
+internal sealed record StarterShock(StarterFactor Factor, int Size, int? OppositeSize)
+{
+    /// <summary>The size of a fall or a rise, in percent (assumed).</summary>
+    private const int Move = 30;
+
+    /// <summary>The discount and the premium of a pegged token, in percent (assumed).</summary>
+    private const int Discount = 7;
+
+    private const int Premium = 2;
+
+    /// <summary>The share of all debt that the opposite move must make liquidatable in order to be tried.</summary>
+    private const double MinShareAtRisk = 0.01;
+
+    public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
+    {
+        (false, true) => "-crash",
+        (false, false) => "-rally",
+        (true, true) => "-depeg",
+        (true, false) => "-premium",
+    };
+
+    /// <summary>Chooses the direction that makes more debt liquidatable, or else the one that lowers equity.</summary>
+    /// <param name="book">The book.</param>
+    /// <param name="factor">The factor.</param>
+    /// <param name="factors">All factors. Those that are pegged to this one move with it.</param>
+    public static StarterShock Choose(PositionBook book, StarterFactor factor, IEnumerable<StarterFactor> factors)
+    {
+        var moving = factors.Where(other => other == factor || other.Underlying?.Name == factor.Name).ToList();
+        var names = moving.Select(other => other.Name).ToHashSet();
+        var fall = factor.IsPegged ? -Discount : -Move;
+        var rise = factor.IsPegged ? Premium : Move;
+        var afterFall = GetShareAtRisk(book, names, fall);
+        var afterRise = GetShareAtRisk(book, names, rise);
+        var isRiseWorse = Math.Max(afterFall, afterRise) >= MinShareAtRisk
+            ? afterRise > afterFall
+            : moving.SelectMany(other => other.Assets).Sum(total => total.Supplied - total.Borrowed) < 0;
+        var hasOpposite = Math.Min(afterFall, afterRise) >= MinShareAtRisk;
+        return isRiseWorse
+            ? new StarterShock(factor, rise, hasOpposite ? fall : null)
+            : new StarterShock(factor, fall, hasOpposite ? rise : null);
+    }
+
+    /// <summary>Returns the share of today's debt that a move makes newly liquidatable.</summary>
+    private static double GetShareAtRisk(PositionBook book, HashSet<string> factors, int percent)
+    {
+        var before = book.GetPrices();
+        var after = book.Assets
+            .Select(asset => asset.Price * (factors.Contains(asset.Factor) ? 1 + percent / 100.0 : 1)).ToArray();
+        var total = 0.0;
+        var atRisk = 0.0;
+        foreach (var account in book.Accounts)
+        {
+            var value = book.Evaluate(account, before);
+            total += value.Debt;
+            atRisk += !value.IsLiquidatable && book.Evaluate(account, after).IsLiquidatable ? value.Debt : 0;
+        }
+
+        return atRisk / total;
+    }
+}
