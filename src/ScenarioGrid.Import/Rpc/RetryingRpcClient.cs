@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Nethereum.JsonRpc.Client;
 using Nethereum.JsonRpc.Client.RpcMessages;
-using Newtonsoft.Json;
-using Newtonsoft.Json.Linq;
 
 namespace ScenarioGrid.Import.Rpc;
 
@@ -20,6 +20,9 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
 
     private const int MaxAttemptsWithoutConnection = 5;
     private const int MaxAttemptsOtherwise = 3;
+
+    private static readonly JsonSerializerOptions s_json =
+        new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     private readonly RpcOptions _options;
     private readonly Action<string> _onLongWait;
@@ -115,20 +118,21 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         _ => RejectionCause.Unknown,
     };
 
-    private static JObject? ParseObject(byte[] body)
+    /// <summary>Returns the JSON value of a response, or an undefined value if it is not JSON.</summary>
+    private static JsonElement Parse(byte[] body)
     {
         try
         {
-            using var reader = new JsonTextReader(new StreamReader(new MemoryStream(body)));
-            reader.MaxDepth = MaxJsonDepth;
-            reader.DateParseHandling = DateParseHandling.None;
-            return JObject.Load(reader);
+            return JsonElement.Parse(body, new JsonDocumentOptions { MaxDepth = MaxJsonDepth });
         }
         catch (JsonException)
         {
-            return null;
+            return default;
         }
     }
+
+    private static JsonElement? FindField(JsonElement value, string name) =>
+        value.ValueKind == JsonValueKind.Object && value.TryGetProperty(name, out var field) ? field : null;
 
     private Task WaitAsync(RpcRejectionException rejection, int attempt)
     {
@@ -147,15 +151,21 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     {
         _stop.ThrowIfCancellationRequested();
         RequestCount++;
-        using var content = new StringContent(JsonConvert.SerializeObject(request), Encoding.UTF8, "application/json");
+        var json = JsonSerializer.Serialize(request, s_json);
+        using var content = new StringContent(json, Encoding.UTF8, "application/json");
         try
         {
             using var response = await _http.PostAsync(_options.Endpoint.Url, content, _stop);
-            var body = ParseObject(await response.Content.ReadAsByteArrayAsync(_stop));
-            var error = body?["error"] is { Type: not JTokenType.Null } stated ? stated : null;
-            return response.IsSuccessStatusCode && error is null && body?["result"] is { } result
-                ? new RpcResponseMessage(request.Id, result)
-                : throw Reject(response, error);
+            var body = Parse(await response.Content.ReadAsByteArrayAsync(_stop));
+            var error = FindField(body, "error");
+            var hasError = error is { ValueKind: not JsonValueKind.Null };
+            if (!response.IsSuccessStatusCode || hasError || FindField(body, "result") is not { } result)
+            {
+                throw Reject(response, hasError ? error : null);
+            }
+
+            object? value = result.ValueKind == JsonValueKind.Null ? null : result;
+            return new RpcResponseMessage(request.Id, value);
         }
         catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
         {
@@ -174,17 +184,16 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
         }
     }
 
-    private RpcRejectionException Reject(HttpResponseMessage response, JToken? error)
+    private RpcRejectionException Reject(HttpResponseMessage response, JsonElement? error)
     {
         var cause = Classify(response.StatusCode);
         var message = response.IsSuccessStatusCode
             ? "the response is not JSON-RPC"
             : $"HTTP {(int)response.StatusCode}";
-        if (error is not null)
+        if (error is { } fields)
         {
-            var fields = error as JObject;
-            var text = (fields?["message"] ?? error).ToString();
-            var code = int.TryParse(fields?["code"]?.ToString(), out var number) ? number : 0;
+            var text = (FindField(fields, "message") ?? fields).ToString();
+            var code = int.TryParse(FindField(fields, "code")?.ToString(), out var number) ? number : 0;
             var stated = RpcRejectionException.Classify(code, text[..Math.Min(text.Length, 1000)]);
             cause = stated == RejectionCause.Unknown || cause == RejectionCause.Busy ? cause : stated;
             message = $"the node answered: {_options.Endpoint.CleanMessage(text)}";
