@@ -16,6 +16,8 @@ COPY src/ScenarioGrid.Storage/ScenarioGrid.Storage.csproj src/ScenarioGrid.Stora
 COPY src/ScenarioGrid.Reporting/ScenarioGrid.Reporting.csproj src/ScenarioGrid.Reporting/packages.lock.json src/ScenarioGrid.Reporting/
 COPY src/ScenarioGrid.Client/ScenarioGrid.Client.csproj src/ScenarioGrid.Client/packages.lock.json src/ScenarioGrid.Client/
 COPY src/ScenarioGrid.Grains/ScenarioGrid.Grains.csproj src/ScenarioGrid.Grains/packages.lock.json src/ScenarioGrid.Grains/
+COPY src/ScenarioGrid.Import/ScenarioGrid.Import.csproj src/ScenarioGrid.Import/packages.lock.json src/ScenarioGrid.Import/
+COPY src/ScenarioGrid.Monitoring/ScenarioGrid.Monitoring.csproj src/ScenarioGrid.Monitoring/packages.lock.json src/ScenarioGrid.Monitoring/
 COPY src/ScenarioGrid.Web/ScenarioGrid.Web.csproj src/ScenarioGrid.Web/packages.lock.json src/ScenarioGrid.Web/
 COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packages.lock.json src/ScenarioGrid.Silo/
 
