@@ -108,4 +108,7 @@ public enum GridErrorCode
 
     /// <summary>An instance handle was sent to another silo, although it is only valid locally.</summary>
     HandleLeftSilo,
+
+    /// <summary>The monitor does not exist, or the caller may not see it.</summary>
+    UnknownMonitor,
 }

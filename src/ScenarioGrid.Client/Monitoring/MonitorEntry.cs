@@ -1,0 +1,51 @@
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Client.Monitoring;
+
+/// <summary>An entry in the history of a monitor.</summary>
+/// <param name="Number">The position in the history, counted from 1 without gaps.</param>
+/// <param name="Time">The time at which the entry was recorded.</param>
+/// <param name="Kind">The event that the entry records.</param>
+/// <param name="State">The state of the monitor after the event.</param>
+/// <param name="PreviousState">The state of the monitor before the event.</param>
+/// <param name="Reason">
+/// The explanation of the state. For a sweep, it is the recommendation or the reason why there is none.
+/// </param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.MonitorEntry")]
+[Immutable]
+public sealed record MonitorEntry(
+    [property: Id(0)] long Number,
+    [property: Id(1)] DateTimeOffset Time,
+    [property: Id(2)] MonitorEntryKind Kind,
+    [property: Id(3)] MonitorState State,
+    [property: Id(4)] MonitorState PreviousState,
+    [property: Id(5)] string Reason)
+{
+    /// <summary>The id of the campaign that was run, or null. The run may have been removed since.</summary>
+    [Id(6)]
+    public string? Run { get; init; }
+
+    /// <summary>
+    /// The verdict of the run, or null if no run has completed. It can be a pass although <see cref="State"/> is not,
+    /// because the data is stale.
+    /// </summary>
+    [Id(7)]
+    public RunStatus? RunStatus { get; init; }
+
+    /// <summary>The snapshots on which the entry rests.</summary>
+    [Id(8)]
+    public MonitorInput[] Inputs { get; init; } = [];
+
+    /// <summary>The results of the limits, in the order of the campaign. Only an evaluation has them.</summary>
+    [Id(9)]
+    public LimitReading[] Limits { get; init; } = [];
+
+    /// <summary>Sentences that describe how the inputs differ from those of the previous evaluation.</summary>
+    [Id(10)]
+    public string[] Changes { get; init; } = [];
+
+    /// <summary>The alerts that the entry caused, one for each webhook.</summary>
+    [Id(11)]
+    public AlertDelivery[] Alerts { get; init; } = [];
+}

@@ -1,0 +1,35 @@
+namespace ScenarioGrid.Client.Monitoring;
+
+/// <summary>The answer of a monitor. Only <see cref="Pass"/> means that the limits are met.</summary>
+/// <remarks>The default value is <see cref="Pending"/>, so a missing state never reads as a pass.</remarks>
+[GenerateSerializer]
+[Alias("ScenarioGrid.MonitorState")]
+public enum MonitorState
+{
+    /// <summary>The monitor has no result yet, because it was added or resumed recently.</summary>
+    Pending,
+
+    /// <summary>The current configuration meets every limit on data that is not stale.</summary>
+    Pass,
+
+    /// <summary>The current configuration exceeds a limit at 95 % confidence.</summary>
+    Fail,
+
+    /// <summary>The current configuration neither clearly meets nor clearly exceeds its limits.</summary>
+    Undecided,
+
+    /// <summary>The limits are met, but an attack is infeasible because of how the scenario is set up.</summary>
+    NotTested,
+
+    /// <summary>The data is older than the monitor allows, or the latest refresh of an instance has failed.</summary>
+    Stale,
+
+    /// <summary>
+    /// There is no valid result. An instance was removed, the campaign has become invalid, the store is unavailable, or
+    /// the run was rejected, cancelled, incomplete, disputed or overdue.
+    /// </summary>
+    Error,
+
+    /// <summary>The monitor is paused and evaluates nothing.</summary>
+    Paused,
+}
