@@ -111,4 +111,10 @@ public enum GridErrorCode
 
     /// <summary>The monitor does not exist, or the caller may not see it.</summary>
     UnknownMonitor,
+
+    /// <summary>The registered instance does not exist, or the caller may not see it.</summary>
+    UnknownInstance,
+
+    /// <summary>The instance has no snapshot with that version or at that time.</summary>
+    UnknownSnapshot,
 }

@@ -1,0 +1,35 @@
+namespace ScenarioGrid.Client.Monitoring;
+
+/// <summary>The state of one protocol, venue or bridge at one time.</summary>
+/// <param name="Definition">A YAML map with the key <c>kind</c> and parameters, of at most 64 KiB. It has no slots, and
+/// refers to tables as <c>table:HASH</c>.</param>
+/// <param name="DataTime">The time that the data describes, which is that of the block if there is one. The age of the
+/// data is counted from it. It must not be in the future.</param>
+/// <param name="Block">The block that was read, or null if the data does not come from a chain.</param>
+/// <param name="Description">The source of the data, in at most 4,000 characters.</param>
+/// <param name="Warnings">Properties of the data that make results less reliable: at most 100, of 2,000 characters
+/// each.</param>
+/// <param name="FullBook">The hash of a table with all accounts of a lender, if the definition's table merges them into
+/// fewer rows. The exposure is computed from it. Campaigns do not use it.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.SnapshotContent")]
+[Immutable]
+public sealed record SnapshotContent(
+    [property: Id(0)] string Definition,
+    [property: Id(1)] DateTimeOffset DataTime,
+    [property: Id(2)] SnapshotBlock? Block = null,
+    [property: Id(3)] string? Description = null,
+    [property: Id(4)] string[]? Warnings = null,
+    [property: Id(5)] string? FullBook = null);
+
+/// <summary>The block at which a snapshot was read.</summary>
+/// <param name="ChainId">The id of the chain, such as 1 for Ethereum.</param>
+/// <param name="Number">The number of the block.</param>
+/// <param name="Hash">The hash of the block: 0x and 64 hexadecimal digits.</param>
+[GenerateSerializer]
+[Alias("ScenarioGrid.SnapshotBlock")]
+[Immutable]
+public sealed record SnapshotBlock(
+    [property: Id(0)] long ChainId,
+    [property: Id(1)] long Number,
+    [property: Id(2)] string Hash);
