@@ -22,8 +22,11 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     private OrleansCampaignService(IHost host)
     {
         _host = host;
-        _grain = host.Services.GetRequiredService<IGrainFactory>().GetGrain<ICampaignServiceGrain>(0);
+        _grain = Grains.GetGrain<ICampaignServiceGrain>(0);
     }
+
+    /// <summary>The grain factory of the connection, which clients of other services share.</summary>
+    internal IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
 
     /// <summary>Connects to a cluster.</summary>
     /// <param name="address">The Redis server and the cluster id.</param>
@@ -87,20 +90,12 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
         CallAsync(() => _grain.RetryAsync(campaign, caller));
 
-    public Task RemoveAsync(string campaign, Caller caller) => CallAsync(async () =>
-    {
-        await _grain.RemoveAsync(campaign, caller);
-        return true;
-    });
+    public Task RemoveAsync(string campaign, Caller caller) => CallAsync(() => _grain.RemoveAsync(campaign, caller));
 
     public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
         CallAsync(() => _grain.GetClusterStatusAsync(caller));
 
-    public Task DrainAsync(string silo, Caller caller) => CallAsync(async () =>
-    {
-        await _grain.DrainAsync(silo, caller);
-        return true;
-    });
+    public Task DrainAsync(string silo, Caller caller) => CallAsync(() => _grain.DrainAsync(silo, caller));
 
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
         CallAsync(() => _grain.SubmitCheckAsync(request, caller));
@@ -162,7 +157,15 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         return builder.Build();
     }
 
-    private static async Task<T> CallAsync<T>(Func<Task<T>> call)
+    /// <inheritdoc cref="CallAsync{T}"/>
+    internal static Task CallAsync(Func<Task> call) => CallAsync(async () =>
+    {
+        await call();
+        return true;
+    });
+
+    /// <summary>Calls a grain. Transient errors become a <see cref="LostConnectionException"/>.</summary>
+    internal static async Task<T> CallAsync<T>(Func<Task<T>> call)
     {
         try
         {
