@@ -1,5 +1,3 @@
-using System.Net.Http.Headers;
-using System.Text;
 using ScenarioGrid.Client.Contracts;
 using static ScenarioGrid.Client.HttpTransport;
 
@@ -121,13 +119,6 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     }
 
     public void Dispose() => _http.Dispose();
-
-    private static ByteArrayContent CreateYamlContent(string text)
-    {
-        var body = new ByteArrayContent(Encoding.UTF8.GetBytes(text));
-        body.Headers.ContentType = new MediaTypeHeaderValue("application/yaml");
-        return body;
-    }
 
     private static string TablePath(string hash, int offset) =>
         $"api/v1/tables/{Uri.EscapeDataString(hash)}?offset={Format(offset)}";

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Client.Contracts;
 
@@ -41,6 +42,21 @@ public sealed class HttpTransport : IDisposable
     public void Dispose() => _http.Dispose();
 
     internal static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Formats the parameters that are not null as a query string, which may be empty.</summary>
+    internal static string FormatQuery(params (string Name, object? Value)[] parameters)
+    {
+        var pairs = parameters.Where(parameter => parameter.Value is not null).Select(parameter =>
+            $"{parameter.Name}={Uri.EscapeDataString(FormattableString.Invariant($"{parameter.Value}"))}").ToList();
+        return pairs.Count == 0 ? "" : "?" + string.Join('&', pairs);
+    }
+
+    internal static ByteArrayContent CreateYamlContent(string text)
+    {
+        var body = new ByteArrayContent(Encoding.UTF8.GetBytes(text));
+        body.Headers.ContentType = new MediaTypeHeaderValue("application/yaml");
+        return body;
+    }
 
     /// <summary>Sends a request whose response has no content.</summary>
     internal Task SendAsync(HttpMethod method, string path) =>

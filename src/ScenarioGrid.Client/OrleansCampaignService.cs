@@ -59,54 +59,49 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     }
 
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        CallAsync(() => _grain.SubmitAsync(submission, caller));
+        _grain.SubmitAsync(submission, caller);
 
-    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
-        CallAsync(() => _grain.WriteTableAsync(chunk, caller));
+    public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => _grain.WriteTableAsync(chunk, caller);
 
     public Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller) =>
-        CallAsync(() => _grain.ReadTableAsync(hash, offset, campaign, caller));
+        _grain.ReadTableAsync(hash, offset, campaign, caller);
 
-    public Task<CampaignStatus[]> ListAsync(Caller caller) => CallAsync(() => _grain.ListAsync(caller));
+    public Task<CampaignStatus[]> ListAsync(Caller caller) => _grain.ListAsync(caller);
 
     public Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller) =>
-        CallAsync(() => _grain.GetStatusAsync(campaign, caller));
+        _grain.GetStatusAsync(campaign, caller);
 
     public Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller) =>
-        CallAsync(() => _grain.GetSubmissionAsync(campaign, caller));
+        _grain.GetSubmissionAsync(campaign, caller);
 
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
-        CallAsync(() => _grain.GetResultsAsync(campaign, shard, from, caller));
+        _grain.GetResultsAsync(campaign, shard, from, caller);
 
-    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
-        CallAsync(() => _grain.GetDecisionAsync(campaign, caller));
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) => _grain.GetDecisionAsync(campaign, caller);
 
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
-        CallAsync(() => _grain.GetLogAsync(campaign, from, caller));
+        _grain.GetLogAsync(campaign, from, caller);
 
     public Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller) =>
-        CallAsync(() => _grain.CancelAsync(campaign, reason, caller));
+        _grain.CancelAsync(campaign, reason, caller);
 
-    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) =>
-        CallAsync(() => _grain.RetryAsync(campaign, caller));
+    public Task<CampaignStatus> RetryAsync(string campaign, Caller caller) => _grain.RetryAsync(campaign, caller);
 
-    public Task RemoveAsync(string campaign, Caller caller) => CallAsync(() => _grain.RemoveAsync(campaign, caller));
+    public Task RemoveAsync(string campaign, Caller caller) => _grain.RemoveAsync(campaign, caller);
 
-    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) =>
-        CallAsync(() => _grain.GetClusterStatusAsync(caller));
+    public Task<ClusterStatus> GetClusterStatusAsync(Caller caller) => _grain.GetClusterStatusAsync(caller);
 
-    public Task DrainAsync(string silo, Caller caller) => CallAsync(() => _grain.DrainAsync(silo, caller));
+    public Task DrainAsync(string silo, Caller caller) => _grain.DrainAsync(silo, caller);
 
     public Task<CheckJob> SubmitCheckAsync(CheckRequest request, Caller caller) =>
-        CallAsync(() => _grain.SubmitCheckAsync(request, caller));
+        _grain.SubmitCheckAsync(request, caller);
 
-    public Task<CheckJob> PollCheckAsync(string check, Caller caller) =>
-        CallAsync(() => _grain.PollCheckAsync(check, caller));
+    public Task<CheckJob> PollCheckAsync(string check, Caller caller) => _grain.PollCheckAsync(check, caller);
 
-    public Task<CheckJob[]> ListChecksAsync(Caller caller) => CallAsync(() => _grain.ListChecksAsync(caller));
+    public Task<CheckJob[]> ListChecksAsync(Caller caller) => _grain.ListChecksAsync(caller);
 
     public Task<CheckJob> CancelCheckAsync(string check, string reason, Caller caller) =>
-        CallAsync(() => _grain.CancelCheckAsync(check, reason, caller));
+        _grain.CancelCheckAsync(check, reason, caller);
 
     public async ValueTask DisposeAsync()
     {
@@ -146,6 +141,7 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.UseOrleansClient(client => client
             .UseRedisClustering(o => o.ConfigurationOptions = options)
+            .AddOutgoingGrainCallFilter(call => call.TargetId.IsSystemTarget() ? call.Invoke() : CallAsync(call))
             .UseConnectionRetryFilter((_, token) => retry(token)));
         builder.Services.Configure<ClusterOptions>(o =>
         {
@@ -157,21 +153,14 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         return builder.Build();
     }
 
-    /// <inheritdoc cref="CallAsync{T}"/>
-    internal static Task CallAsync(Func<Task> call) => CallAsync(async () =>
-    {
-        await call();
-        return true;
-    });
-
-    /// <summary>Calls a grain. Transient errors become a <see cref="LostConnectionException"/>.</summary>
-    internal static async Task<T> CallAsync<T>(Func<Task<T>> call)
+    /// <summary>Calls a service grain. Transient errors become a <see cref="LostConnectionException"/>.</summary>
+    private static async Task CallAsync(IOutgoingGrainCallContext call)
     {
         try
         {
-            return await call();
+            await call.Invoke();
         }
-        catch (GridException e) when (e.Code == GridErrorCode.StoreDown)
+        catch (GridException e) when (e.Code is GridErrorCode.StoreDown or GridErrorCode.Timeout)
         {
             throw new LostConnectionException(e.Message);
         }

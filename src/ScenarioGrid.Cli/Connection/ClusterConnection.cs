@@ -2,6 +2,8 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
@@ -18,8 +20,11 @@ internal sealed class ClusterConnection : IAsyncDisposable
 
     private readonly ICampaignService _inner;
 
-    private ClusterConnection(ICampaignService service, ICampaignService inner, string address)
+    private ClusterConnection(ICampaignService service, ICampaignService inner, string address, RetryPolicy retries)
     {
+        var (registry, monitors) = GetMonitoringServices(inner);
+        Registry = new RetryingRegistryService(registry, retries);
+        Monitors = new RetryingMonitorService(monitors, retries);
         Service = service;
         _inner = inner;
         Address = address;
@@ -27,6 +32,12 @@ internal sealed class ClusterConnection : IAsyncDisposable
 
     /// <summary>The campaign service, with retries.</summary>
     public ICampaignService Service { get; }
+
+    /// <summary>The service for registered instances, with retries.</summary>
+    public IRegistryService Registry { get; }
+
+    /// <summary>The service for monitors, with retries.</summary>
+    public IMonitorService Monitors { get; }
 
     /// <summary>The address, without secrets.</summary>
     public string Address { get; }
@@ -66,7 +77,8 @@ internal sealed class ClusterConnection : IAsyncDisposable
         };
         var retrying = new RetryingCampaignService(
             service, address.Text, timeout, TimeProvider.System, terminal.WriteMessage, stop);
-        return new ClusterConnection(retrying, service, address.Text);
+        var retries = new RetryPolicy(address.Text, timeout, TimeProvider.System, terminal.WriteMessage, stop);
+        return new ClusterConnection(retrying, service, address.Text, retries);
     }
 
     /// <summary>Returns the cluster as a source of results, whose campaigns are read with a catalog.</summary>
@@ -109,6 +121,16 @@ internal sealed class ClusterConnection : IAsyncDisposable
             (_inner as IDisposable)?.Dispose();
         }
     }
+
+    /// <summary>Returns the other services of the cluster, which share the connection of its campaign service.
+    /// </summary>
+    private static (IRegistryService Registry, IMonitorService Monitors) GetMonitoringServices(
+        ICampaignService connection) => connection switch
+    {
+        HttpCampaignService http => (new HttpRegistryService(http.Transport), new HttpMonitorService(http.Transport)),
+        OrleansCampaignService orleans => (orleans.GetRegistry(), orleans.GetMonitors()),
+        _ => throw new InvalidOperationException($"unsupported connection {connection}"),
+    };
 
     private static async Task<OrleansCampaignService> ConnectAsync(
         RedisAddress redis, TimeSpan retryTimeout, CancellationToken stop)

@@ -1,8 +1,9 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Grains.Gateway;
 
-/// <summary>A call filter that allows external clients to call only the campaign service grain.</summary>
+/// <summary>A call filter that allows external clients to call only the service grains.</summary>
 /// <remarks>
 /// Any client that reaches a gateway can address any grain by name, so access is restricted here. Calls from grains and
 /// from the silo's own code are not restricted.
@@ -15,10 +16,18 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <summary>The Orleans system target from which clients read the list of grain types.</summary>
     private const string Manifest = "Orleans.Runtime.IClusterManifestSystemTarget";
 
+    private static readonly HashSet<Type?> s_services =
+    [
+        typeof(ICampaignServiceGrain), typeof(ICampaignService),
+        typeof(IRegistryServiceGrain), typeof(IRegistryService),
+        typeof(IMonitorServiceGrain), typeof(IMonitorService),
+    ];
+
     public Task Invoke(IIncomingGrainCallContext context) =>
         MayCall(context.SourceId, context.TargetId, context.InterfaceMethod.DeclaringType)
             ? context.Invoke()
-            : throw new GridException(GridErrorCode.Forbidden, "clients may only call the campaign service");
+            : throw new GridException(GridErrorCode.Forbidden,
+                "clients may only call the campaign, registry and monitor services");
 
     /// <summary>Returns true if a call is allowed.</summary>
     /// <param name="source">The caller, or null for the silo itself.</param>
@@ -29,9 +38,7 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <param name="contract">The interface that declares the method.</param>
     public static bool MayCall(GrainId? source, GrainId target, Type? contract) =>
         source is not { } caller || !IsExternalClient(caller)
-        || (target.IsSystemTarget()
-            ? contract?.FullName == Manifest
-            : contract == typeof(ICampaignServiceGrain) || contract == typeof(ICampaignService));
+        || (target.IsSystemTarget() ? contract?.FullName == Manifest : s_services.Contains(contract));
 
     private static bool IsExternalClient(GrainId caller) =>
         caller.IsClient() && !caller.Key.ToString()!.StartsWith(HostedClient, StringComparison.Ordinal);

@@ -23,18 +23,29 @@ internal static class TableRoutes
             .WithSummary("Returns the chunk at an offset of a table that belongs to the caller or to a campaign.");
     }
 
-    private static async Task<IResult> UploadAsync(
-        string hash, HttpContext http, ICampaignService service, AuditLog audit, int length = 0, int offset = 0)
+    /// <summary>Stores the body of a request as a chunk, and logs the start of an upload.</summary>
+    /// <param name="http">The request.</param>
+    /// <param name="audit">The audit log.</param>
+    /// <param name="position">The hash, the length and the offset of the chunk.</param>
+    /// <param name="write">Stores the chunk and returns the next offset.</param>
+    internal static async Task<TableUploadDocument> StoreChunkAsync(
+        HttpContext http, AuditLog audit, TableChunk position, Func<TableChunk, Task<int>> write)
     {
-        var chunk = new TableChunk(hash, length, offset, await CampaignRoutes.ReadBodyAsync(http));
-        var stored = service.WriteTableAsync(chunk, http.Caller());
-        if (chunk.Bytes.Length > 0 && offset == 0)
+        var chunk = position with { Bytes = await CampaignRoutes.ReadBodyAsync(http) };
+        var stored = write(chunk);
+        if (chunk.Bytes.Length > 0 && chunk.Offset == 0)
         {
             await audit.LogUploadAsync(http, chunk, stored);
         }
 
-        return Results.Ok(new TableUploadDocument(await stored.WaitAsync(http.RequestAborted)));
+        return new TableUploadDocument(await stored.WaitAsync(http.RequestAborted));
     }
+
+    private static Task<TableUploadDocument> UploadAsync(
+        string hash, HttpContext http, ICampaignService service, AuditLog audit, int length = 0,
+        int offset = 0) => StoreChunkAsync(
+            http, audit, new TableChunk(hash, length, offset, []),
+            chunk => service.WriteTableAsync(chunk, http.Caller()));
 
     private static async Task<IResult> DownloadAsync(
         string hash, HttpContext http, ICampaignService service, int offset = 0, string? campaign = null)

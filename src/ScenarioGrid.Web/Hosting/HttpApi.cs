@@ -24,7 +24,7 @@ namespace ScenarioGrid.Web.Hosting;
 /// <summary>
 /// The HTTP server of a cluster: the API and the pages, with token authentication and request limits.
 /// </summary>
-/// <remarks>Requires an <see cref="ICampaignService"/>, a <see cref="ComponentCatalog"/> and an
+/// <remarks>Requires the campaign, registry and monitor services, a <see cref="ComponentCatalog"/> and an
 /// <see cref="ILoginKeyStore"/> among the services.</remarks>
 public static class HttpApi
 {
@@ -92,6 +92,8 @@ public static class HttpApi
         app.MapEvents();
         app.MapCluster();
         app.MapChecks();
+        app.MapInstances();
+        app.MapMonitors();
         app.MapOpenApi(OpenApi.RoutePattern).RequireAuthorization(Callers.Viewer);
         app.MapLogin();
         app.MapGroup("").RequireAuthorization(Callers.Viewer).WithMetadata(new BrowserPageMetadata())

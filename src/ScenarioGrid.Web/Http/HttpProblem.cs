@@ -19,6 +19,8 @@ internal static class HttpProblem
         GridErrorCode.Forbidden or GridErrorCode.OriginNotAllowed => StatusCodes.Status403Forbidden,
         GridErrorCode.UnknownCampaign or GridErrorCode.UnknownCheck => StatusCodes.Status404NotFound,
         GridErrorCode.UnknownSilo or GridErrorCode.NotFound => StatusCodes.Status404NotFound,
+        GridErrorCode.UnknownInstance or GridErrorCode.UnknownSnapshot or GridErrorCode.UnknownMonitor =>
+            StatusCodes.Status404NotFound,
         GridErrorCode.MethodNotAllowed => StatusCodes.Status405MethodNotAllowed,
         GridErrorCode.TooSlow => StatusCodes.Status408RequestTimeout,
         GridErrorCode.Conflict or GridErrorCode.NotEnded or GridErrorCode.TableMissing => StatusCodes.Status409Conflict,

@@ -48,6 +48,19 @@ internal static class OpenApi
             return Task.CompletedTask;
         });
 
+    /// <summary>Documents that the request body is a JSON object, which the route reads itself.</summary>
+    public static void AcceptsJson<T>(this RouteHandlerBuilder route) =>
+        route.AddOpenApiOperationTransformer(async (operation, context, cancellationToken) =>
+        {
+            var schema = await context.GetOrCreateSchemaAsync(typeof(T), null, cancellationToken);
+            operation.RequestBody = new OpenApiRequestBody
+            {
+                Required = true,
+                Description = "At most 256 KiB of UTF-8. Unknown properties are rejected.",
+                Content = new Dictionary<string, OpenApiMediaType> { ["application/json"] = new() { Schema = schema } },
+            };
+        });
+
     private static Task DescribeApiAsync(
         OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken cancellationToken)
     {

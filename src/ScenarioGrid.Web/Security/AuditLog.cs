@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Web.Security;
 
@@ -53,6 +54,42 @@ public sealed class AuditLog(ILoggerFactory loggers)
         LogWhenDoneAsync(context, change, by => _log.LogInformation(
             "upload table={Hash} bytes={Length} by={Name} token={Token} from={Address}",
             chunk.Hash, chunk.Length, by.Name, by.Token, by.Address));
+
+    /// <summary>Logs a snapshot once it is stored.</summary>
+    public Task LogPushAsync(HttpContext context, string instance, Task<PushResponse> task) =>
+        LogWhenDoneAsync(context, task, by => _log.LogInformation(
+            "push instance={Instance} version={Version} snapshot={Hash} by={Name} token={Token} from={Address}",
+            instance, task.Result.Snapshot.Version, task.Result.Snapshot.Hash, by.Name, by.Token, by.Address));
+
+    /// <summary>Logs a refresh schedule once it is stored.</summary>
+    public Task LogScheduleAsync(HttpContext context, string instance, RefreshSchedule schedule, Task change) =>
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
+            "schedule instance={Instance} endpoint={Endpoint} import={Import} contract={Contract} by={Name} "
+                + "token={Token} from={Address}",
+            instance, schedule.Endpoint, schedule.Import, schedule.Address, by.Name, by.Token, by.Address));
+
+    /// <summary>Logs a refresh, the end of a schedule or the removal of an instance once it is stored.</summary>
+    public Task LogInstanceChangeAsync(HttpContext context, string action, string instance, Task change) =>
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
+            "{Action} instance={Instance} by={Name} token={Token} from={Address}",
+            action, instance, by.Name, by.Token, by.Address));
+
+    /// <summary>Logs a new monitor once it is stored.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="monitor">The monitor.</param>
+    /// <param name="spec">The bytes of the campaign file; their hash is logged.</param>
+    /// <param name="change">The pending response.</param>
+    public Task LogMonitorAdditionAsync(HttpContext context, MonitorDefinition monitor, byte[] spec, Task change) =>
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
+            "add monitor={Monitor} spec={Hash} webhooks={Webhooks} by={Name} token={Token} from={Address}",
+            monitor.Name, Convert.ToHexStringLower(SHA256.HashData(spec)), string.Join(',', monitor.Webhooks),
+            by.Name, by.Token, by.Address));
+
+    /// <summary>Logs that a monitor was paused, resumed or removed, once the change is stored.</summary>
+    public Task LogMonitorChangeAsync(HttpContext context, string action, string monitor, Task change) =>
+        LogWhenDoneAsync(context, change, by => _log.LogInformation(
+            "{Action} monitor={Monitor} by={Name} token={Token} from={Address}",
+            action, monitor, by.Name, by.Token, by.Address));
 
     /// <summary>Logs a request to drain a silo once it is stored.</summary>
     public Task LogDrainAsync(HttpContext context, string silo, Task change) => LogWhenDoneAsync(context, change, by =>
