@@ -2,6 +2,7 @@
 #
 #   deploy/secrets/redis-password   the Redis password, at least 32 characters
 #   deploy/secrets/tokens/tokens    the users of the HTTP API, one line from `scenariogrid token new` each
+#   deploy/secrets/connections      the RPC endpoints and webhook targets of monitors; it may be empty
 #
 # Only the HTTP ports of the silos are published, and only on the loopback interface. Redis and the traffic between
 # silos use an internal network with no external access.
@@ -22,6 +23,9 @@ x-silo-settings: &silo-settings
   SCENARIOGRID_HOSTS: ${SCENARIOGRID_HOSTS:-localhost}
   # The address or network from which that proxy connects.
   SCENARIOGRID_TRUSTED_PROXIES: ${SCENARIOGRID_TRUSTED_PROXIES:-}
+  SCENARIOGRID_CONNECTIONS_FILE: /run/secrets/connections
+  # The URL at which users open the pages, for links in alerts.
+  SCENARIOGRID_PUBLIC_URL: ${SCENARIOGRID_PUBLIC_URL:-}
 
 x-hardened: &hardened
   read_only: true
@@ -44,7 +48,7 @@ x-silo: &silo
   mem_limit: 1g
   memswap_limit: 1g
   pids_limit: 256
-  secrets: [redis-password]
+  secrets: [redis-password, connections]
   # Mount the folder, because a mounted file is not updated when an editor replaces it.
   volumes: ["./deploy/secrets/tokens:/etc/scenariogrid:ro"]
   depends_on:
@@ -124,12 +128,15 @@ networks:
     internal: true
     ipam:
       config: [{subnet: 10.84.30.0/24, gateway: 10.84.30.1}]
-  # Ports cannot be published from an internal network. Only the silos' HTTP servers listen on this one.
+  # Ports cannot be published from an internal network. Only the silos' HTTP servers listen on this one. Silos also
+  # reach RPC endpoints and webhook targets through it.
   front: {}
 
 secrets:
   redis-password:
     file: ./deploy/secrets/redis-password
+  connections:
+    file: ./deploy/secrets/connections
 
 volumes:
   redis-data: {}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Starts the cluster defined in docker-compose.yml. First creates the Redis password and an operator token in
-# deploy/secrets, unless they already exist. Only the owner of that folder can access it.
+# Starts the cluster defined in docker-compose.yml. First creates the Redis password, an operator token and an empty
+# connections file in deploy/secrets, unless they already exist. Only the owner of that folder can access it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 secrets=deploy/secrets
@@ -15,9 +15,12 @@ if [ ! -s "$secrets/tokens/tokens" ]; then
   ./scenariogrid version >&2
   ./scenariogrid token new --name operator --role operator > "$secrets/operator.token" 2> "$secrets/tokens/tokens"
 fi
-# The containers run as other users and must be able to read both files.
+if [ ! -e "$secrets/connections" ]; then
+  echo "# The RPC endpoints and webhook targets of monitors. See docs/operations.md." > "$secrets/connections"
+fi
+# The containers run as other users and must be able to read these files.
 chmod 444 "$secrets/redis-password"
-chmod 644 "$secrets/tokens/tokens"
+chmod 644 "$secrets/tokens/tokens" "$secrets/connections"
 docker compose build
 docker compose up -d --wait
 

@@ -66,7 +66,8 @@ spec:
       ports:
         - {protocol: UDP, port: 53}
         - {protocol: TCP, port: 53}
-    # The Kubernetes API server, which cannot be matched by a selector.
+    # The Kubernetes API server, which cannot be matched by a selector. Port 443 also serves the RPC endpoints and
+    # webhook targets of the connections file. Add a rule for any that use another port, such as a node on 8545.
     - ports:
         - {protocol: TCP, port: 443}
         - {protocol: TCP, port: 6443}

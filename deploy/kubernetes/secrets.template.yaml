@@ -19,3 +19,13 @@ type: Opaque
 stringData:
   # One line per token, as printed by `scenariogrid token new`: name, role, SHA-256 of the token, expiry.
   tokens: ""
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: connections
+  namespace: scenariogrid
+type: Opaque
+stringData:
+  # The RPC endpoints and webhook targets of monitors, as described in docs/operations.md. It may be empty.
+  connections: ""

@@ -81,6 +81,9 @@ spec:
             - {name: SCENARIOGRID_REDIS_USER, value: scenariogrid}
             - {name: SCENARIOGRID_REDIS_PASSWORD_FILE, value: /run/secrets/redis/redis-password}
             - {name: SCENARIOGRID_REDIS_TLS, value: "false"}
+            - {name: SCENARIOGRID_CONNECTIONS_FILE, value: /run/secrets/monitoring/connections}
+            # The URL at which users open the pages, for links in alerts.
+            - {name: SCENARIOGRID_PUBLIC_URL, value: ""}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -106,6 +109,7 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: password, mountPath: /run/secrets/redis, readOnly: true}
+            - {name: connections, mountPath: /run/secrets/monitoring, readOnly: true}
             # Mount the folder, because a subPath mount is not updated when the secret changes. Deleting a line from the
             # secret must revoke that token.
             - {name: tokens, mountPath: /etc/scenariogrid, readOnly: true}
@@ -114,5 +118,7 @@ spec:
           emptyDir: {sizeLimit: 64Mi}
         - name: password
           secret: {secretName: redis-password, defaultMode: 0440}
+        - name: connections
+          secret: {secretName: connections, defaultMode: 0440}
         - name: tokens
           secret: {secretName: tokens, defaultMode: 0440}

@@ -16,6 +16,7 @@ using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Silo.Settings;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli;
@@ -108,7 +109,7 @@ internal static class ConsoleApp
         CommandException e => (e.Code, e.Message),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
         ImportException e => (ExitCode.FromFailure(e.Failure), e.Message),
-        CampaignException or PluginException => (ExitCode.Usage, error.Message),
+        CampaignException or PluginException or SettingException => (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.FromErrorCode(e.Code), $"{e.CodeText}: {e.Message}"),

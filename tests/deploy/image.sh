@@ -87,6 +87,7 @@ confine() {
     mount -t tmpfs -o "$1" tmpfs /tmp
     mount -t tmpfs -o mode=755 tmpfs /run
     install -D -m 444 "$2" /run/secrets/redis-password
+    install -m 444 /dev/null /run/secrets/connections
     shift 2
     exec setpriv --clear-groups --no-new-privs "$@"' \
     sh "${tmpfs#/tmp:}" "$work/password" --reuid "${user%:*}" --regid "${user#*:}" "${@:2}"

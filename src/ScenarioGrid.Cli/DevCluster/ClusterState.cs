@@ -33,6 +33,9 @@ internal sealed record ClusterState
     /// <summary>The names and builds of the plug-ins with which the silos were started.</summary>
     public string? Plugins { get; init; }
 
+    /// <summary>The connections file that was passed to the silos, or null.</summary>
+    public string? ConnectionsFile { get; init; }
+
     /// <summary>The HTTP addresses of the running silos, or null if none is running.</summary>
     [JsonIgnore]
     public HttpAddress? Address

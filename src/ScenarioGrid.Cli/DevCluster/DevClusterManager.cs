@@ -3,6 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -16,6 +17,9 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
 
     /// <summary>The plug-ins that new silos load.</summary>
     public IReadOnlyList<Plugin> Plugins { get; init; } = [];
+
+    /// <summary>The full path of the connections file for new silos, or null to leave that setting to them.</summary>
+    public string? ConnectionsFile { get; init; }
 
     private string PluginIds => string.Join(", ", Plugins.Select(plugin => plugin.Id));
 
@@ -32,6 +36,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         using var folderLock = Lock();
         var before = ClusterState.Read(folder);
         CheckPlugins(before);
+        CheckConnections(before);
         var started = new List<ProcessStamp>();
         try
         {
@@ -96,6 +101,18 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         }
     }
 
+    /// <summary>Rejects a connections file other than that of the running silos, because any silo can host any
+    /// monitor.</summary>
+    private void CheckConnections(ClusterState? running)
+    {
+        if (running?.Address is not null && running.ConnectionsFile != ConnectionsFile)
+        {
+            var used = running.ConnectionsFile is { } file ? $"with --connections-file {file}" : "without that option";
+            throw new CommandException(ExitCode.Usage, "--connections-file differs from the running silos, which "
+                + $"were started {used}; do the same, or stop the cluster first: scenariogrid cluster down");
+        }
+    }
+
     private async Task<ClusterState> StartAsync(
         ClusterState? before, int count, int? port, List<ProcessStamp> started, CancellationToken stop)
     {
@@ -111,6 +128,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
             ClusterId = before?.ClusterId ?? "laptop",
             Store = store,
             Plugins = PluginIds,
+            ConnectionsFile = ConnectionsFile,
             Silos = [.. (before?.Silos ?? []).Where(s => s.Process.IsAlive)],
         };
         state.Save(folder);
@@ -142,13 +160,14 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         var log = Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"silo-{number}.log"));
         var http = new Uri(FormattableString.Invariant($"http://127.0.0.1:{ports.Http}"));
         var workers = Math.Max(1, Environment.ProcessorCount / count);
+        string[] connections = ConnectionsFile is null ? [] : [$"--{Setting.ConnectionsFile.Flag}", ConnectionsFile];
+        var plugins = Plugins.SelectMany(plugin => (string[])[PluginOption.Name, plugin.FullPath]);
         var process = Daemon.Start(log,
         [
             .. Programs.GetCliCommand(), "silo", .. StoreProgram.GetSiloArguments(folder, state.Store),
             "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Format(ports.Silo),
             "--gateway-port", Programs.Format(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
-            "--workers", Programs.Format(workers),
-            .. Plugins.SelectMany(plugin => (string[])[PluginOption.Name, plugin.FullPath]),
+            "--workers", Programs.Format(workers), .. connections, .. plugins,
         ]);
         return new LocalSilo(number, process, ports.Silo, ports.Gateway, http, log);
     }

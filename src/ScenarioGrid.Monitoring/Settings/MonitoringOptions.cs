@@ -32,4 +32,8 @@ public sealed record MonitoringOptions
 
     /// <summary>The folder in which imports cache the logs that they have scanned, or null for no cache.</summary>
     public string? ImportCacheFolder { get; init; }
+
+    /// <summary>True if the silo runs for one command only. It has no workers and delivers no reminders, so grains
+    /// store changes but start no evaluation, alert delivery or scheduled refresh.</summary>
+    public bool IsStorageOnly { get; init; }
 }

@@ -16,6 +16,7 @@ using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Telemetry;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Monitoring.Hosting;
 using ScenarioGrid.Silo.Logging;
 using ScenarioGrid.Silo.Retention;
 using ScenarioGrid.Silo.Settings;
@@ -27,6 +28,9 @@ namespace ScenarioGrid.Silo.Hosting;
 /// <summary>Builds the host of a silo: Orleans on Redis, the ScenarioGrid services and the HTTP server.</summary>
 internal static class SiloHost
 {
+    private const double MinReminderReadSeconds = 5;
+    private const double MaxReminderReadSeconds = 300;
+
     /// <summary>
     /// The time allowed for a graceful shutdown: 10 s to finish work, and the rest to leave the cluster.
     /// </summary>
@@ -70,8 +74,9 @@ internal static class SiloHost
         builder.Services.AddHostedService<RetentionService>();
         builder.Services.AddSingleton<WarmUp>();
         builder.Services.AddHostedService<WarmUpService>();
-        builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options).AddScenarioGrid(
-            catalog, settings.Workers, settings.TimeSliceTimeout));
+        builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options)
+            .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
+            .AddMonitoring(settings.Monitoring));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
         builder.Services.AddHostedService<PeerMonitor>();
@@ -95,6 +100,11 @@ internal static class SiloHost
         silo.Services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>();
         silo.AddRedisGrainStorageAsDefault(o => o.ConfigurationOptions = options.Clone());
         silo.UseRedisReminderService(o => o.ConfigurationOptions = options.Clone());
+
+        // If Redis is unreachable when a silo takes over the reminders of another, it finds them only at its next read
+        // of the table. By default that is five minutes later.
+        silo.Configure<ReminderOptions>(o => o.RefreshReminderListPeriod = TimeSpan.FromSeconds(
+            Math.Clamp(settings.Monitoring.MinInterval.TotalSeconds, MinReminderReadSeconds, MaxReminderReadSeconds)));
         silo.Services.PostConfigure<ClusterOptions>(o =>
         {
             o.ClusterId = settings.ClusterId;

@@ -97,6 +97,30 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Former = new("checked-percent", null, ""),
     };
 
+    public static Setting ConnectionsFile { get; } = new(
+        "connections-file", null, "file that names RPC endpoints and webhook targets, readable only by its owner");
+
+    public static Setting MinIntervalSeconds { get; } = new(
+        "min-interval-seconds", "60", "shortest time between scheduled refreshes or evaluations");
+
+    public static Setting InstancesPerOwner { get; } = new(
+        "instances-per-owner", "1000", "instances that one owner may register");
+
+    public static Setting MonitorsPerOwner { get; } = new(
+        "monitors-per-owner", "100", "monitors that one owner may have");
+
+    public static Setting SnapshotMegabytesPerOwner { get; } = new(
+        "snapshot-megabytes-per-owner", "256", "MiB of snapshots and their tables that one owner may have stored");
+
+    public static Setting HistoryDays { get; } = new(
+        "history-days", "365", "days for which old snapshots and the history of monitors are kept; 0: no limit");
+
+    public static Setting PublicUrl { get; } = new(
+        "public-url", null, "URL at which users open the pages, for links in alerts");
+
+    public static Setting ImportCache { get; } = new(
+        "import-cache", null, "folder in which refreshes cache the logs that they have scanned; default: no cache");
+
     public static Setting LogFormat { get; } = new(
         "log-format", "text", "text: one line per event; json: one JSON object per line, with scopes and properties");
 
@@ -118,6 +142,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
-        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, SharingMegabytes, Plugin,
+        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, SharingMegabytes, Plugin, ConnectionsFile,
+        MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
+        ImportCache,
     ];
 }

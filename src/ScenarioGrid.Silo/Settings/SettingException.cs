@@ -4,4 +4,4 @@ namespace ScenarioGrid.Silo.Settings;
 /// The exception for an invalid setting. The silo prints its message and exits with
 /// <see cref="SiloExitCode.Settings"/>.
 /// </summary>
-internal sealed class SettingException(string message) : Exception(message);
+public sealed class SettingException(string message) : Exception(message);

@@ -14,12 +14,21 @@ internal static class SettingTable
             rows.Insert(3, ("redisPassword", Hidden, "redisPasswordFile"));
         }
 
+        if (source.GetText(Setting.ConnectionsFile) is not null)
+        {
+            rows.Add(("endpoints", FormatNames(settings.Monitoring.Endpoints.Keys), Setting.ConnectionsFile.Key));
+            rows.Add(("webhooks", FormatNames(settings.Monitoring.Webhooks.Keys), Setting.ConnectionsFile.Key));
+        }
+
         return FormatTable(rows.Select(r => (string[])[r.Key, r.Value, r.Origin]));
     }
 
     /// <summary>Formats every setting with its flag, environment variable, description and default.</summary>
     public static string FormatHelp() => FormatTable(Setting.All.Select(
         s => (string[])[$"--{s.Flag}", s.Environment, $"{s.Help}{(s.Default is null ? "" : $" [{s.Default}]")}"]));
+
+    private static string FormatNames(IEnumerable<string> names) =>
+        string.Join(',', names.Order(StringComparer.Ordinal).DefaultIfEmpty("-"));
 
     private static string FormatValue(SettingValue value, SiloSettings settings) => value.Setting switch
     {

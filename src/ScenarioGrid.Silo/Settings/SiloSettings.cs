@@ -7,6 +7,7 @@ using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Logging;
 using ScenarioGrid.Web.Security;
 using StackExchange.Redis;
@@ -67,6 +68,9 @@ internal sealed record SiloSettings
     /// </summary>
     public required AdmissionLimits Limits { get; init; }
 
+    /// <summary>The settings for registered instances and monitors.</summary>
+    public MonitoringOptions Monitoring { get; init; } = new();
+
     public LogFormat LogFormat { get; init; }
 
     public bool Kubernetes { get; init; }
@@ -114,6 +118,7 @@ internal sealed record SiloSettings
             {
                 TableBytesPerOwner = (long)ParseInteger(source, Setting.TableMegabytesPerOwner, 0, 1_000_000) << 20,
             },
+            Monitoring = MonitoringSettingsReader.Read(source),
             LogFormat = ParseLogFormat(source),
             Kubernetes = ParseBoolean(source, Setting.Kubernetes),
             Telemetry = ParseTelemetryUrl(source, telemetryOverHttp ? "/v1/metrics" : ""),

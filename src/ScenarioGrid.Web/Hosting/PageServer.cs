@@ -23,7 +23,10 @@ public static class PageServer
     /// <param name="port">The port on the loopback address, or 0 to choose a free one.</param>
     /// <param name="access">Decides which requests are served.</param>
     /// <param name="dataFolder">A folder whose files campaigns in the editor may read, or null.</param>
-    public static WebApplication Build(RunCache runs, int port, PageAccess access, string? dataFolder = null)
+    /// <param name="addServices">Registers the services of registered instances and monitors, or is null.</param>
+    public static WebApplication Build(
+        RunCache runs, int port, PageAccess access, string? dataFolder = null,
+        Action<IServiceCollection>? addServices = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
@@ -35,6 +38,7 @@ public static class PageServer
         builder.Services.AddRouting();
         builder.Services.AddSingleton(_ => new EditorFiles(runs.Source.Catalog, dataFolder));
         builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
+        addServices?.Invoke(builder.Services);
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseHostCheck(new HttpSettings(IPAddress.Loopback, port, null));

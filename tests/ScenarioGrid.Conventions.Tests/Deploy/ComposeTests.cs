@@ -55,7 +55,8 @@ public partial class ComposeTests
             .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
             .Select(e => e.Value.Location)));
         Assert.All(Compose["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
-        Assert.All(Services, s => Assert.Equal(["redis-password"], s.Value["secrets"].Texts));
+        Assert.Equal(["redis-password"], Services["redis"]["secrets"].Texts);
+        Assert.All(Silos, s => Assert.Equal(["redis-password", "connections"], s.Value["secrets"].Texts));
         Assert.All(Silos, s => Assert.Equal(
             "/run/secrets/redis-password", s.Value["environment"]["SCENARIOGRID_REDIS_PASSWORD_FILE"].Text));
         Assert.Contains("deploy/secrets/", Repository.Lines(".gitignore"));

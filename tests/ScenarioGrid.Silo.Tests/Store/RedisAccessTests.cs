@@ -67,7 +67,7 @@ public sealed class RedisAccessTests : IAsyncLifetime
     }
 
     [SkippableFact]
-    public async Task The_ACL_permits_Orleans_membership_reminders_and_storage()
+    public async Task The_ACL_permits_Orleans_membership_reminders_and_storage_before_and_after_a_restart()
     {
         var builder = Host.CreateApplicationBuilder();
         builder.UseOrleans(silo => silo
@@ -85,8 +85,14 @@ public sealed class RedisAccessTests : IAsyncLifetime
         await host.StartAsync(limit.Token);
         var hosts = await host.Services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0).GetHosts();
         Assert.Equal(Orleans.Runtime.SiloStatus.Active, Assert.Single(hosts).Value);
-        await UseRemindersAsync(host.Services.GetRequiredService<IReminderTable>());
-        await UseStorageAsync(host.Services.GetRequiredService<IGrainStorage>());
+        var reminders = host.Services.GetRequiredService<IReminderTable>();
+        var storage = host.Services.GetRequiredService<IGrainStorage>();
+        await UseRemindersAsync(reminders);
+        await UseStorageAsync(storage);
+        Assert.Empty(await GetAclDenialsAsync());
+        await RestartRedisAsync(reminders, storage);
+        await UseRemindersAsync(reminders);
+        await UseStorageAsync(storage);
         await host.StopAsync(limit.Token);
         Assert.Empty(await GetAclDenialsAsync());
     }
@@ -142,6 +148,43 @@ public sealed class RedisAccessTests : IAsyncLifetime
         await storage.ReadStateAsync("state", grain, state);
         Assert.Equal(["first", "second"], state.State);
         await storage.ClearStateAsync("state", grain, state);
+    }
+
+    /// <summary>Kills and restarts Redis, and checks that a reminder and a grain's state survive.</summary>
+    private async Task RestartRedisAsync(IReminderTable reminders, IGrainStorage storage)
+    {
+        var grain = GrainId.Create("monitor", "m");
+        var state = new GrainState<List<string>>(["kept"]);
+        await storage.WriteStateAsync("state", grain, state);
+        await reminders.UpsertRow(new ReminderEntry
+        {
+            GrainId = grain, ReminderName = "tick", StartAt = DateTime.UtcNow.AddDays(1), Period = TimeSpan.FromDays(1),
+        });
+
+        _server!.Kill();
+        await _server.StartAsync();
+
+        var read = new GrainState<List<string>>([]);
+        await RetryWhileDisconnectedAsync(() => storage.ReadStateAsync("state", grain, read));
+        await RetryWhileDisconnectedAsync(() => reminders.ReadRows(grain));
+        Assert.Equal(["kept"], read.State);
+        Assert.Equal(state.ETag, read.ETag);
+        Assert.Equal(grain, Assert.Single((await reminders.ReadRows(0, 0)).Reminders).GrainId);
+    }
+
+    /// <summary>Repeats a call. The Redis client holds each attempt until it reconnects or times out.</summary>
+    private static async Task RetryWhileDisconnectedAsync(Func<Task> call)
+    {
+        const int maxAttempts = 20;
+        for (var attempt = 1; attempt < maxAttempts; attempt++)
+        {
+            if (await Record.ExceptionAsync(call) is null)
+            {
+                return;
+            }
+        }
+
+        await call();
     }
 
     private ConfigurationOptions Options(string password) =>

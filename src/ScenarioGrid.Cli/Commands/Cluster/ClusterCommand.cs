@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Silo.Settings;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -41,12 +43,13 @@ internal static class ClusterCommand
             HelpName = "n",
         };
         var folder = Folder();
+        var connections = ConnectionsOption.Create();
         var command = new Command("up", "Start a job store and silos on this machine.\n\n"
             + "Waits until they are ready. "
             + "Earlier campaigns are kept, and silos that have stopped are restarted.\n\n"
             + "Example: scenariogrid cluster up --silos 3")
         {
-            silos, port, folder,
+            silos, port, folder, connections,
         };
         command.SetAction(async (parsed, stop) =>
         {
@@ -56,9 +59,16 @@ internal static class ClusterCommand
             CommonOptions.Require(
                 firstPort is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
+
+            // Reading the settings here reports a mistake before any process starts.
+            MonitoringSettingsReader.ReadLocal(parsed.GetValue(connections));
             var terminal = new Terminal(noColor: true);
             terminal.WriteMessage($"starting a store and {count} silos; logs are in {path}");
-            var manager = new DevClusterManager(path, terminal) { Plugins = Plugin.FindAll(parsed.GetCatalog()) };
+            var manager = new DevClusterManager(path, terminal)
+            {
+                Plugins = Plugin.FindAll(parsed.GetCatalog()),
+                ConnectionsFile = parsed.GetValue(connections) is { } file ? Path.GetFullPath(file) : null,
+            };
             var state = await manager.UpAsync(count, firstPort, stop);
             Print(state);
             var isDefaultFolder = path == ClusterState.DefaultFolder;
