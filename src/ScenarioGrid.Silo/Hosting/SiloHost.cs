@@ -98,7 +98,13 @@ internal static class SiloHost
         silo.UseRedisClustering(o => o.ConfigurationOptions = options.Clone());
         // This serialiser accepts only known types. The default one uses JSON that can name any type.
         silo.Services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>();
-        silo.AddRedisGrainStorageAsDefault(o => o.ConfigurationOptions = options.Clone());
+        silo.AddRedisGrainStorageAsDefault(o =>
+        {
+            o.ConfigurationOptions = options.Clone();
+
+            // By default, every removed snapshot and table would leave a key behind.
+            o.DeleteStateOnClear = true;
+        });
         silo.UseRedisReminderService(o => o.ConfigurationOptions = options.Clone());
 
         // If Redis is unreachable when a silo takes over the reminders of another, it finds them only at its next read

@@ -72,7 +72,11 @@ public sealed class RedisAccessTests : IAsyncLifetime
         var builder = Host.CreateApplicationBuilder();
         builder.UseOrleans(silo => silo
             .UseRedisClustering(redis => redis.ConfigurationOptions = Options(Password))
-            .AddRedisGrainStorageAsDefault(redis => redis.ConfigurationOptions = Options(Password))
+            .AddRedisGrainStorageAsDefault(redis =>
+            {
+                redis.ConfigurationOptions = Options(Password);
+                redis.DeleteStateOnClear = true;
+            })
             .UseRedisReminderService(redis => redis.ConfigurationOptions = Options(Password))
             .Configure<ClusterOptions>(o =>
             {
