@@ -55,12 +55,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)
-            .AddFilter("Orleans", LogLevel.Critical);
-        builder.UseOrleans(silo => silo
-            .UseLocalhostClustering(siloPort: FindFreePort(), gatewayPort: 0)
-            .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
-            .AddScenarioGrid(catalog, workers));
+        AddSilo(builder, silo => silo.AddScenarioGrid(catalog, workers));
         if (plan is not null)
         {
             builder.Services.AddSingleton(plan);
@@ -76,11 +71,33 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         return new EmbeddedGrid(host);
     }
 
+    /// <summary>Adds a silo that is the only one of its cluster, and logs only errors.</summary>
+    /// <remarks>Orleans always opens a port for other silos. It has no authentication and every user of the machine
+    /// can reach it, so this silo closes each connection at once.</remarks>
+    /// <param name="builder">The host.</param>
+    /// <param name="configure">Adds the silo's services.</param>
+    public static void AddSilo(IHostApplicationBuilder builder, Action<ISiloBuilder> configure)
+    {
+        builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace).SetMinimumLevel(LogLevel.Error)
+            .AddFilter("Orleans", LogLevel.Critical);
+        builder.UseOrleans(silo => configure(silo
+            .UseLocalhostClustering(siloPort: FindFreePort(), gatewayPort: 0)
+            .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
+            .Configure<SiloConnectionOptions>(RefuseConnections)));
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync();
         _host.Dispose();
     }
+
+    private static void RefuseConnections(SiloConnectionOptions options) =>
+        options.ConfigureSiloInboundConnection(pipeline => pipeline.Use(_ => connection =>
+        {
+            connection.Abort();
+            return Task.CompletedTask;
+        }));
 
     private static int FindFreePort()
     {

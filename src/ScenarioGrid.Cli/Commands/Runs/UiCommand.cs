@@ -1,10 +1,13 @@
 using System.CommandLine;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.LocalMonitors;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -29,30 +32,36 @@ internal static class UiCommand
         {
             Description = "Folder from which campaigns in the editor may read input files", HelpName = "folder",
         };
+        var state = new Option<string?>("--state")
+        {
+            Description = "Folder of registered instances and monitors (default: .state in the folder of runs)",
+            HelpName = "folder",
+        };
+        var connections = ConnectionsOption.Create();
         var command = new Command("ui", "Explore, edit and start runs in a browser.\n\n"
-            + "Prints a URL that logs in one browser on this machine, and runs until Ctrl-C.\n\n"
+            + "Prints a URL that logs in one browser on this machine, and runs until Ctrl-C. "
+            + "Local monitors run for as long as it does.\n\n"
             + "Example: scenariogrid ui")
         {
-            runs, port, cluster, data,
+            runs, port, cluster, data, state, connections,
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var portNumber = parsed.GetValue(port);
-            CommonOptions.Require(portNumber is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
-            var dataFolder = parsed.GetValue(data);
-            CommonOptions.Require(
-                dataFolder is null || Directory.Exists(dataFolder), $"there is no folder {dataFolder}");
+            var server = new Server(parsed.GetValue(port), parsed.GetValue(data), parsed.GetDocumentedCatalog());
+            CommonOptions.Require(server.Port is >= 0 and <= ushort.MaxValue, "--port must be between 0 and 65535");
+            CommonOptions.Require(server.DataFolder is null || Directory.Exists(server.DataFolder),
+                $"there is no folder {server.DataFolder}");
+            CommonOptions.Require(parsed.GetValue(state) is not "", "--state needs the name of a folder");
             if (parsed.GetValue(cluster) is { } address)
             {
-                await using var link = await ClusterConnection.OpenAsync(
-                    ClusterOption.GetRequired(address), new Terminal(noColor: true), stop);
-                var campaigns = new ClusterRuns(
-                    link.Service, parsed.GetDocumentedCatalog(), link.Address, TimeProvider.System);
-                return await ServeAsync(campaigns, portNumber, dataFolder, stop);
+                CommonOptions.Require(parsed.GetValue(state) is null && parsed.GetValue(connections) is null,
+                    "--state and --connections-file apply to local monitors; omit them with --cluster");
+                return await ServeClusterAsync(server, address, stop);
             }
 
-            await using var folder = OpenFolder(parsed.GetValue(runs)!, parsed.GetDocumentedCatalog());
-            return await ServeAsync(folder, portNumber, dataFolder, stop);
+            var root = parsed.GetValue(runs)!;
+            var stateFolder = parsed.GetValue(state) ?? LocalMonitoring.GetDefaultFolder(root);
+            return await ServeFolderAsync(server, root, stateFolder, parsed.GetValue(connections), stop);
         });
         return command;
     }
@@ -62,8 +71,44 @@ internal static class UiCommand
         root, catalog,
         (folder, stop) => RunCommand.ComputeAsync(folder, Environment.ProcessorCount, _ => { }, stop));
 
+    private static async Task<int> ServeClusterAsync(Server server, string address, CancellationToken stop)
+    {
+        var cluster = ClusterOption.GetRequired(address);
+        await using var link = await ClusterConnection.OpenAsync(cluster, new Terminal(noColor: true), stop);
+        var campaigns = new ClusterRuns(link.Service, server.Catalog, link.Address, TimeProvider.System);
+        void AddServices(IServiceCollection services) =>
+            services.AddSingleton(link.Registry).AddSingleton(link.Monitors);
+        return await ServeAsync(server, campaigns, AddServices, _ => Task.Delay(Timeout.Infinite, stop), stop);
+    }
+
+    private static async Task<int> ServeFolderAsync(
+        Server server, string root, string stateFolder, string? connectionsFile, CancellationToken stop)
+    {
+        // A user without monitors is not affected by their settings. Any other user learns of a mistake at once.
+        var options = connectionsFile is not null || LocalMonitoring.Exists(stateFolder)
+            ? LocalMonitoring.ReadOptions(stateFolder, connectionsFile)
+            : null;
+        MonitoringOptions GetOptions(Uri pages)
+        {
+            var read = options ?? LocalMonitoring.ReadOptions(stateFolder, connectionsFile);
+            return read with { PublicUrl = read.PublicUrl ?? pages };
+        }
+
+        var monitors = new MonitorHost(stateFolder, root, server.Catalog, new Terminal(noColor: true).WriteMessage);
+        await using var folder = OpenFolder(root, server.Catalog);
+        return await ServeAsync(
+            server, folder, monitors.AddServices, pages => monitors.RunAsync(() => GetOptions(pages), stop), stop);
+    }
+
+    /// <summary>Serves the pages until Ctrl-C, or until the accompanying work fails.</summary>
+    /// <param name="server">The settings of the server.</param>
+    /// <param name="source">The runs to show.</param>
+    /// <param name="addServices">Registers the services of registered instances and monitors.</param>
+    /// <param name="work">The work that accompanies the server, given its URL. It runs until it is cancelled.</param>
+    /// <param name="stop">Stops the server.</param>
     private static async Task<int> ServeAsync(
-        IRunSource source, int portNumber, string? dataFolder, CancellationToken stop)
+        Server server, IRunSource source, Action<IServiceCollection> addServices, Func<Uri, Task> work,
+        CancellationToken stop)
     {
         using var cache = new RunCache(source, TimeProvider.System);
         var terminal = new Terminal(noColor: true);
@@ -71,7 +116,7 @@ internal static class UiCommand
         string GetUrl(string secret) => $"{address}/?{PageAccess.Parameter}={secret}";
         var access = new PageAccess(
             nextSecret => terminal.WriteMessage($"A browser logged in. For another one: {GetUrl(nextSecret)}"));
-        await using var app = PageServer.Build(cache, portNumber, access, dataFolder);
+        await using var app = PageServer.Build(cache, server.Port, access, server.DataFolder, addServices);
         try
         {
             await app.StartAsync(stop);
@@ -79,14 +124,25 @@ internal static class UiCommand
         catch (IOException e) when (e.InnerException is AddressInUseException)
         {
             throw new CommandException(ExitCode.Usage, FormattableString.Invariant(
-                $"port {portNumber} is in use; choose another with --port, or use --port 0 for any free port"));
+                $"port {server.Port} is in use; choose another with --port, or use --port 0 for any free port"));
         }
 
         address = HttpApi.GetUrl(app)!;
         Terminal.WriteLine(GetUrl(access.Secret));
         terminal.WriteMessage("This URL works once. Ctrl-C stops the server.");
-        await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        try
+        {
+            await work(new Uri(address));
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // Ctrl-C is the normal way to end this command.
+        }
+
         await app.StopAsync(CancellationToken.None);
         return ExitCode.Ok;
     }
+
+    /// <summary>The settings of the web server.</summary>
+    private sealed record Server(int Port, string? DataFolder, ComponentCatalog Catalog);
 }
