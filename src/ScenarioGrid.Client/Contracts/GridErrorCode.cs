@@ -94,20 +94,11 @@ public enum GridErrorCode
     /// <summary>A time slice did not finish within its time limit.</summary>
     Stuck,
 
-    /// <summary>The call carries a fencing token that has been superseded.</summary>
-    Fenced,
-
     /// <summary>A scenario grain was asked to advance but has no cells to run.</summary>
     NoLease,
 
-    /// <summary>An instance grain was reactivated and has lost its state.</summary>
-    InstanceLost,
-
     /// <summary>A partition grain was reactivated and has lost its state.</summary>
     PartitionLost,
-
-    /// <summary>An instance handle was sent to another silo, although it is only valid locally.</summary>
-    HandleLeftSilo,
 
     /// <summary>The monitor does not exist, or the caller may not see it.</summary>
     UnknownMonitor,

@@ -16,9 +16,7 @@ public static class GridErrorCodeText
         GridErrorCode.HostNotAllowed => "HOST",
         GridErrorCode.OriginNotAllowed => "ORIGIN",
         GridErrorCode.NoLease => "NO_ORDER",
-        GridErrorCode.InstanceLost => "LOST_INSTANCE",
         GridErrorCode.PartitionLost => "LOST_PART",
-        GridErrorCode.HandleLeftSilo => "LOAN_LEFT_SILO",
         _ => JsonNamingPolicy.SnakeCaseUpper.ConvertName(code.ToString()),
     };
 

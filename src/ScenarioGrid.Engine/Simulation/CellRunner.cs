@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>The simulation loop, which runs a queue of cells in short time slices.</summary>
 /// <remarks>
 /// Library calls, local runs and cluster runs all use this loop. A time slice is a bounded number of path-ticks, so
-/// between slices the caller can answer queries and react to cancellation. The slice boundaries have no effect on the
+/// between slices the caller can report progress and react to cancellation. The slice boundaries have no effect on the
 /// results.
 /// </remarks>
 public sealed class CellRunner
@@ -65,17 +65,8 @@ public sealed class CellRunner
     /// <summary>True when every cell has a result.</summary>
     public bool IsDone => Cell < 0 && _cells.Count == 0;
 
-    /// <summary>Index of the current block.</summary>
-    public int BlockIndex => _blockIndex;
-
-    /// <summary>Number of ticks completed in the current block.</summary>
-    public int TicksDone => _block?.TicksDone ?? 0;
-
     /// <summary>Total number of path-ticks that this runner has simulated or received from other workers.</summary>
     public long PathTicks => _pathTicks + (Splitter?.ReceivedPathTicks ?? 0);
-
-    /// <summary>Returns true if the runner was created with these instances.</summary>
-    public bool UsesInstances(Instance[] instances) => _instances.AsSpan().SequenceEqual(instances);
 
     /// <summary>Returns the results completed since the last call.</summary>
     public IReadOnlyList<CellResult> TakeResults()

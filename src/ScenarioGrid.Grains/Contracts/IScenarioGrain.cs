@@ -1,9 +1,8 @@
 namespace ScenarioGrid.Grains.Contracts;
 
 /// <summary>
-/// The coordinator that runs the cells of a lease one after another, using instances that it checks out from their
-/// grains. The grain's key consists of the campaign's id and submission time, the worker and the lease's attempt number
-/// (<see cref="Lease.Attempt"/>).
+/// The coordinator that runs the cells of a lease one after another. The grain's key consists of the campaign's id and
+/// submission time, the worker and the lease's attempt number (<see cref="Lease.Attempt"/>).
 /// </summary>
 [Alias("ScenarioGrid.IScenarioGrain")]
 [GrainInterfaceType("ScenarioGrid.IScenarioGrain")]

@@ -48,15 +48,3 @@ public sealed record ResultBatch([property: Id(0)] byte[][] Results, [property: 
 [Immutable]
 public sealed record WorkReport(
     [property: Id(0)] ResultBatch Finished, [property: Id(1)] long Cell, [property: Id(2)] bool IsDone);
-
-/// <summary>
-/// A snapshot of the state of an instance grain. <c>Cell</c>, <c>Block</c> and <c>Tick</c> are the point that the run
-/// had reached at the last check-in, and <c>Bytes</c> is the memory that the instance uses.
-/// </summary>
-[GenerateSerializer]
-[Alias("ScenarioGrid.InstanceView")]
-[Immutable]
-internal sealed record InstanceView(
-    [property: Id(0)] string Kind, [property: Id(1)] bool IsCheckedOut, [property: Id(2)] long FencingToken,
-    [property: Id(3)] long Cell, [property: Id(4)] int Block, [property: Id(5)] int Tick,
-    [property: Id(6)] long Bytes);

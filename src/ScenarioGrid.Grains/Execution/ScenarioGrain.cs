@@ -18,13 +18,15 @@ internal sealed class ScenarioGrain(
 {
     private Lease? _lease;
     private ScenarioPlan _plan = null!;
-    private InstanceCheckout? _instances;
+
+    /// <summary>The simulated instances. They are kept between leases, so that their memory is reused.</summary>
+    private Instance[]? _instances;
+
     private CellRunner? _runner;
     private SplitRun? _run;
     private PartitionedRunner? _partitioned;
     private int _reportedCells;
     private long _reportedPathTicks;
-    private int _abandonedThreads;
 
     public async Task Begin(Lease lease)
     {
@@ -33,29 +35,19 @@ internal sealed class ScenarioGrain(
         var key = this.GetPrimaryKeyString();
         var isPartitioned = await plans.IsPartitionedAsync(lease.Campaign, lease.ContentHash);
         _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, key, placement, grains, time) : null;
-        if (!isPartitioned && _instances is null)
-        {
-            var instanceKey = _abandonedThreads == 0 ? key : $"{key}~{_abandonedThreads}";
-            _instances = new InstanceCheckout(grains, instanceKey, lease, _plan.Campaign.Instances);
-        }
-
         _lease = lease;
         DropRunner();
     }
 
-    public async Task End()
+    public Task End()
     {
         _partitioned?.End();
-        await (_instances?.EndAsync() ?? Task.CompletedTask);
         _lease = null;
         DropRunner();
         _partitioned = null;
         _instances = null;
-        if (_abandonedThreads == 0)
-        {
-            // A grain with abandoned threads stays active, because only it records which instances they may still use.
-            DeactivateOnIdle();
-        }
+        DeactivateOnIdle();
+        return Task.CompletedTask;
     }
 
     public async Task<WorkReport> Advance(CancellationToken cancellation)
@@ -68,20 +60,13 @@ internal sealed class ScenarioGrain(
             return await _partitioned.AdvanceAsync(CellRunner.GetTimeSliceSize(_plan), cancellation);
         }
 
-        var instances = await _instances!.CheckOutAsync();
+        _instances ??= ScenarioFactory.CreateInstances(_plan);
         _run ??= new SplitRun(services, new PlanReference(lease.Campaign, lease.ContentHash), _plan);
-        var runner = _runner ??= new CellRunner(_plan, instances, lease.Cells, pathValues)
+        var runner = _runner ??= new CellRunner(_plan, _instances, lease.Cells, pathValues)
         {
             Recordings = lease.IsVerification ? null : RecordingStore.Shared,
             Splitter = _run.Splitter,
         };
-        if (!runner.UsesInstances(instances))
-        {
-            throw new GridException(
-                GridErrorCode.InstanceLost,
-                "an instance was reactivated between time slices; the cell must be restarted");
-        }
-
         try
         {
             await _run.RunTimeSliceAsync(runner);
@@ -90,7 +75,6 @@ internal sealed class ScenarioGrain(
         {
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
-            _abandonedThreads++;
             _lease = null;
             DropRunner();
             _instances = null;
@@ -99,12 +83,10 @@ internal sealed class ScenarioGrain(
         catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
         {
             // Another attempt might run on the faulty silo alone, so the remaining cells end with the error.
-            await _instances.CheckInAsync(runner);
             var errors = lease.Cells.Skip(_reportedCells).Select(cell => new CellResult(cell, [], e.Message).ToBytes());
             return new WorkReport(new ResultBatch([.. errors], PathTicks: 0), Cell: -1, IsDone: true);
         }
 
-        await _instances.CheckInAsync(runner);
         var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
         _reportedCells += results.Length;
 

@@ -79,7 +79,6 @@ internal static class SiloHost
             .AddMonitoring(settings.Monitoring));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
-        builder.Services.AddHostedService<PeerMonitor>();
         builder.Services.AddHostedService<DrainMonitor>();
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<RedisSafetyMonitor>(s, redis));
         builder.Services.AddSingleton<IFatalErrorHandler, FatalErrorHandler>();

@@ -1,6 +1,6 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -27,16 +27,9 @@ public sealed class StuckThreadTests
             var error = results.Single(r => r.Cell == 1).Error;
             Assert.Contains("did not finish within 3 s", error, StringComparison.Ordinal);
 
-            // Each attempt at the hanging cell leaves its own instance of the pool checked out.
-            var worker = cluster.Cluster.Silos[0].SiloAddress.ToParsableString() + "#0";
-            var checkedOut = 0;
-            for (var attempt = 0; attempt < 10; attempt++)
-            {
-                var key = GrainId.Create("venues", $"job/{worker}/{status.SubmittedMs:x}.{attempt}/pool");
-                checkedOut += (await cluster.Grains.GetGrain<IInstanceGrain>(key).Inspect()).IsCheckedOut ? 1 : 0;
-            }
-
-            Assert.Equal(ShardRecord.MaxErrors, checkedOut);
+            // Each attempt at the hanging cell blocks one instance, whose memory no later cell has written.
+            Assert.Equal(ShardRecord.MaxErrors, HangingComponent.Blocked.Count);
+            Assert.All(HangingComponent.Blocked, component => Assert.Equal(2, component.Value.Span[0]));
         }
         finally
         {
@@ -59,6 +52,9 @@ public sealed class HangingComponent(HangingComponent.Parameters p) : Component
     /// <summary>The event that releases the hanging threads.</summary>
     public static ManualResetEventSlim Release { get; } = new();
 
+    /// <summary>The components in which a thread hangs.</summary>
+    public static ConcurrentBag<HangingComponent> Blocked { get; } = [];
+
     public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     public override void Step(in Tick tick)
@@ -66,6 +62,7 @@ public sealed class HangingComponent(HangingComponent.Parameters p) : Component
         Value.Span.Fill(p.Level.Value);
         if (p.Level.Value == 2)
         {
+            Blocked.Add(this);
             Release.Wait();
         }
     }

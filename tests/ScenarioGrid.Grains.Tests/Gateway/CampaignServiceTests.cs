@@ -134,14 +134,13 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         {
             var active = await grid.GetSimpleGrainStatistics();
             if (!active.Any(g => g.ActivationCount > 0
-                && (g.GrainType.Contains("ScenarioGrain", StringComparison.Ordinal)
-                    || g.GrainType.Contains("VenueGrain", StringComparison.Ordinal))))
+                && g.GrainType.Contains("ScenarioGrain", StringComparison.Ordinal)))
             {
                 return;
             }
         }
 
-        Assert.Fail("scenario and instance grains are still active");
+        Assert.Fail("scenario grains are still active");
     }
 
     [Fact]
@@ -265,35 +264,6 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         var (status, results) = await Run("part-" + throws, text, isPartitioned: true);
         Assert.Equal((3, 3, 1), (status.Cells, status.Done, status.Failed));
         Assert.Contains(error, Assert.Single(results, r => r.Error is not null).Error, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_instance_grain_reports_its_state_and_rejects_stale_fencing_tokens()
-    {
-        var venue = _cluster.Grains.GetGrain<IInstanceGrain>(GrainId.Create("venues", "fence/pool"));
-        await _cluster.Service.SubmitAsync(new CampaignSubmission(Text, BlockPaths: 64, Id: "fence"), Caller.Local);
-        var content =
-            (await new CampaignRepository(_cluster.Store, new AdmissionLimits()).FindAsync("fence"))!.ContentHash;
-        var index = new ScenarioPlan(ReferenceCampaign.Read(Text)).Campaign.Instances.ToList()
-            .FindIndex(i => i.Name == "pool");
-
-        // The checkout succeeds in the grain, but its handle cannot be sent to this client.
-        var error = await Assert.ThrowsAsync<GridException>(
-            async () => await venue.CheckOut(fencingToken: 7, "fence", content, index));
-        Assert.Equal(GridErrorCode.HandleLeftSilo, error.Code);
-        var view = await venue.Inspect();
-        Assert.Equal(("reference-pool", true, 7), (view.Kind, view.IsCheckedOut, view.FencingToken));
-        Assert.Equal(
-            GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(async () => await venue.Checkpoint())).Code);
-        Assert.Equal(GridErrorCode.Fenced, (await Assert.ThrowsAsync<GridException>(
-            async () => await venue.CheckOut(fencingToken: 7, "fence", content, index))).Code);
-        await venue.CheckIn(fencingToken: 7, cell: 0, block: 0, tick: 0);
-        for (var attempt = 0; attempt < 1000 && (await venue.Inspect()).IsCheckedOut; attempt++)
-        {
-            // Checking in is a one-way call, so the following inspections may overtake it.
-        }
-
-        Assert.Empty(await venue.Checkpoint());
     }
 
     /// <summary>Returns a campaign with one cell per level, in which the cell with level 3 fails.</summary>

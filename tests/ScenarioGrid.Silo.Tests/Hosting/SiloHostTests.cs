@@ -109,8 +109,6 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 
         RequestContext.Set("role", "operator");
         await AssertForbiddenAsync(() => grains.GetGrain<IScenarioGrain>("c/w/0").Advance(CancellationToken.None));
-        await AssertForbiddenAsync(
-            () => grains.GetGrain<IInstanceGrain>(GrainId.Create("protocols", "c/w/0/eth")).Inspect().AsTask());
         await AssertForbiddenAsync(() => grains.GetGrain<IPartitionGrain>("c/w/0/0").GetMeasures());
         await AssertForbiddenAsync(() => grains.GetGrain<IRetentionGrain>(0).Sweep());
         await AssertForbiddenAsync(() => grains.GetGrain<IManagementGrain>(0).GetHosts());

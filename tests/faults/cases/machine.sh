@@ -55,8 +55,7 @@ case_F18() {
   launcher=()
   await_end
   await_silos 2
-  grep -h "evicted silo" "$work"/silo[13].log | grep -q "$(silo_ip 2)" ||
-    record_failure "no silo logged the death of silo 2"
+  has_warned_about 1 2 || has_warned_about 3 2 || record_failure "no silo logged a warning about silo 2"
   check_reference_campaign 3
 }
 

@@ -43,11 +43,14 @@ case_F08() {
   check_reference_campaign 3
 }
 
-# Checks that a logged warning names both silos of a partition.
+# Checks that one of two silos logged a warning that names the other. Orleans logs each probe without a response.
 check_partition_warning() {
-  grep -hi warn "$work"/silo?.log | grep "$(silo_ip "$1")" | grep -q "$(silo_ip "$2")" ||
-    record_failure "no warning names silo $1 and silo $2"
+  has_warned_about "$1" "$2" || has_warned_about "$2" "$1" ||
+    record_failure "neither silo $1 nor silo $2 logged a warning about the other"
 }
+
+# has_warned_about SILO OTHER: succeeds if the log of SILO contains a warning with the address of OTHER.
+has_warned_about() { grep -i warn "$work/silo$1.log" | grep -F "$(silo_ip "$2"):" >/dev/null; }
 
 # One silo is isolated from the other silos but still reaches the store.
 case_F09() {

@@ -104,7 +104,6 @@ case_F04() {
   log_event "silo $target exited after $shutdown_ms ms"
   expect_max "shutdown time after SIGTERM in ms" "$shutdown_ms" 10000
   await_end
-  if grep -qh "evicted silo" "$work"/silo*.log; then record_failure "a graceful shutdown was logged as a death"; fi
   check_reference_campaign "$(other_silos "$target" | head -n 1)"
 }
 
