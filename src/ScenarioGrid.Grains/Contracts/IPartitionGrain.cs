@@ -6,8 +6,8 @@ namespace ScenarioGrid.Grains.Contracts;
 /// <summary>One partition of a scenario that runs on several silos. It steps the instances that it owns.</summary>
 /// <remarks>
 /// The grain's key consists of the scenario grain's key, the lease's fencing token, the number of times that the
-/// lease's partitions were assigned to silos before, and the number of the partition. The state exists only in the
-/// memory of one silo, so a reactivated grain throws <see cref="GridErrorCode.PartitionLost"/>. Only
+/// lease's partitions were assigned to silos before, and the numbers of the partition and the replica. The state exists
+/// only in the memory of one silo, so a reactivated grain throws <see cref="GridErrorCode.PartitionLost"/>. Only
 /// <see cref="GridErrorCode.ScenarioFault"/> indicates an error in the cell. All other errors are infrastructure
 /// failures.
 /// </remarks>
@@ -25,8 +25,9 @@ internal interface IPartitionGrain : IGrainWithStringKey
     /// <param name="block">The index of the block.</param>
     /// <param name="partition">The index of this partition.</param>
     /// <param name="partitionCount">Number of partitions of the scenario.</param>
+    /// <returns>The silo that hosts the partition.</returns>
     [Alias("Start")]
-    Task Start(
+    Task<SiloAddress> Start(
         string campaign, string contentHash, double[] settings, int paths, int block, int partition,
         int partitionCount);
 

@@ -37,6 +37,13 @@ public sealed record Lease(
 public sealed record ResultBatch([property: Id(0)] byte[][] Results, [property: Id(1)] long PathTicks)
 {
     public static ResultBatch Empty { get; } = new([], 0);
+
+    /// <summary>
+    /// For each partitioned cell, the other silos whose partitions entered its result without verification. Null if no
+    /// cell is partitioned.
+    /// </summary>
+    [Id(16)]
+    public IReadOnlyDictionary<long, string[]>? PartitionHosts { get; init; }
 }
 
 /// <summary>The progress that a scenario grain has made since its previous report.</summary>

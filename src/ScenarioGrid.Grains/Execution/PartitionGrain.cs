@@ -21,7 +21,7 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
     private ScenarioPartition Partition => _partition ?? throw new GridException(
         GridErrorCode.PartitionLost, $"{this.GetPrimaryKeyString()} was reactivated and has lost its state");
 
-    public async Task Start(
+    public async Task<SiloAddress> Start(
         string campaign, string contentHash, double[] settings, int paths, int block, int partition,
         int partitionCount)
     {
@@ -31,6 +31,7 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, partitionCount);
         _ownedLanes = [.. Enumerable.Range(0, _boundary.Count)
             .Where(b => ScenarioPartition.GetOwner(_boundary[b].Instance, partitionCount) == partition)];
+        return GrainContext.Address.SiloAddress!;
     }
 
     public async Task<LaneBlock[]> Step(int tick, int phase, LaneBlock[] received)

@@ -1,9 +1,11 @@
-using Orleans.Runtime.Placement;
+using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Telemetry;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -14,9 +16,13 @@ namespace ScenarioGrid.Grains.Execution;
 /// <remarks>
 /// When a silo leaves, its partitions are lost, which is not an error in the cell. The block restarts on the remaining
 /// silos, excluding those that have failed. The last resort is the local silo.
+/// <para>
+/// For the sample of cells that is verified, each partition runs on up to three silos
+/// (<see cref="ReplicatedPartition"/>). The results of other cells name the silos that hosted their partitions,
+/// so that they are computed again if one of those silos proves to be faulty.
+/// </para>
 /// </remarks>
-internal sealed class PartitionedRunner(
-    ScenarioPlan plan, Lease lease, string key, PartitionPlacement placement, IGrainFactory grains, TimeProvider time)
+internal sealed class PartitionedRunner(ScenarioPlan plan, Lease lease, string key, SplitServices services)
 {
     /// <summary>
     /// Maximum number of consecutive restarts of one block after lost partitions. A further loss counts as a failure of
@@ -24,14 +30,27 @@ internal sealed class PartitionedRunner(
     /// </summary>
     private const int MaxRestarts = 5;
 
+    /// <summary>Number of replicas of a verified partition, which is the smallest that has a majority.</summary>
+    private const int MaxReplicas = 3;
+
     private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(0.5);
 
     private readonly Queue<long> _cells = new(lease.Cells);
     private readonly double[][] _measureValues =
         [.. plan.Campaign.Measures.Select(_ => new double[plan.Campaign.Paths])];
 
-    private readonly HashSet<SiloAddress> _failedSilos = [];
-    private Partition[] _partitions = [];
+    private readonly PartitionFailures _failures = new();
+
+    /// <summary>The silos whose partitions of the current cell no other silo has confirmed.</summary>
+    private readonly HashSet<SiloAddress> _unverifiedHosts = [];
+
+    /// <summary>The results since the last report.</summary>
+    private readonly List<byte[]> _finished = [];
+
+    /// <summary>The other silos that each of those results depends on.</summary>
+    private Dictionary<long, string[]> _finishedHosts = [];
+
+    private ReplicatedPartition[] _partitions = [];
     private IReadOnlyList<LaneAddress> _boundary = [];
     /// <summary>Number of times that partitions have been assigned to silos, which is part of their keys.</summary>
     private int _placements;
@@ -39,6 +58,8 @@ internal sealed class PartitionedRunner(
     private int _phaseCount;
     /// <summary>The cell in progress, or -1 if there is none.</summary>
     private long _cell = -1;
+    /// <summary>True if the current cell belongs to the sample that is verified.</summary>
+    private bool _isSampled;
     private StressCaseSequence? _stressCases;
     private int _block;
     /// <summary>The next tick of the current block, or -1 if the block has not been started.</summary>
@@ -47,17 +68,13 @@ internal sealed class PartitionedRunner(
     /// <summary>Computes approximately the given number of path-ticks.</summary>
     public async Task<WorkReport> AdvanceAsync(long pathTicks, CancellationToken cancellation)
     {
-        var finished = new List<byte[]>();
         var donePathTicks = 0L;
         while (donePathTicks < pathTicks && (_cell >= 0 || _cells.Count > 0))
         {
             cancellation.ThrowIfCancellationRequested();
             if (_cell < 0)
             {
-                _cell = _cells.Dequeue();
-                _block = 0;
-                _tick = -1;
-                _stressCases = new StressCaseSequence(plan, _cell, _measureValues);
+                BeginCell();
             }
 
             try
@@ -65,40 +82,93 @@ internal sealed class PartitionedRunner(
                 donePathTicks += await StepAsync();
                 if (_block == _stressCases!.Blocks)
                 {
-                    EndStressCase(_stressCases.Advance(), finished);
+                    EndStressCase(_stressCases.Advance());
                 }
             }
             catch (GridException fault) when (fault.Code == GridErrorCode.ScenarioFault)
             {
                 if (_stressCases!.TrySkip(out var hasMore))
                 {
-                    EndStressCase(hasMore, finished);
+                    EndStressCase(hasMore);
                 }
                 else
                 {
-                    finished.Add(new CellResult(_cell, [], fault.Message).ToBytes());
-                    _cell = -1;
+                    EndCell(new CellResult(_cell, [], fault.Message));
                 }
+            }
+            catch (GridException dispute) when (dispute.Code == GridErrorCode.ResultsDiffer)
+            {
+                // Another attempt might run on the faulty silo alone, so the cell ends with the error.
+                GridMeter.Conflicts.Add(1);
+                services.Log.LogCritical("{Campaign} cell {Cell}: {Problem}", lease.Campaign, _cell, dispute.Message);
+                AddUnverifiedHosts();
+                EndCell(new CellResult(_cell, [], dispute.Message));
             }
             catch (Exception error) when (error is not OperationCanceledException && _restarts < MaxRestarts)
             {
                 End();
                 _tick = -1;
-                await Task.Delay(RestartPause * _restarts++, time, cancellation);
+                await Task.Delay(RestartPause * _restarts++, services.Time, cancellation);
+            }
+            finally
+            {
+                await MarkOutvotedSilosAsync();
             }
         }
 
-        return new WorkReport(new ResultBatch([.. finished], donePathTicks), _cell, _cell < 0 && _cells.Count == 0);
+        var batch = new ResultBatch([.. _finished], donePathTicks) { PartitionHosts = _finishedHosts };
+        _finished.Clear();
+        _finishedHosts = [];
+        return new WorkReport(batch, _cell, _cell < 0 && _cells.Count == 0);
     }
 
-    private void EndStressCase(bool hasMore, List<byte[]> finished)
+    private void BeginCell()
+    {
+        _cell = _cells.Dequeue();
+        _block = 0;
+        _tick = -1;
+        _stressCases = new StressCaseSequence(plan, _cell, _measureValues);
+        _unverifiedHosts.Clear();
+        var isSampled = ReplicaVerification.IsSampled(lease.ContentHash, _cell, services.Limits.VerifiedShare);
+        if (isSampled != _isSampled)
+        {
+            // The cell needs a different number of replicas.
+            End();
+        }
+
+        _isSampled = isSampled;
+    }
+
+    private void EndStressCase(bool hasMore)
     {
         _block = _stressCases!.FirstBlock;
         _tick = -1;
         if (!hasMore)
         {
-            finished.Add(_stressCases!.Complete().ToBytes());
-            _cell = -1;
+            EndCell(_stressCases!.Complete());
+        }
+    }
+
+    private void EndCell(CellResult result)
+    {
+        _unverifiedHosts.Remove(services.Placement.LocalSilo);
+        _finished.Add(result.ToBytes());
+        _finishedHosts[_cell] = [.. _unverifiedHosts.Select(silo => silo.ToParsableString())];
+        _cell = -1;
+    }
+
+    private void AddUnverifiedHosts() =>
+        _unverifiedHosts.UnionWith(_partitions.SelectMany(p => p.Replicas).Select(replica => replica.Silo));
+
+    private async Task MarkOutvotedSilosAsync()
+    {
+        foreach (var silo in _failures.Outvoted.ToList())
+        {
+            GridMeter.Conflicts.Add(1);
+            services.Log.LogCritical(
+                "NONDETERMINISM: {Silo} was outvoted on a partition of {Campaign}", silo, lease.Campaign);
+            await services.MarkFaultyAsync(silo.ToParsableString());
+            _failures.Outvoted.Remove(silo);
         }
     }
 
@@ -107,7 +177,7 @@ internal sealed class PartitionedRunner(
     {
         foreach (var partition in _partitions)
         {
-            partition.Grain.End().Ignore();
+            partition.End();
         }
 
         _partitions = [];
@@ -122,12 +192,7 @@ internal sealed class PartitionedRunner(
 
         for (var phase = 0; phase < _phaseCount; phase++)
         {
-            var sent = await Task.WhenAll(_partitions.Select(partition =>
-            {
-                LaneBlock[] received = [.. partition.Inbox];
-                partition.Inbox.Clear();
-                return CallAsync(partition, p => p.Step(_tick, phase, received));
-            }));
+            var sent = await Task.WhenAll(_partitions.Select(partition => partition.StepAsync(_tick, phase)));
             foreach (var lane in sent.SelectMany(s => s))
             {
                 var owner = ScenarioPartition.GetOwner(_boundary[lane.Address].Instance, _partitions.Length);
@@ -153,62 +218,49 @@ internal sealed class PartitionedRunner(
             await PlaceAsync();
         }
 
+        if (_partitions[0].Replicas.Count == 1)
+        {
+            AddUnverifiedHosts();
+        }
+
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, _stressCases!.Settings, _partitions.Length);
         _phaseCount = plan.WiringVariants.GetWiring(_stressCases.Settings).Phases.Count;
         for (var p = 0; p < _partitions.Length; p++)
         {
-            // Each partition is placed explicitly, because default placement puts a burst of new grains on one silo.
-            RequestContext.Set(IPlacementDirector.PlacementHintKey, _partitions[p].Silo);
             var number = p;
-            await CallAsync(_partitions[p], async partition =>
-            {
-                await partition.Start(
-                    lease.Campaign, lease.ContentHash, _stressCases.Settings, _stressCases.Paths, _block, number,
-                    _partitions.Length);
-                return true;
-            });
-            _partitions[p].Inbox.Clear();
+            await _partitions[p].StartAsync(grain => grain.Start(
+                lease.Campaign, lease.ContentHash, _stressCases.Settings, _stressCases.Paths, _block, number,
+                _partitions.Length));
         }
 
-        RequestContext.Remove(IPlacementDirector.PlacementHintKey);
         _tick = 0;
     }
 
     /// <summary>Places new partitions under fresh keys, so that no earlier activation is reused.</summary>
     private async Task PlaceAsync()
     {
-        var eligibleSilos = await placement.GetEligibleSilosAsync();
-        var silos = eligibleSilos.Where(s => !_failedSilos.Contains(s)).DefaultIfEmpty(placement.LocalSilo).ToList();
+        var eligibleSilos = await services.Placement.GetEligibleSilosAsync();
+        var silos = eligibleSilos.Except(_failures.Excluded).DefaultIfEmpty(services.Placement.LocalSilo).ToList();
         var count = Math.Clamp(silos.Count, 2, Math.Max(2, plan.Campaign.Instances.Count));
+        var replicaCount = _isSampled ? Math.Min(MaxReplicas, silos.Count) : 1;
         var name = FormattableString.Invariant($"{key}/{lease.Token:x}.{_placements++}");
-        _partitions =
-        [
-            .. Enumerable.Range(0, count)
-                .Select(p => new Partition(grains.GetGrain<IPartitionGrain>($"{name}/{p}"), silos[p % silos.Count])),
-        ];
-    }
 
-    private async Task<T> CallAsync<T>(Partition partition, Func<IPartitionGrain, Task<T>> call)
-    {
-        try
+        ReplicatedPartition CreatePartition(int partition)
         {
-            return await call(partition.Grain);
+            var replicas = Enumerable.Range(0, replicaCount).Select(replica => new PartitionReplica(
+                services.Grains.GetGrain<IPartitionGrain>($"{name}/{partition}.{replica}"),
+                silos[(partition + replica) % silos.Count]));
+            return new ReplicatedPartition([.. replicas], _failures);
         }
-        catch (Exception e) when (
-            e is not (GridException { Code: GridErrorCode.ScenarioFault or GridErrorCode.PartitionLost }
-                or OperationCanceledException))
-        {
-            // The partition's silo is dead, unreachable or unable to compute.
-            _failedSilos.Add(partition.Silo);
-            throw;
-        }
+
+        _partitions = [.. Enumerable.Range(0, count).Select(CreatePartition)];
     }
 
     private async Task CollectMeasuresAsync()
     {
         foreach (var partition in _partitions)
         {
-            foreach (var measure in await CallAsync(partition, p => p.GetMeasures()))
+            foreach (var measure in await partition.GetMeasuresAsync())
             {
                 measure.Values.CopyTo(_measureValues[measure.Address], _block * plan.BlockPaths);
             }
@@ -220,11 +272,5 @@ internal sealed class PartitionedRunner(
         _block++;
         _tick = -1;
         _restarts = 0;
-    }
-
-    /// <summary>A partition, its silo, and the lanes from other partitions that are queued for its next step.</summary>
-    private sealed record Partition(IPartitionGrain Grain, SiloAddress Silo)
-    {
-        public List<LaneBlock> Inbox { get; } = [];
     }
 }

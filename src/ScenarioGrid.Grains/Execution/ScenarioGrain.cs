@@ -13,8 +13,7 @@ namespace ScenarioGrid.Grains.Execution;
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("scenario")]
 internal sealed class ScenarioGrain(
-    PlanCache plans, SplitServices services, PartitionPlacement placement, IGrainFactory grains, TimeProvider time,
-    IPathValueCache? pathValues = null) : Grain, IScenarioGrain, IDisposable
+    PlanCache plans, SplitServices services, IPathValueCache? pathValues = null) : Grain, IScenarioGrain, IDisposable
 {
     private Lease? _lease;
     private ScenarioPlan _plan = null!;
@@ -32,9 +31,10 @@ internal sealed class ScenarioGrain(
     {
         _plan = await plans.GetAsync(lease.Campaign, lease.ContentHash);
         _partitioned?.End();
-        var key = this.GetPrimaryKeyString();
-        var isPartitioned = await plans.IsPartitionedAsync(lease.Campaign, lease.ContentHash);
-        _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, key, placement, grains, time) : null;
+
+        // A verification uses no partitions, so that a silo that hosted one for the first result cannot influence it.
+        var isPartitioned = !lease.IsVerification && await plans.IsPartitionedAsync(lease.Campaign, lease.ContentHash);
+        _partitioned = isPartitioned ? new PartitionedRunner(_plan, lease, this.GetPrimaryKeyString(), services) : null;
         _lease = lease;
         DropRunner();
     }

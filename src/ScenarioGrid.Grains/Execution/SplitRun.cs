@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Telemetry;
 
@@ -98,8 +97,7 @@ internal sealed class SplitRun : IDisposable
             return new GridException(GridErrorCode.ResultsDiffer, $"{message}, and no third silo confirmed either");
         }
 
-        var mark = new StoreEffect.Include(StoreKeys.FaultySilos, GetSilo(outvoted));
-        await _services.Store.ApplyAsync(new StoreChange(StoreKeys.NoRecord, 0, null, mark));
+        await _services.MarkFaultyAsync(GetSilo(outvoted));
 
         // The faulty silo fences itself at its next heartbeat. It must not take part in the next attempt.
         await Task.Delay(2 * HeartbeatService.Interval, _services.Time);

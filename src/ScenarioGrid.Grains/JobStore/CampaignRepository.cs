@@ -75,9 +75,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             {
                 Size = size,
                 Layout = layout,
-
-                // Several silos compute a partitioned cell, so a wrong result could not be attributed to one of them.
-                VerifiedShare = submission.IsPartitioned ? 0 : limits.VerifiedShare,
+                VerifiedShare = limits.VerifiedShare,
             };
             if (await TryCreateAsync(submission, record, lastAdmission))
             {

@@ -11,6 +11,10 @@ namespace ScenarioGrid.Grains.JobStore;
 /// If two results differ, a further silo breaks the tie. A result on which two silos agree is accepted, and any silo
 /// that returned a different result is marked as faulty. A silo that restarts at the same address counts as the same
 /// machine, so it cannot confirm its own earlier result.
+/// <para>
+/// A result with a joint author (<see cref="ResultAuthor"/>) can start a dispute but cannot settle one, because the
+/// same faulty silo may have contributed to two such results. If it is wrong, it is replaced and no silo is blamed.
+/// </para>
 /// </remarks>
 internal sealed class ReplicaVerification
 {
@@ -51,18 +55,23 @@ internal sealed class ReplicaVerification
     /// <summary>
     /// Selects the cells of a shard that a second silo must verify. Every silo computes the same sample.
     /// </summary>
-    public static IEnumerable<int> SelectSample(CampaignRecord campaign, int shard)
+    public static IEnumerable<int> SelectSample(CampaignRecord campaign, int shard) =>
+        Enumerable.Range(0, Shard.CountCells(shard, campaign.Cells))
+            .Where(index => IsSampled(campaign.ContentHash, Shard.FirstCell(shard) + index, campaign.VerifiedShare));
+
+    /// <summary>Returns true if a cell belongs to the sample that is verified.</summary>
+    /// <param name="contentHash">Hash of the campaign's submission.</param>
+    /// <param name="cell">The cell's number.</param>
+    /// <param name="share">The share of the cells to verify, from 0 to 1.</param>
+    public static bool IsSampled(string contentHash, long cell, double share)
     {
-        bool IsSampled(int index)
+        if (share <= 0)
         {
-            var cell = Shard.FirstCell(shard) + index;
-            var key = string.Create(CultureInfo.InvariantCulture, $"{campaign.ContentHash} {cell}");
-            return PackedResults.ComputeHash(Encoding.UTF8.GetBytes(key)) < campaign.VerifiedShare * ulong.MaxValue;
+            return false;
         }
 
-        return campaign.VerifiedShare <= 0
-            ? []
-            : Enumerable.Range(0, Shard.CountCells(shard, campaign.Cells)).Where(IsSampled);
+        var key = string.Create(CultureInfo.InvariantCulture, $"{contentHash} {cell}");
+        return PackedResults.ComputeHash(Encoding.UTF8.GetBytes(key)) < share * ulong.MaxValue;
     }
 
     /// <summary>
@@ -79,8 +88,8 @@ internal sealed class ReplicaVerification
 
     /// <summary>Returns true if one of these silos computed a cell's result or voted on it.</summary>
     public bool DependsOn(IReadOnlySet<string> silos, int index) =>
-        (GetAuthor(index) is { } author && silos.Contains(author))
-        || (_votes.TryGetValue(index, out var votes) && votes.Exists(v => silos.Contains(v.Silo)));
+        (GetAuthor(index) is { } author && ResultAuthor.IncludesAny(author, silos))
+        || (_votes.TryGetValue(index, out var votes) && votes.Exists(v => ResultAuthor.IncludesAny(v.Silo, silos)));
 
     /// <summary>Records the silo that computed a cell's first result.</summary>
     public void RecordAuthor(int index, string silo)
@@ -110,20 +119,21 @@ internal sealed class ReplicaVerification
         }
 
         var votes = GetVotes(index, stored);
-        if (votes.Exists(v => IsSameHost(v.Silo, silo) && v.Hash == hash))
+        if (votes.Exists(v => v.Hash == hash && IsRedundant(index, v.Silo, silo)))
         {
             return false;
         }
 
         votes.Add(new Vote(silo, hash));
-        if (votes.Where(v => v.Hash != 0).GroupBy(v => v.Hash).FirstOrDefault(g => g.Count() > 1) is not { } agreed)
+        var counted = votes.Where(v => v.Hash != 0 && !ResultAuthor.IsJoint(v.Silo)).ToList();
+        if (counted.GroupBy(v => v.Hash).FirstOrDefault(g => g.Count() > 1) is not { } agreed)
         {
             _votes[index] = votes;
             Pending.Add(index);
             return false;
         }
 
-        var outvoted = votes.Where(v => v.Hash != 0 && v.Hash != agreed.Key && v.Silo.Length > 0);
+        var outvoted = counted.Where(v => v.Hash != agreed.Key && v.Silo.Length > 0);
         FaultySilos = [.. FaultySilos.Union(outvoted.Select(v => v.Silo))];
         Clear(index);
         return agreed.Key != stored;
@@ -215,7 +225,14 @@ internal sealed class ReplicaVerification
         return votes;
     }
 
-    private static bool IsSameHost(string silo, string other) => silo.Split('@')[0] == other.Split('@')[0];
+    /// <summary>Returns true if an author's result adds no evidence to the equal result of an earlier author.</summary>
+    private bool IsRedundant(int index, string earlier, string author) => IsSameHost(earlier, author)
+        || ResultAuthor.IsJoint(author)
+        || (ResultAuthor.IsJoint(earlier) && !Pending.Contains(index));
+
+    /// <summary>Returns true if both authors are single silos at the same address.</summary>
+    private static bool IsSameHost(string silo, string other) =>
+        !ResultAuthor.IsJoint(silo) && !ResultAuthor.IsJoint(other) && silo.Split('@')[0] == other.Split('@')[0];
 
     /// <summary>The result that one silo reported for a cell.</summary>
     /// <param name="Silo">The silo's name.</param>

@@ -196,7 +196,7 @@ internal sealed partial class ShardRecord
     /// <param name="index">The cell's index in the shard.</param>
     /// <param name="hash">Hash of the result.</param>
     /// <param name="isFailed">True if the result is an error.</param>
-    /// <param name="silo">The silo that computed the result, or "" for a result restored from an earlier run.</param>
+    /// <param name="silo">The <see cref="ResultAuthor"/>, or "" for a result restored from an earlier run.</param>
     public CommitOutcome Commit(long token, int index, ulong hash, bool isFailed, string silo = "")
     {
         if (_done.Contains(index))
@@ -218,7 +218,7 @@ internal sealed partial class ShardRecord
     private CommitOutcome Compare(int index, ulong hash, bool isFailed, string silo)
     {
         var stored = _hashes[index];
-        var isVerification = Verification.CanVerify(silo, index);
+        var isVerification = !ResultAuthor.IsJoint(silo) && Verification.CanVerify(silo, index);
         if (_abandoned.Contains(index))
         {
             // A worker that was presumed dead may still deliver a result. That result is stale, but not a conflict.

@@ -105,7 +105,7 @@ internal sealed class ShardRepository(
         // If the store has lost the shard record, no token is valid and the record must stay unchanged.
         return UpdateAsync(nowMs, (record, effects) => token != 0 && record.IsFresh
             ? rejected
-            : Commit(record, effects, token, silo, batch.PathTicks, results), ifRemoved: rejected);
+            : Commit(record, effects, token, silo, batch, results), ifRemoved: rejected);
     }
 
     /// <summary>Releases a lease. Its unfinished cells become free, and no failure is recorded.</summary>
@@ -162,7 +162,7 @@ internal sealed class ShardRepository(
         store.GetEntriesAsync(StoreKeys.Results(campaign, shard), from, maxCount);
 
     private static CommitSummary Commit(
-        ShardRecord record, ShardEffects effects, long token, string silo, long pathTicks, List<CellResult> results)
+        ShardRecord record, ShardEffects effects, long token, string silo, ResultBatch batch, List<CellResult> results)
     {
         var stored = new List<CellResult>();
         var repeated = 0;
@@ -175,14 +175,17 @@ internal sealed class ShardRepository(
             var before = record.GetHash(index);
             var author = record.Verification.GetAuthor(index);
             var hadFailed = record.Failed.Contains(index);
-            var outcome = record.Commit(token, index, ComputeHash(result), result.Error is not null, silo);
+            var newAuthor = batch.PartitionHosts?.GetValueOrDefault(result.Cell) is { } hosts
+                ? ResultAuthor.Create(silo, hosts)
+                : silo;
+            var outcome = record.Commit(token, index, ComputeHash(result), result.Error is not null, newAuthor);
             stored.AddRange(outcome == CommitOutcome.Stored ? [result] : []);
             repeated += outcome == CommitOutcome.Repeated ? 1 : 0;
             confirmed += outcome == CommitOutcome.Confirmed ? 1 : 0;
             stale += outcome == CommitOutcome.Stale ? 1 : 0;
             if (outcome is CommitOutcome.Conflict or CommitOutcome.Corrected)
             {
-                effects.RecordConflict(result, silo, author, before, ComputeHash(result));
+                effects.RecordConflict(result, newAuthor, author, before, ComputeHash(result));
                 conflicts++;
             }
 
@@ -192,7 +195,7 @@ internal sealed class ShardRepository(
             }
         }
 
-        effects.StoreResults(record, stored, pathTicks);
+        effects.StoreResults(record, stored, batch.PathTicks);
         if (confirmed + conflicts > 0)
         {
             effects.CloseIfComplete(record);

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Telemetry;
@@ -11,6 +12,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly List<byte[]> _results = [];
+    private readonly Dictionary<long, string[]> _partitionHosts = [];
     private TimeSpan _flushAfter = FlushInterval;
     private long _pathTicks;
     private long _bufferingSince = time.GetTimestamp();
@@ -29,7 +31,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     public bool IsDue => _results.Count > 0 && time.GetElapsedTime(_bufferingSince) > _flushAfter;
 
     /// <summary>The buffered results as a batch.</summary>
-    public ResultBatch Batch => new([.. _results], _pathTicks);
+    public ResultBatch Batch => new([.. _results], _pathTicks) { PartitionHosts = _partitionHosts.ToDictionary() };
 
     /// <summary>Adds the finished results of a report to the buffer.</summary>
     public void Add(WorkReport report)
@@ -44,6 +46,11 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
         Failed += results.Count(r => r.Error is not null);
         _results.AddRange(report.Finished.Results);
         _pathTicks += report.Finished.PathTicks;
+        foreach (var (cell, hosts) in report.Finished.PartitionHosts ?? ReadOnlyDictionary<long, string[]>.Empty)
+        {
+            _partitionHosts[cell] = hosts;
+        }
+
         if (results.Count > 0)
         {
             var milliseconds = time.GetElapsedTime(_lastResultAt).TotalMilliseconds;
@@ -62,6 +69,7 @@ internal sealed class PendingResults(WorkItem work, TimeProvider time)
     public void Clear()
     {
         _results.Clear();
+        _partitionHosts.Clear();
         _pathTicks = 0;
         Failed = 0;
         _flushAfter = FlushInterval;

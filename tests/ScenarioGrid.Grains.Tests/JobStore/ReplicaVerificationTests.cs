@@ -159,6 +159,30 @@ public sealed class ReplicaVerificationTests
     }
 
     [Fact]
+    public void Two_equal_results_with_joint_authors_do_not_confirm_each_other()
+    {
+        Compute(ResultAuthor.Create("ann@1", ["cid@1"]), hash: 8);
+
+        Assert.Equal(CommitOutcome.Repeated, Commit(ResultAuthor.Create("bob@1", ["cid@1"]), hash: 8));
+
+        Assert.Equal([1], _record.Verification.Pending.Indices);
+        Assert.True(ShardRecord.Read(_record.ToBytes()).Verification.DependsOn(new HashSet<string> { "cid@1" }, 1));
+    }
+
+    [Fact]
+    public void A_faulty_silo_cannot_confirm_a_result_for_which_it_hosted_a_partition()
+    {
+        Compute(ResultAuthor.Create("ann@1", ["bob@1", "cid@1"]), hash: 8);
+
+        Commit("cid@1", hash: 8);
+        Assert.Equal(CommitOutcome.Conflict, Commit("bob@1", hash: 7));
+        Assert.Equal(CommitOutcome.Corrected, Commit("ann@1", hash: 7));
+
+        Assert.Equal(7UL, _record.GetHash(1));
+        Assert.Equal(["cid@1"], _record.Verification.FaultySilos);
+    }
+
+    [Fact]
     public void The_verification_sample_depends_only_on_the_content_hash_and_the_cell()
     {
         var campaign = new CampaignRecord("a", "ann", "1", 100_000, Priority.Normal, "content", 0)

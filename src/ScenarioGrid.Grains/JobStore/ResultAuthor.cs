@@ -1,0 +1,24 @@
+namespace ScenarioGrid.Grains.JobStore;
+
+/// <summary>The name under which a shard records the silos that computed a result.</summary>
+/// <remarks>
+/// The author is normally one silo. If other silos hosted partitions of the cell without verification, the author is
+/// joint and names all of them.
+/// </remarks>
+internal static class ResultAuthor
+{
+    private const char Separator = '+';
+
+    /// <summary>Returns the author of a result.</summary>
+    /// <param name="silo">The silo that held the lease.</param>
+    /// <param name="partitionHosts">The other silos that hosted unverified partitions.</param>
+    public static string Create(string silo, IEnumerable<string> partitionHosts) =>
+        string.Join(Separator, partitionHosts.Order(StringComparer.Ordinal).Prepend(silo));
+
+    /// <summary>Returns true if an author consists of several silos.</summary>
+    public static bool IsJoint(string author) => author.Contains(Separator, StringComparison.Ordinal);
+
+    /// <summary>Returns true if an author includes one of these silos.</summary>
+    public static bool IncludesAny(string author, IReadOnlySet<string> silos) =>
+        silos.Count > 0 && author.Split(Separator).Any(silos.Contains);
+}

@@ -1,0 +1,126 @@
+using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Bench;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Execution;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Tests.Execution;
+
+/// <summary>Tests of replica verification for partitioned scenarios.</summary>
+/// <remarks>
+/// The faulty silo makes the same error in every partition that it hosts. Two partitioned computations of a cell would
+/// therefore agree on the wrong result.
+/// </remarks>
+public sealed class PartitionVerificationTests
+{
+    private const int Cells = 4;
+
+    private static readonly string Text = ReferenceCampaign.Text(paths: 16, skipIdle: false)
+        .Replace("horizon: 600000s", "horizon: 3000s", StringComparison.Ordinal)
+        + $"\nsweep:\n  vaults.copy: {{from: 1, to: {Cells}, steps: {Cells}}}\n";
+
+    private static readonly CampaignSubmission Submission = new(Text, 64, IsPartitioned: true) { IsSweepOnly = true };
+
+    private static readonly string ExpectedHash =
+        CellResult.Hash(CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(Text))));
+
+    private volatile string? _faultySilo;
+
+    [Fact]
+    public async Task Healthy_silos_agree_on_every_cell()
+    {
+        await using var cluster = await StartAsync(silos: 3, share: 1, _ => { });
+
+        var (status, _) = await cluster.Run(Submission);
+
+        Assert.Equal((ExpectedHash, 0), (status.ResultHash, status.Failed));
+        Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task A_silo_that_computes_its_partitions_wrongly_is_outvoted(bool reportsFault)
+    {
+        await using var cluster = await StartAsync(silos: 3, share: 1, reportsFault ? ReportFault : Corrupt);
+
+        var (status, _) = await cluster.Run(Submission);
+
+        Assert.Equal((ExpectedHash, 0), (status.ResultHash, status.Failed));
+        Assert.Equal([_faultySilo!], await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
+    }
+
+    [Fact]
+    public async Task Unverified_cells_are_computed_again_if_a_host_of_their_partitions_is_faulty()
+    {
+        await using var cluster = await StartAsync(silos: 3, share: 0, Corrupt);
+        var (wrong, _) = await cluster.Run(Submission);
+        Assert.NotEqual(ExpectedHash, wrong.ResultHash);
+
+        var mark = new StoreEffect.Include(StoreKeys.FaultySilos, _faultySilo!);
+        await cluster.Store.ApplyAsync(new StoreChange(StoreKeys.NoRecord, 0, null, mark));
+        await cluster.Service.RetryAsync(wrong.Campaign, Caller.Local);
+        var (corrected, _) = await cluster.Run(Submission);
+
+        Assert.Equal((wrong.Campaign, ExpectedHash), (corrected.Campaign, corrected.ResultHash));
+    }
+
+    [Fact]
+    public async Task Two_silos_that_disagree_on_a_partition_store_no_wrong_value_and_blame_neither()
+    {
+        await using var cluster = await StartAsync(silos: 2, share: 1, Corrupt);
+        var expected = CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(Text)));
+
+        var (_, results) = await cluster.Run(Submission);
+
+        // The error of a cell is replaced if both silos verify the cell in time, each without partitions.
+        Assert.Equal(Cells, results.DistinctBy(result => result.Cell).Count());
+        Assert.All(
+            results.Where(result => result.Error is null),
+            result => Assert.Equal(expected[(int)result.Cell].ToBytes(), result.ToBytes()));
+        Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
+    }
+
+    private static void Corrupt(IIncomingGrainCallContext call)
+    {
+        var lanes = (LaneBlock[])call.Result!;
+        call.Result = lanes.Select(lane => new LaneBlock(lane.Address, [.. lane.Values.Select(v => v + 1)])).ToArray();
+    }
+
+    private static void ReportFault(IIncomingGrainCallContext call) =>
+        throw new GridException(GridErrorCode.ScenarioFault, "numeric-fault: value NaN");
+
+    /// <summary>Starts a cluster in which one silo passes each response with measures to a function.</summary>
+    private async Task<TestCluster> StartAsync(int silos, double share, Action<IIncomingGrainCallContext> alter)
+    {
+        async Task InterceptAsync(IIncomingGrainCallContext call)
+        {
+            await call.Invoke();
+            if (call.MethodName == nameof(IPartitionGrain.GetMeasures)
+                && call.TargetContext.Address.SiloAddress!.ToParsableString() == _faultySilo)
+            {
+                alter(call);
+            }
+        }
+
+        var limits = new AdmissionLimits(int.MaxValue, long.MaxValue, VerifiedShare: share);
+        var cluster = await TestCluster.Start(
+            silos, limits: limits, configure: silo => silo.AddIncomingGrainCallFilter(InterceptAsync));
+        _faultySilo = cluster.Cluster.Silos[^1].SiloAddress.ToParsableString();
+        foreach (var silo in cluster.Cluster.Silos)
+        {
+            // Partitions are placed only on silos whose first heartbeat the coordinator has read.
+            var placement = silo.ServiceProvider.GetRequiredService<PartitionPlacement>();
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(120));
+            while ((await placement.GetEligibleSilosAsync(TimeSpan.Zero)).Count < silos)
+            {
+                timeout.Token.ThrowIfCancellationRequested();
+                await Task.Yield();
+            }
+        }
+
+        return cluster;
+    }
+}
