@@ -34,7 +34,7 @@ public sealed class PartitionVerificationTests
     {
         await using var cluster = await StartAsync(silos: 3, share: 1, _ => { });
 
-        var (status, _) = await cluster.Run(Submission);
+        var (status, _) = await RunAsync(cluster);
 
         Assert.Equal((ExpectedHash, 0), (status.ResultHash, status.Failed));
         Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
@@ -46,7 +46,7 @@ public sealed class PartitionVerificationTests
     {
         await using var cluster = await StartAsync(silos: 3, share: 1, reportsFault ? ReportFault : Corrupt);
 
-        var (status, _) = await cluster.Run(Submission);
+        var (status, _) = await RunAsync(cluster);
 
         Assert.Equal((ExpectedHash, 0), (status.ResultHash, status.Failed));
         Assert.Equal([_faultySilo!], await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
@@ -56,13 +56,13 @@ public sealed class PartitionVerificationTests
     public async Task Unverified_cells_are_computed_again_if_a_host_of_their_partitions_is_faulty()
     {
         await using var cluster = await StartAsync(silos: 3, share: 0, Corrupt);
-        var (wrong, _) = await cluster.Run(Submission);
+        var (wrong, _) = await RunAsync(cluster);
         Assert.NotEqual(ExpectedHash, wrong.ResultHash);
 
         var mark = new StoreEffect.Include(StoreKeys.FaultySilos, _faultySilo!);
         await cluster.Store.ApplyAsync(new StoreChange(StoreKeys.NoRecord, 0, null, mark));
         await cluster.Service.RetryAsync(wrong.Campaign, Caller.Local);
-        var (corrected, _) = await cluster.Run(Submission);
+        var (corrected, _) = await RunAsync(cluster);
 
         Assert.Equal((wrong.Campaign, ExpectedHash), (corrected.Campaign, corrected.ResultHash));
     }
@@ -73,7 +73,7 @@ public sealed class PartitionVerificationTests
         await using var cluster = await StartAsync(silos: 2, share: 1, Corrupt);
         var expected = CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(Text)));
 
-        var (_, results) = await cluster.Run(Submission);
+        var (_, results) = await RunAsync(cluster);
 
         // The error of a cell is replaced if both silos verify the cell in time, each without partitions.
         Assert.Equal(Cells, results.DistinctBy(result => result.Cell).Count());
@@ -81,6 +81,19 @@ public sealed class PartitionVerificationTests
             results.Where(result => result.Error is null),
             result => Assert.Equal(expected[(int)result.Cell].ToBytes(), result.ToBytes()));
         Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
+    }
+
+    /// <summary>Runs the campaign, and fetches its results again if some were replaced after their download.</summary>
+    private static async Task<(CampaignStatus Status, List<CellResult> Results)> RunAsync(TestCluster cluster)
+    {
+        try
+        {
+            return await cluster.Run(Submission);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
+        {
+            return await cluster.Run(Submission);
+        }
     }
 
     private static void Corrupt(IIncomingGrainCallContext call)

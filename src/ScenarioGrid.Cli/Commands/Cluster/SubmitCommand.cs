@@ -35,7 +35,7 @@ internal static class SubmitCommand
         priority.AcceptOnlyFromAmong("low", "normal", "high");
         var partitioned = new Option<bool>("--partitioned")
         {
-            Description = "Split each scenario across several silos",
+            Description = "Divide each scenario's instances among the silos (usually slower)",
         };
         var noWait = new Option<bool>("--no-wait") { Description = "Print the id and return without waiting" };
         var output = CommonOptions.Output();

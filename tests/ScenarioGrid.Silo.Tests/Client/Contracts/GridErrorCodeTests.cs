@@ -20,7 +20,8 @@ public sealed class GridErrorCodeTests
             "UNKNOWN_CHECK", "UNKNOWN_SILO", "UNAUTHENTICATED", "FORBIDDEN", "RATE_LIMITED", "TIMEOUT", "NOT_FOUND",
             "METHOD", "HOST", "ORIGIN", "TOO_LARGE", "TOO_SLOW", "PROTOCOL", "STORE_DOWN", "STORE_LOST",
             "CAMPAIGN_DAMAGED", "TABLE_MISSING", "TABLE_DAMAGED", "RESULTS_DAMAGED", "RESULTS_DIFFER",
-            "SCENARIO_FAULT", "STUCK", "NO_ORDER", "LOST_PART",
+            "SCENARIO_FAULT", "STUCK", "NO_ORDER", "LOST_PART", "UNKNOWN_MONITOR", "UNKNOWN_INSTANCE",
+            "UNKNOWN_SNAPSHOT",
         ];
 
         Assert.Equal(expected, Enum.GetValues<GridErrorCode>().Select(code => code.ToText()));
