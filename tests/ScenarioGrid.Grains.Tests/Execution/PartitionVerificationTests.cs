@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Bench;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -41,6 +42,7 @@ public sealed class PartitionVerificationTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(false), InlineData(true)]
     public async Task A_silo_that_computes_its_partitions_wrongly_is_outvoted(bool reportsFault)
     {
@@ -53,6 +55,7 @@ public sealed class PartitionVerificationTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Unverified_cells_are_computed_again_if_a_host_of_their_partitions_is_faulty()
     {
         await using var cluster = await StartAsync(silos: 3, share: 0, Corrupt);
@@ -76,24 +79,21 @@ public sealed class PartitionVerificationTests
         var (_, results) = await RunAsync(cluster);
 
         // The error of a cell is replaced if both silos verify the cell in time, each without partitions.
-        Assert.Equal(Cells, results.DistinctBy(result => result.Cell).Count());
+        Assert.Equal(Cells, results.Count);
         Assert.All(
             results.Where(result => result.Error is null),
             result => Assert.Equal(expected[(int)result.Cell].ToBytes(), result.ToBytes()));
         Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.FaultySilos));
     }
 
-    /// <summary>Runs the campaign, and fetches its results again if some were replaced after their download.</summary>
     private static async Task<(CampaignStatus Status, List<CellResult> Results)> RunAsync(TestCluster cluster)
     {
-        try
-        {
-            return await cluster.Run(Submission);
-        }
-        catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
-        {
-            return await cluster.Run(Submission);
-        }
+        var client = new CampaignClient(cluster.Service, Caller.Local);
+        var sink = new ReplacingSink();
+        using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(120));
+        var campaign = (await client.SubmitAsync(Submission)).Campaign;
+        var status = await client.FollowAsync(campaign, sink, null, stop.Token);
+        return (status, [.. sink.Results.Values]);
     }
 
     private static void Corrupt(IIncomingGrainCallContext call)
@@ -135,5 +135,25 @@ public sealed class PartitionVerificationTests
         }
 
         return cluster;
+    }
+
+    /// <summary>A sink that keeps the latest result of each cell.</summary>
+    private sealed class ReplacingSink : IResultSink
+    {
+        public SortedDictionary<long, CellResult> Results { get; } = [];
+
+        public long Count => Results.Count;
+
+        public bool IsSettled(int shard) => false;
+
+        public void Add(IReadOnlyList<CellResult> results)
+        {
+            foreach (var result in results)
+            {
+                Results[result.Cell] = result;
+            }
+        }
+
+        public string ComputeHash() => CellResult.Hash([.. Results.Values]);
     }
 }
