@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The formatting of results, with three significant digits unless a limit requires more.</summary>
-internal static class Figures
+public static class Figures
 {
     private const int Digits = 3;
     private const int MaxDigits = 17;

@@ -50,6 +50,7 @@ internal static class PageRoutes
         app.MapEditor(cache);
         app.MapReference(cache.Source.Catalog);
         app.MapClusterPage(cache);
+        app.MapMonitorPages(cache);
         app.MapRun(cache, "", (http, run, revision) =>
         {
             var canCancel = http.Caller().Role >= Role.Submitter;

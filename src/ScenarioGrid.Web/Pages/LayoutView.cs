@@ -21,6 +21,7 @@ public sealed record LayoutView(PageFrame Frame, bool ShowsCluster, RenderFragme
         get
         {
             yield return CreateLink("Campaigns", PageUrls.Home);
+            yield return CreateLink("Monitors", PageUrls.Monitors);
             yield return CreateLink("Try it", PageUrls.Editor);
             yield return CreateLink("Reference", PageUrls.Reference);
             if (ShowsCluster)

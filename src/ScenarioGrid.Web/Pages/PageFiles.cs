@@ -8,7 +8,7 @@ namespace ScenarioGrid.Web.Pages;
 internal static class PageFiles
 {
     private static readonly string[] StyleSheets =
-        ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css"];
+        ["codemirror.css", "page.css", "path.css", "explore.css", "reference.css", "monitors.css"];
 
     private static readonly string[] Scripts =
         ["page.js", "system.js", "explore-chart.js", "explore.js", "codemirror.js", "editor.js", "reference.js"];

@@ -17,6 +17,9 @@ public sealed record PageFrame(string Title, string MenuUrl, string BodyClass = 
     /// </summary>
     public long? Revision { get; init; }
 
+    /// <summary>The time between the requests of a page that polls the server, or null for the default.</summary>
+    public int? PollSeconds { get; init; }
+
     /// <summary>Links to the pages of the run, if the page belongs to one.</summary>
     public IReadOnlyList<LinkView> Tabs { get; private init; } = [];
 

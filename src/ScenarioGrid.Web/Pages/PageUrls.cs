@@ -8,6 +8,8 @@ internal static class PageUrls
     public const string Reference = "/reference";
     public const string Cluster = "/cluster";
     public const string Compare = "/compare";
+    public const string Monitors = "/monitors";
+    public const string Instances = "/instances";
 
     /// <summary>The explorer, relative to a run.</summary>
     public const string Explorer = "/explore";
@@ -22,6 +24,11 @@ internal static class PageUrls
     public const string SystemMap = "/map";
 
     public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
+
+    public static string ForMonitor(string name) => $"{Monitors}/{Uri.EscapeDataString(name)}";
+
+    public static string ForInstance(string owner, string name) =>
+        $"{Instances}/{Uri.EscapeDataString($"{owner}:{name}")}";
 
     public static string ForReferenceEntry(string name) => $"{Reference}/{Uri.EscapeDataString(name)}";
 

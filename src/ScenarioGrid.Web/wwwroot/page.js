@@ -3,7 +3,7 @@
 'use strict';
 (() => {
   const { body } = document;
-  const pollInterval = 2000;
+  const pollInterval = 1000 * (body.dataset.pollSeconds || 2);
   let events;
   let timer;
   let pendingRefresh = Promise.resolve();
@@ -15,6 +15,7 @@
     } else if (current.nodeType === Node.TEXT_NODE) {
       current.data = updated.data;
     } else {
+      if (current.nodeName === 'DETAILS') updated.open = current.open;
       for (const { name } of [...current.attributes]) if (!updated.hasAttribute(name)) current.removeAttribute(name);
       for (const { name, value } of updated.attributes) current.setAttribute(name, value);
       const [old, incoming] = [[...current.childNodes], [...updated.childNodes]];

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Models;
@@ -16,11 +17,11 @@ internal sealed class PageSite : IAsyncDisposable
     private readonly WebApplication _app;
     private Browser? _browser;
 
-    private PageSite(IRunSource? source, string? dataFolder)
+    private PageSite(IRunSource? source, string? dataFolder, Action<IServiceCollection>? addServices)
     {
         _source = source ?? UiCommand.OpenFolder(Root, BuiltInComponents.Catalog);
         _cache = new RunCache(_source, TimeProvider.System);
-        _app = PageServer.Build(_cache, 0, Access, dataFolder);
+        _app = PageServer.Build(_cache, 0, Access, dataFolder, addServices);
     }
 
     public string Root => _folder.Path;
@@ -33,9 +34,11 @@ internal sealed class PageSite : IAsyncDisposable
     /// <summary>Starts the server and logs in.</summary>
     /// <param name="source">The runs to show; by default a temporary folder. The site disposes it.</param>
     /// <param name="dataFolder">A folder that campaigns in the editor may read.</param>
-    public static async Task<PageSite> StartAsync(IRunSource? source = null, string? dataFolder = null)
+    /// <param name="addServices">Registers further services, such as those of monitors.</param>
+    public static async Task<PageSite> StartAsync(
+        IRunSource? source = null, string? dataFolder = null, Action<IServiceCollection>? addServices = null)
     {
-        var site = new PageSite(source, dataFolder);
+        var site = new PageSite(source, dataFolder, addServices);
         await site._app.StartAsync();
         site.Client.BaseAddress = new Uri(HttpApi.GetUrl(site._app)!);
         (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();
