@@ -61,13 +61,13 @@ public sealed class MonitorPagesTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("lender", "run-01", "/runs/run-01")]
-    [InlineData("lender@local", "run-01", "/runs/run-01%40local")]
-    [InlineData("lender", "removed", null)]
-    public void A_run_is_linked_if_the_user_can_open_it(string monitor, string run, string? expected)
+    [InlineData("run-01", "/runs/run-01")]
+    [InlineData("run-02", "/runs/run-02%40local")]
+    [InlineData("removed", null)]
+    public void A_run_is_linked_if_the_user_can_open_it(string run, string? expected)
     {
-        var status = _monitors.Statuses[0] with { Name = monitor };
-        var runs = new HashSet<string> { "run-01", "run-01@local" };
+        var status = _monitors.Statuses[0];
+        var runs = new HashSet<string> { "run-01", "run-02", "run-02@local" };
 
         var view = new MonitorView(status, new MonitorHistoryPage([], null), true, runs, status.Since);
 

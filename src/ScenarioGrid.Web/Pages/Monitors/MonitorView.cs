@@ -67,9 +67,9 @@ public sealed class MonitorView(
     /// <summary>Returns the URL of a run, or null if the user cannot open it.</summary>
     public string? FindRunUrl(string? run)
     {
-        // An operator addresses the monitors and runs of other owners as name@owner.
-        var needsOwner = status.Name.Contains('@') && run?.Contains('@') == false;
-        var id = needsOwner ? $"{run}@{status.Owner}" : run;
+        // An operator sees a run as id@owner if another owner used the id first.
+        var idWithOwner = $"{run}@{status.Owner}";
+        var id = runIds.Contains(idWithOwner) ? idWithOwner : run;
         return id is not null && runIds.Contains(id) ? PageUrls.ForRun(id) : null;
     }
 
