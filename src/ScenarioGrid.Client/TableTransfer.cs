@@ -78,14 +78,20 @@ public static class TableTransfer
         $"the cluster's copy of table {hash} does not match its hash; remove the campaigns that use it and submit "
         + "them again");
 
-    private static async Task UploadAsync(ICampaignService service, Table table, Caller caller)
+    private static Task UploadAsync(ICampaignService service, Table table, Caller caller) =>
+        UploadAsync(table, chunk => service.WriteTableAsync(chunk, caller));
+
+    /// <summary>Writes the chunks of a table that the receiver does not have yet.</summary>
+    /// <param name="table">The table.</param>
+    /// <param name="writeChunk">Stores a chunk and returns the offset of the next one.</param>
+    public static async Task UploadAsync(Table table, Func<TableChunk, Task<int>> writeChunk)
     {
         var length = table.Bytes.Length;
-        var stored = await service.WriteTableAsync(new TableChunk(table.Hash, length, 0, []), caller);
+        var stored = await writeChunk(new TableChunk(table.Hash, length, 0, []));
         while (stored < length)
         {
             var bytes = table.Bytes.Slice(stored, Math.Min(TableChunk.MaxBytes, length - stored)).ToArray();
-            var next = await service.WriteTableAsync(new TableChunk(table.Hash, length, stored, bytes), caller);
+            var next = await writeChunk(new TableChunk(table.Hash, length, stored, bytes));
             stored = next > stored
                 ? next
                 : throw new GridException(

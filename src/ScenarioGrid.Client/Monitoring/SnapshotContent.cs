@@ -10,7 +10,7 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <param name="Warnings">Properties of the data that make results less reliable: at most 100, of 2,000 characters
 /// each.</param>
 /// <param name="FullBook">The hash of a table with all accounts of a lender, if the definition's table merges them into
-/// fewer rows. The exposure is computed from it. Campaigns do not use it.</param>
+/// fewer rows. The exposure is computed from it. The table is then discarded.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SnapshotContent")]
 [Immutable]

@@ -65,7 +65,7 @@ public static class CampaignFile
             return null;
         }
 
-        return CheckVersion(map, problems)
+        return CheckVersion(map, problems) && !InstanceReferences.Reject(map, problems)
             ? BindMap(CampaignUpgrade.Apply(map, catalog, problems), text, catalog, problems, tables ?? TableSet.Empty)
             : null;
     }

@@ -85,6 +85,10 @@ public static class CampaignOverrides
         return (SpecMap)CopyWithChanges(upgraded, null, "", "", BaseValueDefaults.Preserve(root, upgraded, catalog));
     }
 
+    /// <summary>Returns a copy of a tree in which the nodes at some paths are replaced.</summary>
+    internal static SpecMap Copy(SpecMap root, Dictionary<string, SpecNode> changes) =>
+        (SpecMap)CopyWithChanges(root, null, "", "", changes);
+
     private static bool MayRenumberStressEntries(string text)
     {
         var name = text.Split('=')[0];
@@ -201,7 +205,7 @@ public static class CampaignOverrides
         && node is SpecScalar scalar ? scalar.Text : null;
 
     /// <summary>Writes a tree as YAML text that parses back to the same tree.</summary>
-    private static string ToYaml(SpecNode root)
+    internal static string ToYaml(SpecNode root)
     {
         var text = new StringBuilder();
         Write(text, root, 0);

@@ -21,6 +21,7 @@ public sealed class CampaignSource
     private readonly ComponentCatalog _catalog;
     private readonly InputFiles _inputs;
     private readonly IncludedFiles _includedFiles;
+    private readonly InstanceReferences _references = new();
 
     private CampaignSource(string file, SpecMap root, string text, InputFiles inputs)
     {
@@ -73,6 +74,46 @@ public sealed class CampaignSource
         return new CampaignSource(file, map, text, inputs);
     }
 
+    /// <summary>Returns whether the campaign or an included file names a registered instance with <c>from</c>.
+    /// </summary>
+    public bool HasReferences(IReadOnlyList<string> overrides) =>
+        Include(overrides, new DiagnosticBag()) is { } root && InstanceReferences.IsUsedBy(root);
+
+    /// <summary>Reads the snapshots of registered instances. Later calls of <see cref="Bind"/> use them, and report
+    /// those that do not exist.</summary>
+    public Task ResolveAsync(IReadOnlyList<string> overrides, IInstanceSource source) =>
+        Include(overrides, new DiagnosticBag()) is { } root ? _references.FetchAsync(root, source) : Task.CompletedTask;
+
+    /// <summary>Returns the campaign with its files and overrides merged in, but with its references to registered
+    /// instances kept. Returns null after reporting a problem.</summary>
+    /// <remarks>Call <see cref="ResolveAsync"/> first. An override acts like an edit of the file.</remarks>
+    public CampaignText? CreateTemplate(IReadOnlyList<string> overrides, DiagnosticBag problems)
+    {
+        if (Bind(overrides, problems) is not { } campaign)
+        {
+            return null;
+        }
+
+        if (!HasReferences(overrides))
+        {
+            return new CampaignText(campaign.Text, campaign.Tables);
+        }
+
+        // Binding has already reported the warnings of these steps.
+        var imported = _inputs.Import(Compose(overrides, new DiagnosticBag())!, new DiagnosticBag());
+        var root = Include(overrides, new DiagnosticBag())!;
+        root = CampaignOverrides.Apply(_file, root, GetLaterOverrides(overrides, root), _catalog, problems);
+        string[] references = [.. imported.Select(table => $"{table.Path}={table.Table.Reference}")];
+        root = root is null ? null : CampaignOverrides.Apply(_file, root, references, _catalog, problems);
+        if (root is null)
+        {
+            return null;
+        }
+
+        var tables = new TableSet(TableReferences.Find(root).Select(campaign.Tables.Find).OfType<Table>());
+        return new CampaignText(FormatOrigin(tables, imported) + CampaignOverrides.ToYaml(root), tables);
+    }
+
     /// <summary>Applies overrides, reads the named files and binds the campaign. Returns null after reporting at
     /// least one problem.</summary>
     /// <param name="overrides">Settings such as "paths=100" or "eth.series.from=2022-01-01".</param>
@@ -91,7 +132,8 @@ public sealed class CampaignSource
             return null;
         }
 
-        if (overrides.Count + imported.Count == 0 && !_root.TryGet(IncludedFiles.Key, out _))
+        var isComposed = _root.TryGet(IncludedFiles.Key, out _) || InstanceReferences.IsUsedBy(_root);
+        if (overrides.Count + imported.Count == 0 && !isComposed)
         {
             return CampaignFile.Bind(_root, _text, _catalog, problems, tables);
         }
@@ -103,10 +145,8 @@ public sealed class CampaignSource
             return null;
         }
 
-        var origin = _includedFiles.Origin.Concat(imported.SelectMany(table => table.Origin));
-        var sources = string.Concat(tables.All.Select(table => FormatSources(table, imported)));
-        var text = string.Concat(origin.Select(ToComment)) + sources + campaign.Text;
-        if (_includedFiles.Origin.Count > 0)
+        var text = FormatOrigin(tables, imported) + campaign.Text;
+        if (isComposed || _includedFiles.Origin.Count > 0)
         {
             // The merged text is stored and read again, so the size limits of a single file apply to it.
             SpecReader.Read($"{_file} with its included files", Encoding.UTF8.GetBytes(text), problems);
@@ -115,16 +155,36 @@ public sealed class CampaignSource
         return problems.HasErrors ? null : campaign with { Text = text };
     }
 
-    /// <summary>Merges the included files and applies the overrides, which can replace the list of files.</summary>
-    private SpecMap? Compose(IReadOnlyList<string> overrides, DiagnosticBag problems)
-    {
-        var byTarget = overrides.ToLookup(text => text.StartsWith(IncludedFiles.Key + "=", StringComparison.Ordinal));
-        var root = byTarget.Contains(true)
-            ? CampaignOverrides.Apply(_file, _root, [.. byTarget[true]], _catalog, problems)
-            : _root;
-        return root is not null && _includedFiles.Merge(root, problems) is { } merged
-            ? CampaignOverrides.Apply(_file, merged, [.. byTarget[false]], _catalog, problems)
+    private static bool ChangesIncludes(string setting) =>
+        setting.StartsWith(IncludedFiles.Key + "=", StringComparison.Ordinal);
+
+    /// <summary>Returns the overrides that <see cref="Include"/> does not apply.</summary>
+    private static string[] GetLaterOverrides(IReadOnlyList<string> overrides, SpecMap root) =>
+        [.. overrides.Where(text => !ChangesIncludes(text) && !InstanceReferences.IsChangedBy(text, root))];
+
+    /// <summary>Merges the included files and the registered instances, and applies the overrides.</summary>
+    private SpecMap? Compose(IReadOnlyList<string> overrides, DiagnosticBag problems) =>
+        Include(overrides, problems) is { } root && _references.Merge(root, problems) is { } merged
+            ? CampaignOverrides.Apply(_file, merged, GetLaterOverrides(overrides, root), _catalog, problems)
             : null;
+
+    /// <summary>Merges the included files, and applies the overrides that choose files or snapshots.</summary>
+    private SpecMap? Include(IReadOnlyList<string> overrides, DiagnosticBag problems)
+    {
+        SpecMap? Apply(SpecMap root, string[] settings) =>
+            settings.Length > 0 ? CampaignOverrides.Apply(_file, root, settings, _catalog, problems) : root;
+        return Apply(_root, [.. overrides.Where(ChangesIncludes)]) is { } own
+            && _includedFiles.Merge(own, problems) is { } merged
+            ? Apply(merged, [.. overrides.Where(text => InstanceReferences.IsChangedBy(text, merged))])
+            : null;
+    }
+
+    /// <summary>Returns the comments that name the files from which the text and its tables were made.</summary>
+    private string FormatOrigin(TableSet tables, IReadOnlyList<ImportedTable> imported)
+    {
+        var origin = _includedFiles.Origin.Concat(imported.SelectMany(table => table.Origin));
+        var sources = tables.All.Select(table => FormatSources(table, imported));
+        return string.Concat(origin.Select(ToComment).Concat(sources));
     }
 
     /// <summary>Names the files of a table that was imported now, or that the text already referred to.</summary>
@@ -146,7 +206,7 @@ public sealed class CampaignSource
         try
         {
             stored ??= TableSet.Read(_inputs.Folders.CampaignFolder, TableReferences.Find(root));
-            return new TableSet([.. stored.All, .. imported.Select(table => table.Table)]);
+            return new TableSet([.. stored.All, .. _references.GetTables(root), .. imported.Select(table => table.Table)]);
         }
         catch (Exception e) when (e is TableException or IOException or UnauthorizedAccessException)
         {

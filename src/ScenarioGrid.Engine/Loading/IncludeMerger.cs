@@ -23,6 +23,18 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
         return merged;
     }
 
+    /// <summary>Returns the entries of both maps.</summary>
+    public SpecMap MergeAll(SpecMap first, SpecMap second)
+    {
+        var merged = first.CopyUnder(null, first.Path);
+        AppendEntries(merged, first.Entries, second, second.Entries);
+        return merged;
+    }
+
+    /// <summary>Returns the text of a value.</summary>
+    public static string Format(SpecNode value) =>
+        value is SpecScalar scalar ? scalar.Text : CampaignOverrides.FormatValue(value).Trim();
+
     private static SpecNode Copy(SpecNode node, SpecNode parent, string segment)
     {
         var copy = node.CopyUnder(parent, segment);
@@ -48,9 +60,6 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
         && node is SpecList { Items: [SpecScalar first, SpecScalar second] }
             ? string.Join(" and ", new[] { first.Text, second.Text }.Order(StringComparer.Ordinal))
             : null;
-
-    private static string Format(SpecNode value) =>
-        value is SpecScalar scalar ? scalar.Text : CampaignOverrides.FormatValue(value).Trim();
 
     private void AppendEntries(
         SpecMap merged, IEnumerable<SpecEntry> first, SpecMap second, IEnumerable<SpecEntry> secondEntries)

@@ -49,10 +49,11 @@ internal sealed class IncludedFiles(InputFolders folders)
             CheckInstancesAreDeclared(root, merged, problems);
         }
 
-        return problems.HasErrors ? null : AppendNotes(merged);
+        return problems.HasErrors ? null : AppendNotes(merged, _notes);
     }
 
-    private static SpecMap? FindInstances(SpecMap root) =>
+    /// <summary>Returns the map of a campaign's instances, or null if it has none.</summary>
+    public static SpecMap? FindInstances(SpecMap root) =>
         root.TryGet("scenario", out var node) && node is SpecMap scenario && scenario.TryGet("instances", out var found)
             ? found as SpecMap
             : null;
@@ -61,7 +62,8 @@ internal sealed class IncludedFiles(InputFolders folders)
     private static void CheckInstancesAreDeclared(SpecMap root, SpecMap merged, DiagnosticBag problems)
     {
         var instances = FindInstances(merged)?.Entries ?? [];
-        var declared = instances.Where(entry => entry.Value is SpecMap map && map.TryGet("kind", out _))
+        var declared = instances.Where(entry => entry.Value is SpecMap map
+                && (map.TryGet("kind", out _) || InstanceReferences.IsReference(map)))
             .Select(entry => entry.Key)
             .ToList();
         foreach (var entry in instances.Where(e => e.Value is SpecMap && !declared.Contains(e.Key)))
@@ -166,16 +168,16 @@ internal sealed class IncludedFiles(InputFolders folders)
 
     /// <summary>Adds the notes to the campaign's description, so that the stored run and its reports have them.
     /// </summary>
-    private SpecMap AppendNotes(SpecMap root)
+    public static SpecMap AppendNotes(SpecMap root, IReadOnlyList<string> notes)
     {
         root.TryGet(DescriptionKey, out var own);
-        if (_notes.Count == 0 || own is not (null or SpecScalar))
+        if (notes.Count == 0 || own is not (null or SpecScalar))
         {
             return root;
         }
 
         var result = root.CopyUnder(null, "");
-        var text = string.Join(' ', _notes.Prepend((own as SpecScalar)?.Text.Trim()).OfType<string>());
+        var text = string.Join(' ', notes.Prepend((own as SpecScalar)?.Text.Trim()).OfType<string>());
         var place = own ?? root;
         var description = new SpecScalar(
             result, DescriptionKey, place.File, place.Line, place.Column, text, isPlain: false, textColumn: 0);

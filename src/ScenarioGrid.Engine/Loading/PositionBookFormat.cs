@@ -61,6 +61,31 @@ internal sealed class PositionBookFormat : IDataFormat
         }
     }
 
+    /// <summary>Encodes every borrower of a book that <see cref="Import"/> has accepted.</summary>
+    /// <returns>Null if the imported table already has every borrower, or if there are too many for a table.</returns>
+    public static Table? ImportFull(SpecNode node, InputFolders folders, Table imported)
+    {
+        if (!BookTable.Decode(imported).Book.Accounts.Any(row => row.Count > 1 && ReducedBook.IsBorrower(row)))
+        {
+            return null;
+        }
+
+        var keys = new KeyReader(new DiagnosticBag());
+        var map = (SpecMap)node;
+        var positions = ResolveFile(map, "file", folders, keys)!;
+        var assets = ResolveFile(map, "assets", folders, keys)!;
+        var options = ReadOptions(map, keys);
+        var book = PositionFiles.Read(positions.Path, assets.Path, options, keys.Problems, positions.Name, assets.Name);
+        try
+        {
+            return book is null ? null : BookTable.Encode(ReducedBook.Create(book, int.MaxValue));
+        }
+        catch (TableException)
+        {
+            return null;
+        }
+    }
+
     public IInputData Decode(Table table) => BookTable.Decode(table).Book;
 
     public DataSummary Describe(Table table) => BookSummary.Create(BookTable.Decode(table));

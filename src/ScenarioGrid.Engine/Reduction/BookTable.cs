@@ -25,6 +25,7 @@ internal static class BookTable
 
     private const int MaxAssets = 1000;
     private const int MaxTextBytes = 1024;
+    private const int MinAccountBytes = 20;
     private const int MaxMergedAccounts = 100_000_000;
 
     /// <summary>One holding for each combination of its own or the asset's threshold and bonus.</summary>
@@ -66,7 +67,11 @@ internal static class BookTable
 
     /// <summary>Decodes a table. Campaigns that share a table object also share the decoded book.</summary>
     /// <exception cref="TableException">The table does not contain a valid book.</exception>
-    public static ReducedBook Decode(Table table) => Decoded.GetValue(table, Read);
+    public static ReducedBook Decode(Table table) => Decoded.GetValue(table, key => Read(key, ReducedBook.MaxRows));
+
+    /// <summary>Decodes a table that may have more rows than can be simulated.</summary>
+    /// <exception cref="TableException">The table does not contain a valid book.</exception>
+    public static PositionBook DecodeFull(Table table) => Read(table, table.Bytes.Length / MinAccountBytes).Book;
 
     private static void WriteAsset(BinaryWriter writer, BookAsset asset, bool isExtended)
     {
@@ -117,7 +122,7 @@ internal static class BookTable
         }
     }
 
-    private static ReducedBook Read(Table table)
+    private static ReducedBook Read(Table table, int maxRows)
     {
         using var bytes = new MemoryStream(table.Bytes.ToArray());
         using var reader = new BinaryReader(bytes);
@@ -130,7 +135,7 @@ internal static class BookTable
             var error = new ReductionError(ReadNumber(reader), ReadNumber(reader));
             var assets = ReadList(reader, min: 1, MaxAssets, () => ReadAsset(reader, signature == ExtendedSignature));
             Require(assets.DistinctBy(asset => asset.Name).Count() == assets.Length);
-            var accounts = ReadList(reader, min: 1, ReducedBook.MaxRows + 1, () => ReadAccount(reader, assets.Length));
+            var accounts = ReadList(reader, min: 1, maxRows + 1, () => ReadAccount(reader, assets.Length));
             Require(accounts.Sum(account => (long)account.Count) <= MaxMergedAccounts);
             Require(bytes.Position == bytes.Length);
             return new ReducedBook(new PositionBook(assets, accounts), largestShare, topTenShare, error);

@@ -96,7 +96,7 @@ public sealed partial class CampaignSchema
             .ToList();
         var shocks = _catalog.Shocks.Values.OrderBy(k => k.Name, StringComparer.Ordinal).ToList();
         _definitions["stress"] = StressEntry(shocks, attacks);
-        var instances = MapOf(OneOfKinds(components));
+        var instances = MapOf(WithReferenceKeys(OneOfKinds(components)));
         instances["propertyNames"] = new JsonObject { ["pattern"] = $"^{Name}$" };
         var correlation = Map(
             ("between", List(Identifier())),
@@ -119,9 +119,23 @@ public sealed partial class CampaignSchema
     /// <summary>Creates the rules that apply only if no included file can supply instances or their kinds.</summary>
     private static JsonObject DeclaresInstances()
     {
-        var instances = MapOf(WithRequired([], "kind"));
+        var declared = new JsonArray(WithRequired([], "kind"), WithRequired([], InstanceReferences.FromKey));
+        var instances = MapOf(new JsonObject { ["anyOf"] = declared });
         instances["minProperties"] = 1;
         return WithProperty("scenario", WithRequired(WithProperty("instances", instances), "instances"));
+    }
+
+    /// <summary>Adds the keys with which an instance names a snapshot instead of a kind.</summary>
+    private static JsonObject WithReferenceKeys(JsonObject instance)
+    {
+        static JsonObject Key(string type, string text) => new() { ["type"] = type, ["description"] = text };
+        var properties = instance["properties"]!;
+        properties[InstanceReferences.FromKey] =
+            Key("string", "A registered instance, whose snapshot gives the kind, the parameters and the tables.");
+        properties[InstanceReferences.VersionKey] = Key("integer", "The version of the registered instance.");
+        properties[InstanceReferences.AsOfKey] =
+            Key("string", "The date or time, in UTC, at which the registered instance is taken.");
+        return instance;
     }
 
     private static JsonObject WithProperty(string key, JsonNode schema) =>

@@ -1,0 +1,118 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>One instance of a YAML file, with its input files encoded as tables.</summary>
+/// <param name="Definition">The text for <see cref="InstanceDefinition"/>.</param>
+/// <param name="Tables">The tables that the definition refers to.</param>
+/// <param name="Description">The description in the file, and the names of any slots that were left out.</param>
+/// <param name="Warnings">The warnings that the file lists.</param>
+/// <param name="FullBook">All borrowers of a book whose table merges them, or null if there are too many.</param>
+public sealed record InstanceFile(
+    string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings, Table? FullBook)
+{
+    /// <summary>Reads and validates an instance.</summary>
+    /// <param name="path">A campaign, a file that a campaign can include, or a map with a kind and parameters.</param>
+    /// <param name="name">The name of the instance, or null if the file has only one.</param>
+    /// <param name="catalog">The component kinds.</param>
+    /// <param name="overrides">Settings in the syntax of <c>--set</c>.</param>
+    /// <exception cref="CampaignException">The instance or one of its input files is invalid.</exception>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static InstanceFile Read(
+        string path, string? name, ComponentCatalog catalog, IReadOnlyList<string> overrides)
+    {
+        var problems = new DiagnosticBag();
+        var folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(path))!, null);
+        var keys = new KeyReader(problems);
+        var root = SpecReader.Read(path, BoundedFile.ReadAllBytes(path, SpecText.MaxBytes), problems);
+        var map = root is null ? null : keys.As<SpecMap>(root, "the file", "a map with the key scenario or kind");
+        map = map is null || problems.HasErrors ? null : new IncludedFiles(folders).Merge(map, problems);
+        map = map is null ? null : CampaignOverrides.Apply(path, map, overrides, catalog, problems);
+        var file = map is null ? null : Read(map, name, folders, catalog, keys);
+        return file is null || problems.HasErrors ? throw new CampaignException(problems) : file;
+    }
+
+    private static InstanceFile? Read(
+        SpecMap root, string? name, InputFolders folders, ComponentCatalog catalog, KeyReader keys)
+    {
+        var problems = keys.Problems;
+        if (Select(root, name, keys) is not { } instance
+            || InstanceDefinition.ReadKind(instance, catalog, problems) is not { } kind)
+        {
+            return null;
+        }
+
+        var slots = InstanceDefinition.GetSlotKeys(kind).FindAll(key => instance.TryGet(key, out _));
+        var definition = instance.CopyUnder(null, "");
+        instance.Entries.Where(entry => !slots.Contains(entry.Key)).ToList().ForEach(definition.Append);
+        var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
+        var tables = new List<Table>();
+        Table? fullBook = null;
+        foreach (var input in kind.DataInputs)
+        {
+            if (instance.TryGet(input.Name, out var value) && Import(input, value, folders, problems) is { } table)
+            {
+                tables.Add(table);
+                changes[input.Name] = new SpecScalar(null, "", value.File, 1, 1, table.Reference, true, 0);
+                var isBook = input.Property.PropertyType == typeof(PositionBook) && value is SpecMap;
+                fullBook = isBook ? PositionBookFormat.ImportFull(value, folders, table) : fullBook;
+            }
+        }
+
+        definition = CampaignOverrides.Copy(definition, changes);
+        var set = new TableSet(tables);
+        if (problems.HasErrors || InstanceDefinition.Bind(definition, set, catalog, problems) is null)
+        {
+            return null;
+        }
+
+        var omitted = slots.Count > 0 ? $" The campaign must set {string.Join(", ", slots)}, which were left out." : "";
+        var warnings = (keys.OptionalList(root, "warnings")?.Items ?? [])
+            .Select(item => keys.As<SpecScalar>(item, "warnings", "a list of texts")?.Text ?? "");
+        var description = (keys.OptionalText(root, "description") + omitted).Trim();
+        var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
+        return new InstanceFile(text, set, description, [.. warnings], fullBook);
+    }
+
+    private static Table? Import(DataInputInfo input, SpecNode value, InputFolders folders, DiagnosticBag problems)
+    {
+        if (value is not SpecScalar scalar || Table.ParseReference(scalar.Text) is not { } hash)
+        {
+            return DataFormats.Find(input)?.Import(value, folders, problems)?.Table;
+        }
+
+        try
+        {
+            return TableSet.Read(folders.CampaignFolder, [hash]).Find(hash);
+        }
+        catch (TableException e)
+        {
+            problems.Add(value, "TABLE", e.Message);
+            return null;
+        }
+    }
+
+    private static SpecMap? Select(SpecMap root, string? name, KeyReader keys)
+    {
+        if (name is null && root.TryGet("kind", out _))
+        {
+            return root;
+        }
+
+        var entries = IncludedFiles.FindInstances(root)?.Entries ?? [];
+        if (entries.Where(entry => name is null || entry.Key == name).ToList() is [var only])
+        {
+            return keys.As<SpecMap>(only.Value, only.Key, "a map with its kind and parameters");
+        }
+
+        keys.Problems.Add(root, "INSTANCE", entries.Count == 0
+            ? "the file has no instances; list them under scenario.instances"
+            : $"the file has the instances {string.Join(", ", entries.Select(entry => entry.Key))}; choose one of "
+                + "them with --instance");
+        return null;
+    }
+}

@@ -1,0 +1,244 @@
+using System.Globalization;
+using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Engine.Yaml;
+
+namespace ScenarioGrid.Engine.Loading;
+
+/// <summary>The resolution of instances such as <c>aave: {from: aave-ethereum}</c>.</summary>
+/// <remarks>The keys of the reference are replaced by the snapshot's kind, parameters and table hashes. Other keys of
+/// the instance are kept, and take precedence with a warning. The result does not depend on the registry.</remarks>
+public sealed class InstanceReferences
+{
+    internal const string FromKey = "from";
+    internal const string VersionKey = "version";
+    internal const string AsOfKey = "asOf";
+
+    private const string Code = "FROM";
+
+    private static readonly string[] s_keys = [FromKey, VersionKey, AsOfKey];
+    private static readonly string[] s_timeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
+
+    private readonly Dictionary<InstanceReference, ResolvedInstance> _resolved = [];
+    private readonly Dictionary<InstanceReference, string> _errors = [];
+
+    internal InstanceReferences()
+    {
+    }
+
+    /// <summary>Returns the distinct valid references in a campaign's text, or none if it is malformed.</summary>
+    public static IReadOnlyList<InstanceReference> Find(string text) =>
+        Parse(text, new DiagnosticBag()) is { } root ? Find(root) : [];
+
+    /// <summary>Replaces the references in a campaign's text. Returns null after reporting a problem.</summary>
+    /// <returns>The new text with the tables of the snapshots. A text without references is unchanged.</returns>
+    public static async Task<CampaignText?> ResolveAsync(string text, IInstanceSource source, DiagnosticBag problems)
+    {
+        var syntaxErrors = new DiagnosticBag();
+        if (Parse(text, syntaxErrors) is not { } root || syntaxErrors.HasErrors || !IsUsedBy(root))
+        {
+            // The binder reports a malformed text.
+            return new CampaignText(text, TableSet.Empty);
+        }
+
+        var references = new InstanceReferences();
+        await references.FetchAsync(root, source);
+        if (references.Merge(root, problems) is not { } merged)
+        {
+            return null;
+        }
+
+        // The leading comments name the files from which the text and its tables were made.
+        var comments = text.Split('\n').TakeWhile(line => line.StartsWith('#')).Select(line => line + "\n");
+        try
+        {
+            var tables = new TableSet(references.GetTables(merged));
+            return new CampaignText(string.Concat(comments) + CampaignOverrides.ToYaml(merged), tables);
+        }
+        catch (TableException e)
+        {
+            problems.Add(root, "TABLE", e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>Returns whether a campaign has an instance with a reference, which may be invalid.</summary>
+    internal static bool IsUsedBy(SpecMap root) => FindEntries(root).Any();
+
+    /// <summary>Returns whether an instance is a reference. A kind may have a parameter with the same key.</summary>
+    internal static bool IsReference(SpecMap instance) =>
+        instance.TryGet(FromKey, out _) && !instance.TryGet("kind", out _);
+
+    /// <summary>Returns whether an override, such as <c>aave.version=3</c>, changes a reference.</summary>
+    internal static bool IsChangedBy(string setting, SpecMap root)
+    {
+        var name = setting.Split('=')[0].Replace("scenario.instances.", "", StringComparison.Ordinal);
+        return FindEntries(root).Any(entry => s_keys.Any(key => name == $"{entry.Key}.{key}"));
+    }
+
+    /// <summary>Reports each reference, for a caller that has no registry. Returns whether there is any.</summary>
+    internal static bool Reject(SpecMap root, DiagnosticBag problems) =>
+        new InstanceReferences().Merge(root, problems) is null;
+
+    /// <summary>Reads the snapshots that a campaign refers to, for a later <see cref="Merge"/>.</summary>
+    internal async Task FetchAsync(SpecMap root, IInstanceSource source)
+    {
+        _resolved.Clear();
+        _errors.Clear();
+        foreach (var reference in Find(root))
+        {
+            try
+            {
+                _resolved[reference] = await source.ResolveAsync(reference);
+            }
+            catch (UnresolvedInstanceException e)
+            {
+                _errors[reference] = e.Message;
+            }
+        }
+    }
+
+    /// <summary>Returns the tables of the snapshots that a merged campaign refers to.</summary>
+    internal IEnumerable<Table> GetTables(SpecMap merged)
+    {
+        var hashes = TableReferences.Find(merged);
+        return _resolved.Values.SelectMany(item => item.Tables.All).Where(table => hashes.Contains(table.Hash));
+    }
+
+    /// <summary>Returns the campaign with its snapshots merged in, or null after reporting a problem.</summary>
+    internal SpecMap? Merge(SpecMap root, DiagnosticBag problems)
+    {
+        var errorsBefore = problems.Count;
+        var notes = new List<string>();
+        var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
+        foreach (var entry in FindEntries(root))
+        {
+            var instance = (SpecMap)entry.Value;
+            if (Resolve(instance, problems) is { } snapshot
+                && InstanceDefinition.Parse(snapshot.Definition, problems, snapshot.Origin.Split(',')[0]) is { } map)
+            {
+                changes[$"scenario.instances.{entry.Key}"] = Combine(instance, map, problems);
+                notes.AddRange(Describe(entry, snapshot, map, problems));
+            }
+        }
+
+        if (problems.Count > errorsBefore)
+        {
+            return null;
+        }
+
+        return changes.Count == 0 ? root : IncludedFiles.AppendNotes(CampaignOverrides.Copy(root, changes), notes);
+    }
+
+    private static SpecMap? Parse(string text, DiagnosticBag problems) =>
+        text.Contains(FromKey, StringComparison.Ordinal)
+            ? SpecReader.Read("campaign", Encoding.UTF8.GetBytes(text), problems) as SpecMap
+            : null;
+
+    private static IEnumerable<SpecEntry> FindEntries(SpecMap root) =>
+        (IncludedFiles.FindInstances(root)?.Entries ?? []).Where(e => e.Value is SpecMap map && IsReference(map));
+
+    private static InstanceReference[] Find(SpecMap root) =>
+        [.. FindEntries(root).Select(e => Read((SpecMap)e.Value, new())).OfType<InstanceReference>().Distinct()];
+
+    private static InstanceReference? Read(SpecMap instance, DiagnosticBag problems)
+    {
+        var errorsBefore = problems.Count;
+        var keys = new KeyReader(problems);
+        var name = keys.Text(instance, FromKey);
+        var version = (int)keys.Integer(instance, VersionKey, min: 1, int.MaxValue, defaultValue: 0);
+        var asOf = instance.TryGet(AsOfKey, out _) ? ReadTime(keys.Text(instance, AsOfKey), problems) : null;
+        if (version > 0 && asOf is not null)
+        {
+            problems.Add(instance, Code, $"give {VersionKey} or {AsOfKey}, but not both");
+        }
+
+        return name is null || problems.Count > errorsBefore
+            ? null
+            : new InstanceReference(name.Text, version > 0 ? version : null, asOf);
+    }
+
+    /// <summary>Reads a time in UTC. A date stands for the end of that day.</summary>
+    private static DateTimeOffset? ReadTime(SpecScalar? value, DiagnosticBag problems)
+    {
+        const DateTimeStyles Style = DateTimeStyles.AssumeUniversal;
+        if (value is null)
+        {
+            return null;
+        }
+
+        if (DateTimeOffset.TryParseExact(value.Text, "yyyy-MM-dd", CultureInfo.InvariantCulture, Style, out var time))
+        {
+            return time.AddTicks(TimeSpan.TicksPerDay - 1);
+        }
+
+        if (DateTimeOffset.TryParseExact(value.Text, s_timeFormats, CultureInfo.InvariantCulture, Style, out time))
+        {
+            return time;
+        }
+
+        problems.Add(value, Code, $"{AsOfKey} is {Diagnostic.Quote(value.Text)}; write a date or a time, such as "
+            + "2026-01-31 or 2026-01-31T12:00Z");
+        return null;
+    }
+
+    private static SpecMap Combine(SpecMap instance, SpecMap definition, DiagnosticBag problems)
+    {
+        var own = instance.CopyUnder(null, instance.Path);
+        foreach (var entry in instance.Entries.Where(entry => !s_keys.Contains(entry.Key)))
+        {
+            own.Append(entry);
+        }
+
+        return new IncludeMerger(problems, firstTakesPrecedence: true).MergeAll(own, definition);
+    }
+
+    /// <summary>Returns the sentences for the campaign's description, and reports the snapshot's warnings.</summary>
+    private static List<string> Describe(
+        SpecEntry entry, ResolvedInstance snapshot, SpecMap definition, DiagnosticBag problems)
+    {
+        List<string> notes = [$"The instance {entry.Key} is {snapshot.Origin}."];
+        var registered = InstanceDefinition.Flatten(definition);
+        var own = InstanceDefinition.Flatten((SpecMap)entry.Value).Keys;
+        var replaced = registered.Keys
+            .Where(key => own.Any(name => name == key || name.StartsWith(key + '.', StringComparison.Ordinal)))
+            .ToList();
+        if (replaced.Count > 0)
+        {
+            notes.Add($"The campaign sets its own {string.Join(", ", replaced)}.");
+        }
+
+        if (!string.IsNullOrWhiteSpace(snapshot.Description))
+        {
+            notes.Add(snapshot.Description);
+        }
+
+        foreach (var warning in snapshot.Warnings)
+        {
+            problems.Warn(entry.Value, "INPUT_DATA", $"{entry.Key}: {warning}");
+            notes.Add($"Warning: {warning}");
+        }
+
+        return notes;
+    }
+
+    private ResolvedInstance? Resolve(SpecMap instance, DiagnosticBag problems)
+    {
+        if (Read(instance, problems) is not { } reference)
+        {
+            return null;
+        }
+
+        if (!_resolved.TryGetValue(reference, out var snapshot))
+        {
+            instance.TryGet(FromKey, out var name);
+            problems.Add(name!, Code, _errors.GetValueOrDefault(reference)
+                ?? $"{Diagnostic.Quote(reference.Name)} names a registered instance, but no registry is available "
+                + "here; register it with 'scenariogrid instance push' and use run or submit, with --cluster if it "
+                + "is on a cluster");
+        }
+
+        return snapshot;
+    }
+}

@@ -1,0 +1,108 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Settings;
+using static ScenarioGrid.Monitoring.Snapshots.SnapshotRules;
+
+namespace ScenarioGrid.Monitoring.Registry;
+
+/// <summary>The rules for selecting, adding and dropping the versions of an instance.</summary>
+internal static class VersionHistory
+{
+    /// <summary>Returns the version that a selector chooses.</summary>
+    /// <exception cref="GridException">UNKNOWN_SNAPSHOT, INVALID.</exception>
+    public static StoredVersion Select(InstanceState state, SnapshotSelector selector, string name)
+    {
+        Require(selector is { Version: null } or { At: null }, "give a version or a time, but not both");
+        var versions = state.Versions;
+        var found = selector switch
+        {
+            { Version: { } number } => Array.Find(versions, version => version.Summary.Version == number),
+            { At: { } time } => Array.FindLast(versions, version => version.Summary.DataTime <= time),
+            _ => versions.LastOrDefault(),
+        };
+        return found ?? throw new GridException(GridErrorCode.UnknownSnapshot, DescribeMissing(state, selector, name));
+    }
+
+    /// <summary>Returns the version that a push repeats or confirms, or null if the push is a new version.</summary>
+    /// <exception cref="GridException">CONFLICT: the data is older than the latest version, or of another chain.
+    /// </exception>
+    public static StoredVersion? FindRepeated(InstanceState state, SnapshotContent content, string hash, string name)
+    {
+        if (state.Versions is not [.., var latest])
+        {
+            return null;
+        }
+
+        var block = state.Versions.Select(version => version.Summary.ConfirmedBlock).LastOrDefault(b => b is not null);
+        if (block is not null && content.Block is { } other && other.ChainId != block.ChainId)
+        {
+            throw Conflict($"{name} is on chain {block.ChainId}, but the snapshot is from chain {other.ChainId}; "
+                + "use another name");
+        }
+
+        if (!IsOlder(content, latest.Summary) && !(content.Block?.Number < block?.Number))
+        {
+            return latest.Summary.Hash == hash ? latest : null;
+        }
+
+        var repeated = Array.FindLast(state.Versions, version => version.Summary.Hash == hash
+            && (version == latest || content.DataTime <= version.Summary.ConfirmedTime));
+        return repeated ?? throw Conflict($"the snapshot of {Describe(content.Block, content.DataTime)} is older than "
+            + $"the latest one of {name}, of {Describe(latest.Summary.ConfirmedBlock, latest.Summary.ConfirmedTime)}; "
+            + "use newer data");
+    }
+
+    /// <summary>Renews the age of the latest version, if the repeated content is that version's and is newer.</summary>
+    public static InstanceState Confirm(InstanceState state, StoredVersion repeated, SnapshotContent content)
+    {
+        var summary = repeated.Summary;
+        var confirmed = summary with
+        {
+            ConfirmedTime = content.DataTime,
+            ConfirmedBlock = content.Block ?? summary.ConfirmedBlock,
+        };
+        return repeated != state.Versions[^1] || IsOlder(content, summary) || confirmed == summary
+            ? state
+            : state with { Versions = [.. state.Versions[..^1], repeated with { Summary = confirmed }] };
+    }
+
+    /// <summary>Drops the oldest versions beyond the limit, and those that expired. The latest always stays.</summary>
+    public static InstanceState Trim(InstanceState state, MonitoringOptions options, DateTimeOffset now)
+    {
+        while (state.Versions.Length > 1
+            && (state.Versions.Length > options.MaxVersionsPerInstance || GetNextExpiry(state, options) <= now))
+        {
+            state = state with { Versions = state.Versions[1..], HasDroppedVersions = true };
+        }
+
+        return state;
+    }
+
+    /// <summary>Returns the time at which the oldest version expires. It is counted from the version's replacement.
+    /// </summary>
+    public static DateTimeOffset? GetNextExpiry(InstanceState state, MonitoringOptions options) =>
+        state.Versions.Length > 1 && options.Retention > TimeSpan.Zero
+            ? state.Versions[1].Summary.StoredAt + options.Retention
+            : null;
+
+    public static GridException Conflict(string message) => new(GridErrorCode.Conflict, message);
+
+    private static bool IsOlder(SnapshotContent content, SnapshotSummary summary) =>
+        content.DataTime < summary.ConfirmedTime || content.Block?.Number < summary.ConfirmedBlock?.Number;
+
+    private static string Describe(SnapshotBlock? block, DateTimeOffset time) =>
+        block is null ? Format(time) : $"block {block.Number} ({Format(time)})";
+
+    private static string DescribeMissing(InstanceState state, SnapshotSelector selector, string name)
+    {
+        if (state.Versions.Length == 0)
+        {
+            return $"{name} has no snapshot yet, because no refresh has succeeded";
+        }
+
+        var oldest = state.Versions[0].Summary;
+        return selector.At is { } time
+            ? $"{name} has no snapshot as of {Format(time)}; its oldest has data of {Format(oldest.DataTime)}"
+            : $"{name} has no version {selector.Version}; it has versions {oldest.Version} to {state.LastVersion}";
+    }
+}

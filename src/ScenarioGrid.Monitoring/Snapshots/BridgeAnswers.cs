@@ -1,0 +1,82 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The signers, limits and value at risk of a bridge or a council.</summary>
+internal static class BridgeAnswers
+{
+    private const double DaySeconds = 86_400;
+    private const string TheftCost = "theftCost";
+
+    private static readonly string[] s_valueParameters = ["tvl", "value", "liquidity", "liabilities"];
+
+    private static readonly string[] s_parameters =
+        ["signers", "threshold", "limit", "detectionTime", "responseTime", .. s_valueParameters];
+
+    /// <summary>Computes the answers, without a version.</summary>
+    public static InstanceAnswers Compute(InstanceSpec instance)
+    {
+        var signers = Figures.FindValue(instance, "signers");
+        var threshold = signers is null ? null : Figures.FindValue(instance, "threshold");
+        var value = s_valueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
+        var limit = FindDailyLimit(instance);
+        var theft = FindLargestTheft(instance);
+        var atRisk = theft ?? value;
+        InstanceFigure?[] figures =
+        [
+            Create("valueAtRisk", "the value at risk", atRisk, Usd.Info),
+            Create("threshold", "the number of required signatures", threshold, Count.Info),
+            Create("signers", "the number of signers", signers, Count.Info),
+            Create("outflowLimit", "the most that can leave in 24 hours", limit, Usd.Info),
+            Create("heldValue", "the value held", value, Usd.Info),
+        ];
+        string[] notes = [Explain(theft, value), .. Figures.DescribeDefaults(instance, s_parameters)];
+        return new InstanceAnswers(0, [.. figures.OfType<InstanceFigure>()], notes)
+        {
+            Security = new((int?)signers, (int?)threshold, limit, limit is null ? null : DaySeconds, atRisk),
+        };
+    }
+
+    private static string Explain(double? theft, double? value) => (theft, value) switch
+    {
+        (not null, _) => "The value at risk is the most that a holder of enough keys can take under the outflow "
+            + "limits, until the theft is stopped after the mean times of detection and response.",
+        (null, not null) => "The value at risk is all value held, which is an upper bound.",
+        _ => "The value at risk depends on other instances, so only a campaign gives it.",
+    };
+
+    private static InstanceFigure? Create(string name, string label, double? value, UnitInfo unit) =>
+        value is { } number ? Figures.Create(name, label, number, unit) : null;
+
+    /// <summary>Returns the attacker's gain that the component publishes if a theft costs nothing.</summary>
+    private static double? FindLargestTheft(InstanceSpec instance)
+    {
+        var kind = instance.Kind;
+        if (kind.IndexOf(TheftCost) < 0 || kind.FindPort("prize") is null || kind.Slots.Any(slot => slot.Required))
+        {
+            return null;
+        }
+
+        var component = new IsolatedComponent(instance, marketPrice: 1, TheftCost);
+        component.Step();
+        return component["prize"].Span.ToArray().Max();
+    }
+
+    private static double? FindDailyLimit(InstanceSpec instance)
+    {
+        var index = instance.Kind.IndexOf("limit");
+        var choice = index < 0 ? null : instance.Kind.Parameters[index].Choices?[(int)instance.Values[index]];
+        var daily = Figures.FindValue(instance, "dailyLimit");
+        var refill = DaySeconds * Figures.FindValue(instance, "bucketRate");
+        var bucket = Figures.FindValue(instance, "bucketCapacity") + refill;
+        return choice switch
+        {
+            "token-bucket" => bucket,
+            "governor" => daily,
+            "both" => new[] { bucket, daily }.Min(),
+            _ => null,
+        };
+    }
+}

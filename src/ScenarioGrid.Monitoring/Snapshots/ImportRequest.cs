@@ -1,0 +1,167 @@
+using System.Globalization;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Reduction;
+using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Governance;
+using ScenarioGrid.Import.Lenders;
+using ScenarioGrid.Import.Pools;
+using ScenarioGrid.Import.Results;
+using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Monitoring.Settings;
+using static ScenarioGrid.Monitoring.Snapshots.SnapshotRules;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>A validated refresh schedule. No error repeats a value, which may be a secret pasted by mistake.</summary>
+internal sealed class ImportRequest
+{
+    private const int MaxOptions = 16;
+    private const int MaxOptionLength = 2000;
+    private const double MinPrice = 1e-9;
+    private const double MaxPrice = 1e9;
+    private const double MaxValue = 1e12;
+
+    private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(30);
+
+    /// <summary>The name and the kind of the instance that each kind of import gives.</summary>
+    private static readonly OrderedDictionary<string, (string Instance, string Kind)> s_imports = new()
+    {
+        [AaveImporter.Kind] = ("lending", "cdp-lending"),
+        [MorphoImporter.Kind] = ("lending", "cdp-lending"),
+        [PoolImporter.UniswapV2] = ("pool", "constant-product-venue"),
+        [PoolImporter.UniswapV3] = ("pool", "concentrated-liquidity-venue"),
+        [SafeImporter.Kind] = ("safe", "council-treasury"),
+        [GovernorImporter.Kind] = ("dao", "token-governance"),
+    };
+
+    private readonly Dictionary<string, string> _values;
+    private readonly List<string> _knownOptions = [];
+
+    /// <exception cref="GridException">INVALID.</exception>
+    public ImportRequest(RefreshSchedule schedule, MonitoringOptions options)
+    {
+        CheckShape(schedule, options);
+        Require(Address.TryParse(schedule.Address ?? "", out var address), $"the address must be {Address.Format}");
+        _values = schedule.Options ?? [];
+        Kind = s_imports[schedule.Import].Kind;
+        Importer = CreateImporter(schedule.Import, address);
+        Chain = new ChainOptions(new RpcOptions(options.Endpoints[schedule.Endpoint]))
+        {
+            ChainId = Integer("chain-id", 1, long.MaxValue),
+            CacheFolder = options.ImportCacheFolder,
+        };
+        var instance = s_imports[schedule.Import].Instance;
+        var rows = instance == "lending" ? Integer("rows", ReducedBook.MinRows, ReducedBook.MaxRows) : null;
+        Files = new SnapshotFileOptions
+        {
+            Instance = instance,
+            Overrides = rows is null ? [] : [FormattableString.Invariant($"{instance}.positions.rows={rows}")],
+        };
+        Require(_values.Keys.All(_knownOptions.Contains),
+            $"an option is unknown; an import of {schedule.Import} takes {string.Join(", ", _knownOptions)}");
+    }
+
+    /// <summary>The component kind that the import gives.</summary>
+    public string Kind { get; }
+
+    public Importer Importer { get; }
+
+    public ChainOptions Chain { get; }
+
+    public SnapshotFileOptions Files { get; }
+
+    private static void CheckShape(RefreshSchedule schedule, MonitoringOptions options)
+    {
+        var known = options.Endpoints.Count == 0
+            ? "there is none yet, and the operator adds them with --connections-file"
+            : $"choose one of {string.Join(", ", options.Endpoints.Keys.Order(StringComparer.Ordinal))}";
+        Require(options.Endpoints.ContainsKey(schedule.Endpoint ?? ""),
+            $"the endpoint must be a name that the operator has configured, and not a URL; {known}");
+        Require(s_imports.ContainsKey(schedule.Import ?? ""),
+            $"the kind of import must be one of {string.Join(", ", s_imports.Keys)}");
+        var min = options.MinInterval.TotalSeconds;
+        Require(schedule.IntervalSeconds >= min && schedule.IntervalSeconds <= s_maxInterval.TotalSeconds,
+            FormattableString.Invariant($"the time between refreshes must be from {min} s to 30 days"));
+        var values = schedule.Options ?? [];
+        Require(values.Count <= MaxOptions && values.Values.All(text => text is { Length: > 0 and <= MaxOptionLength }),
+            "a refresh takes at most 16 options, each of 1 to 2,000 characters");
+    }
+
+    private Importer CreateImporter(string kind, Address address) => kind switch
+    {
+        AaveImporter.Kind => new AaveImporter(address, ReadLenderOptions()),
+        MorphoImporter.Kind => new MorphoImporter(address, ReadMarket(), ReadLenderOptions()),
+        SafeImporter.Kind => new SafeImporter(address) { Value = Number("value", 1, MaxValue) },
+        GovernorImporter.Kind => CreateGovernorImporter(address),
+        _ => CreatePoolImporter(kind, address),
+    };
+
+    private PoolImporter CreatePoolImporter(string kind, Address address) =>
+        new(kind, address) { Quote = Text("quote"), QuotePrice = Number("quote-price", MinPrice, MaxPrice) };
+
+    private GovernorImporter CreateGovernorImporter(Address address)
+    {
+        var token = Text("token");
+        Require(token is null || Address.TryParse(token, out _), $"the option token must be {Address.Format}");
+        return new GovernorImporter(address)
+        {
+            Token = token is null ? null : Address.Parse(token),
+            TokenPrice = Number("token-price", MinPrice, MaxPrice),
+            Value = Number("value", 1, MaxValue),
+            BlockSeconds = Number("block-time", 0.01, 3600),
+        };
+    }
+
+    private string ReadMarket()
+    {
+        var id = Text("market");
+        Require(id is ['0', 'x', .. { Length: 64 } digits] && digits.All(char.IsAsciiHexDigit),
+            "the option market must give the id of the market: 0x and 64 hexadecimal digits");
+        return id!;
+    }
+
+    private LenderOptions ReadLenderOptions()
+    {
+        var follows = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var pair in Text("follows")?.Split(',') ?? [])
+        {
+            var parts = pair.Split('=', StringSplitOptions.TrimEntries);
+            Require(parts.Length == 2 && parts.All(SafeName.IsValid) && follows.TryAdd(parts[0], parts[1]),
+                "the option follows takes distinct pairs such as weETH=ETH, separated by commas");
+        }
+
+        return new LenderOptions
+        {
+            FromBlock = Integer("from-block", 0, long.MaxValue),
+            MaxLogRange = Integer("log-range", 1, int.MaxValue),
+            QuotePrice = Number("quote-price", MinPrice, MaxPrice),
+            Follows = follows,
+        };
+    }
+
+    private string? Text(string name)
+    {
+        _knownOptions.Add(name);
+        return _values.GetValueOrDefault(name);
+    }
+
+    private long? Integer(string name, long min, long max)
+    {
+        var text = Text(name);
+        var isNumber = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value);
+        Require(text is null || (isNumber && value >= min && value <= max),
+            FormattableString.Invariant($"the option {name} must be an integer from {min} to {max}"));
+        return text is null ? null : value;
+    }
+
+    private double? Number(string name, double min, double max)
+    {
+        var text = Text(name);
+        var isNumber = double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
+        Require(text is null || (isNumber && value >= min && value <= max),
+            FormattableString.Invariant($"the option {name} must be a number from {min} to {max}"));
+        return text is null ? null : value;
+    }
+}

@@ -1,0 +1,107 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The exposure of a protocol.</summary>
+internal static class ProtocolAnswers
+{
+    private const int MaxPriceFactors = 16;
+    private const double TotalTolerance = 1e-6;
+
+    /// <summary>Computes the answers, without a version.</summary>
+    /// <param name="instance">The protocol.</param>
+    /// <param name="fullBook">All accounts of a book whose table merges them, or null.</param>
+    public static InstanceAnswers Compute(InstanceSpec instance, PositionBook? fullBook)
+    {
+        var book = instance.Kind.Data.OfType<PositionBook>().FirstOrDefault();
+        SnapshotRules.Require(fullBook is null || (book is not null && HaveSameTotals(fullBook, book)),
+            "the full book does not have the assets and totals of the definition's book");
+        if (book is null || !book.Accounts.Any(IsBorrower))
+        {
+            const string Note = "The snapshot has no book of borrowers, so the figures are its tables and parameters.";
+            return new InstanceAnswers(0, [.. Figures.FromTables(instance), .. ListParameters(instance)], [Note]);
+        }
+
+        book = fullBook ?? book;
+        var isFull = !book.Accounts.Any(account => account.Count > 1 && IsBorrower(account));
+        var exposure = new BookExposure(book, largestAccounts: 0);
+        var health = exposure.Health.Select(
+            band => new DebtByHealth(band.From, double.IsFinite(band.To) ? band.To : null, band.Accounts, band.Debt));
+        var moves = exposure.PriceMoves.Take(1 + MaxPriceFactors).SelectMany(ListMoves);
+        var prices = book.Assets.Where(asset => asset.Factor != BookAsset.DollarFactor).Take(MaxPriceFactors)
+            .Select(asset => Figures.Dollars($"price.{asset.Name}", $"the price of {asset.Name}", asset.Price));
+        InstanceFigure[] figures = [.. ListRisks(exposure, isFull), .. Figures.FromTables(instance), .. prices];
+        return new InstanceAnswers(0, figures, [.. ListNotes(instance, isFull)])
+        {
+            Exposure = new ProtocolExposure(isFull, [.. health], [.. moves]),
+        };
+    }
+
+    private static bool IsBorrower(BookAccount account) => account.Holdings.Any(holding => holding.Borrowed > 0);
+
+    private static bool HaveSameTotals(PositionBook first, PositionBook second)
+    {
+        static bool IsClose(double a, double b) => Math.Abs(a - b) <= TotalTolerance * Math.Max(a, b);
+        static double Sum(PositionBook book, Func<AccountValue, double> select)
+        {
+            var prices = book.GetPrices();
+            return book.Accounts.Sum(account => select(book.Evaluate(account, prices)));
+        }
+
+        return first.Assets.SequenceEqual(second.Assets)
+            && IsClose(Sum(first, value => value.Debt), Sum(second, value => value.Debt))
+            && IsClose(Sum(first, value => value.Collateral), Sum(second, value => value.Collateral));
+    }
+
+    private static IEnumerable<DebtAfterMove> ListMoves(RiskCurve curve) => curve.Changes.Zip(curve.Risks,
+        (move, risk) => new DebtAfterMove(curve.Name, move, risk.LiquidatableDebt, risk.DebtAboveCollateral));
+
+    private static IEnumerable<InstanceFigure> ListRisks(BookExposure exposure, bool isFull)
+    {
+        var suffix = isFull ? "" : " (in merged rows)";
+        foreach (var percent in new[] { 105, 110, 125 })
+        {
+            var bound = percent / 100.0;
+            var debt = exposure.Health.Where(band => band.To <= bound).Sum(band => band.Debt);
+            var label = $"debt with health below {QuantityFormat.Number(bound)}{suffix}";
+            yield return Figures.Dollars($"debtBelowHealth{percent}", label, debt);
+        }
+
+        foreach (var percent in new[] { 10, 30, 50 })
+        {
+            var risk = exposure.PriceMoves[0].At(-percent / 100.0);
+            var fall = $"after volatile assets fall {QuantityFormat.Text(percent / 100.0, Fraction.Info)}{suffix}";
+            yield return Figures.Dollars(
+                $"liquidatableAfterFall{percent}", $"debt liquidatable {fall}", risk.LiquidatableDebt);
+            yield return Figures.Dollars(
+                $"aboveCollateralAfterFall{percent}", $"debt above collateral {fall}", risk.DebtAboveCollateral);
+        }
+    }
+
+    private static IEnumerable<string> ListNotes(InstanceSpec instance, bool isFull)
+    {
+        yield return "The figures use the prices and thresholds of the book. They assume that no borrower acts, and "
+            + "that there is no interest, liquidation or slippage.";
+        if (!isFull)
+        {
+            yield return "The full book is not available, so the health factors and price moves come from merged rows.";
+        }
+
+        var changed = instance.WrittenParameters.Where(name =>
+            name == "liquidationThreshold" || name.StartsWith("assets.", StringComparison.Ordinal)).ToList();
+        if (changed.Count > 0)
+        {
+            yield return $"The figures do not include the effect of {string.Join(", ", changed)}.";
+        }
+    }
+
+    private static IEnumerable<InstanceFigure> ListParameters(InstanceSpec instance) =>
+        instance.Kind.Parameters.Zip(instance.Values)
+            .Where(item => item.First.Unit is not null && double.IsFinite(item.Second))
+            .Where(item => instance.WrittenParameters.Contains(item.First.Name))
+            .Select(item => Figures.Create(item.First.Name, item.First.Name, item.Second, item.First.Unit));
+}

@@ -1,0 +1,75 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The comparison of two versions of an instance.</summary>
+internal static class SnapshotComparison
+{
+    /// <summary>The relative change from which a figure is listed before the changed parameters.</summary>
+    private const double LargeChange = 0.05;
+
+    public static SnapshotDiff Compare(
+        SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second)
+    {
+        var parameters = CompareParameters(first.Content, second.Content);
+        var figures = CompareFigures(first.Answers.Figures, second.Answers.Figures);
+        var visible = figures.Where(change => change.From?.Text != change.To?.Text).ToLookup(IsLarge);
+        var described = visible.SelectMany(group => group).Select(change => change.Name).ToList();
+        var isTable = parameters.Where(change => !described.Contains(change.Name)).ToLookup(
+            change => Table.ParseReference(change.To ?? change.From!) is not null);
+        var newWarnings = (second.Content.Warnings ?? []).Except(first.Content.Warnings ?? []);
+        List<string> sentences = [.. visible[true].Select(Describe), .. isTable[false].Select(Describe)];
+        sentences.AddRange(newWarnings.Select(warning => $"there is a new warning: {warning.TrimEnd('.')}"));
+        sentences.AddRange(visible[false].Select(Describe));
+        if (described.Count == 0)
+        {
+            sentences.AddRange(isTable[true].Select(change => $"the data of {change.Name} changed"));
+        }
+
+        return new SnapshotDiff(from, to, parameters, figures, [.. sentences]);
+    }
+
+    private static ParameterChange[] CompareParameters(SnapshotContent first, SnapshotContent second)
+    {
+        var before = InstanceDefinition.Flatten(first.Definition);
+        var after = InstanceDefinition.Flatten(second.Definition);
+        var changes = after.Keys.Union(before.Keys)
+            .Select(name => new ParameterChange(name, before.GetValueOrDefault(name), after.GetValueOrDefault(name)));
+        return [.. changes.Where(change => change.From != change.To)];
+    }
+
+    private static FigureChange[] CompareFigures(InstanceFigure[] before, InstanceFigure[] after)
+    {
+        FigureChange Pair(InstanceFigure figure) => new(figure.Name, figure.Label,
+            Array.Find(before, other => other.Name == figure.Name),
+            Array.Find(after, other => other.Name == figure.Name));
+        var changes = after.UnionBy(before, figure => figure.Name).Select(Pair);
+        return [.. changes.Where(change => change.From?.Value != change.To?.Value)];
+    }
+
+    private static bool IsLarge(FigureChange change) => change is not { From: { } from, To: { } to }
+        || Math.Abs(to.Value - from.Value) >= LargeChange * Math.Abs(from.Value);
+
+    private static string Describe(FigureChange change)
+    {
+        if (change is not { From: { } from, To: { } to })
+        {
+            return change.To is null
+                ? $"{change.Label} was {change.From!.Text} and no longer applies"
+                : $"{change.Label} is now {change.To.Text}";
+        }
+
+        const string Dollars = " USD";
+        var start = from.Text.EndsWith(Dollars, StringComparison.Ordinal) ? from.Text[..^Dollars.Length] : from.Text;
+        return $"{change.Label} {(to.Value > from.Value ? "rose" : "fell")} from {start} to {to.Text}";
+    }
+
+    private static string Describe(ParameterChange change)
+    {
+        static string Format(string? text) => text is null ? "its default" : Diagnostic.Quote(text).Trim('\'');
+        return $"{change.Name} changed from {Format(change.From)} to {Format(change.To)}";
+    }
+}

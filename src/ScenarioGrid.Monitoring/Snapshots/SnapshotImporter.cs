@@ -1,0 +1,75 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Import.Results;
+using ScenarioGrid.Import.Rpc;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Monitoring.Settings;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The source of the snapshots of scheduled refreshes.</summary>
+internal interface ISnapshotImporter
+{
+    /// <summary>Reads the latest block.</summary>
+    /// <exception cref="GridException">The import failed. The message does not contain the endpoint.</exception>
+    Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, CancellationToken stop);
+}
+
+/// <summary>Runs the imports of a silo, a few at a time.</summary>
+/// <remarks>An import is written to a temporary folder and read as <c>instance push</c> reads it, so both give the same
+/// snapshot.</remarks>
+internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatalog catalog)
+    : ISnapshotImporter, IDisposable
+{
+    private const int MaxConcurrentImports = 8;
+
+    private static readonly TimeSpan s_timeLimit = TimeSpan.FromHours(2);
+
+    private readonly SemaphoreSlim _slots = new(MaxConcurrentImports);
+
+    public async Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, CancellationToken stop)
+    {
+        var request = new ImportRequest(schedule, options);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        await _slots.WaitAsync(stop);
+        try
+        {
+            limit.CancelAfter(s_timeLimit);
+            return Encode(await request.Importer.RunAsync(request.Chain, limit.Token), request);
+        }
+        catch (ImportException e)
+        {
+            throw SnapshotRules.Invalid(e.Message);
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            throw new GridException(GridErrorCode.Timeout, "the import did not finish within 2 hours");
+        }
+        finally
+        {
+            _slots.Release();
+        }
+    }
+
+    public void Dispose() => _slots.Dispose();
+
+    private PreparedSnapshot Encode(ImportResult result, ImportRequest request)
+    {
+        var folder = Directory.CreateTempSubdirectory("scenariogrid-refresh-");
+        try
+        {
+            ImportFiles.Write(ImportFiles.Format(result), folder.FullName);
+            return SnapshotFiles.Read(folder.FullName, catalog, request.Files);
+        }
+        catch (CampaignException e)
+        {
+            var prefix = folder.FullName + Path.DirectorySeparatorChar;
+            throw SnapshotRules.Invalid(e.Message.Replace(prefix, "", StringComparison.Ordinal));
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Kernel.MarketSnapshots;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Monitoring.Snapshots;
+
+/// <summary>The depth of a venue. Its component publishes the depths and executes one sale of each size.</summary>
+internal static class VenueAnswers
+{
+    private static readonly string[] s_ports =
+        ["spot", "sell", "soldBase", "proceeds", "hasLadder", "sellDepths", "reserveBase"];
+
+    /// <summary>Computes the answers, without a version.</summary>
+    public static InstanceAnswers Compute(InstanceSpec instance)
+    {
+        var kind = instance.Kind;
+        var needsOtherVenues = kind.Slots.Any(slot => slot.Required && slot.Name != "market");
+        if (needsOtherVenues || s_ports.Any(port => kind.FindPort(port) is null))
+        {
+            const string Note = "The depth of this kind depends on other instances, so only a campaign gives it.";
+            return new InstanceAnswers(0, [.. Figures.FromTables(instance)], [Note]);
+        }
+
+        var sales = Sell(instance);
+        string[] notes =
+        [
+            "The figures are for one immediate sale in a calm market, before arbitrageurs or market makers respond.",
+            .. kind.Data.Any(data => data is not null) ? [] : Figures.DescribeDefaults(instance, "liquidity", "fee"),
+        ];
+        return new InstanceAnswers(0, [.. sales.Select(Describe), .. Figures.FromTables(instance)], notes)
+        {
+            Depth = new VenueDepth(sales),
+        };
+    }
+
+    private static SaleImpact[] Sell(InstanceSpec instance)
+    {
+        var price = instance.Kind.Data.OfType<PoolTicks>().FirstOrDefault()?.BasePrice ?? 1;
+        var venue = new IsolatedComponent(instance, price);
+        var spot = venue["spot"].Span[0];
+        var fee = instance.Kind.FindPort("fee") is null ? 0 : venue["fee"].Span[0];
+        var amounts = new double[LadderPoints.SellPrices.Length];
+        for (var point = 0; point < amounts.Length; point++)
+        {
+            // A venue without a ladder is a constant-product pool. Depths exclude the fee, which the seller also pays.
+            var depth = venue["hasLadder"].Span[0] > 0
+                ? venue["sellDepths"].Row(point)[0]
+                : venue["reserveBase"].Span[0] * (LadderPoints.SellRoots[point] - 1);
+            amounts[point] = depth / (1 - fee);
+        }
+
+        amounts.CopyTo(venue["sell"].Span);
+        venue.Step();
+        var sales = new SaleImpact[amounts.Length];
+        for (var point = 0; point < amounts.Length; point++)
+        {
+            var sold = venue["soldBase"].Span[point] * spot;
+            var slippage = sold > 0 ? 1 - venue["proceeds"].Span[point] / sold : 0;
+            sales[point] = new SaleImpact(amounts[point] * spot, 1 - LadderPoints.SellPrices[point], slippage);
+        }
+
+        return sales;
+    }
+
+    private static InstanceFigure Describe(SaleImpact sale) => Figures.Dollars(
+        FormattableString.Invariant($"depth{sale.PriceImpact * 10_000:0}Bps"),
+        $"the sale that lowers the price by {QuantityFormat.Text(sale.PriceImpact, Fraction.Info)}", sale.Size);
+}
