@@ -1,5 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Registry;
 using ScenarioGrid.Monitoring.Settings;
+using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Hosting;
 
@@ -13,6 +17,10 @@ public static class MonitoringHosting
         ArgumentNullException.ThrowIfNull(silo);
         ArgumentNullException.ThrowIfNull(options);
         silo.Services.AddSingleton(options);
+        silo.Services.TryAddSingleton<ISnapshotImporter, SnapshotImporter>();
+        silo.Services.AddSingleton<RegistryContext>();
+        silo.Services.AddSingleton<RegistryService>();
+        silo.Services.AddSingleton<IRegistryService>(services => services.GetRequiredService<RegistryService>());
         silo.Configure<ReminderOptions>(reminders => reminders.MinimumReminderPeriod = options.MinInterval);
         return silo;
     }

@@ -16,6 +16,10 @@ internal abstract partial class RegisteredInstanceGrain
     private CancellationTokenSource? _import;
     private bool _isStopped;
 
+    /// <summary>The time from which refreshes have been interrupted by the cluster. If that lasts, it is a failure.
+    /// </summary>
+    private DateTimeOffset? _firstTransientError;
+
     public Task<InstanceStatus> SetRefreshAsync(RefreshSchedule? schedule) => LockAsync(async state =>
     {
         if (schedule is null)

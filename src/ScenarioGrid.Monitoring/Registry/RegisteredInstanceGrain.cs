@@ -86,7 +86,8 @@ internal abstract partial class RegisteredInstanceGrain(
     public Task UnsubscribeAsync(string monitor) => LockAsync(async state =>
     {
         var others = Array.FindAll(state.Subscriptions, other => other.Monitor != monitor);
-        return others.Length < state.Subscriptions.Length ? await SaveAsync(state with { Subscriptions = others }) : state;
+        var isSubscribed = others.Length < state.Subscriptions.Length;
+        return isSubscribed ? await SaveAsync(state with { Subscriptions = others }) : state;
     });
 
     public Task RemoveAsync() => LockAsync(async state =>

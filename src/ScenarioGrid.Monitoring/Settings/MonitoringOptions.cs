@@ -18,6 +18,9 @@ public sealed record MonitoringOptions
 
     public int MaxInstancesPerOwner { get; init; } = 1000;
 
+    /// <summary>The most versions that an instance keeps. A further version replaces the oldest.</summary>
+    public int MaxVersionsPerInstance { get; init; } = 1000;
+
     public int MaxMonitorsPerOwner { get; init; } = 100;
 
     /// <summary>The most bytes of snapshots and their tables that one owner may store.</summary>
