@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Commands.Authoring;
 using ScenarioGrid.Cli.Commands.Cluster;
 using ScenarioGrid.Cli.Commands.Importing;
+using ScenarioGrid.Cli.Commands.Monitoring;
 using ScenarioGrid.Cli.Commands.Runs;
 
 namespace ScenarioGrid.Cli;
@@ -47,6 +48,7 @@ internal static class CommandList
             VerifyCommand.Create(),
             RemoveCommand.Create(),
         ]),
+        new("Monitor live protocols", [InstanceCommand.Create(), MonitorCommand.Create()]),
         new("Use a cluster",
         [
             ClusterCommand.Create(),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
@@ -12,6 +13,8 @@ internal static class CommonOptions
 {
     /// <summary>The output formats.</summary>
     public static readonly string[] Outputs = ["table", "json", "jsonl", "csv"];
+
+    private static readonly string[] s_timeFormats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
 
     public static Option<string> Runs() => new("--runs")
     {
@@ -127,6 +130,29 @@ internal static class CommonOptions
             _ => throw new CommandException(
                 ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found)}"),
         };
+    }
+
+    /// <summary>Parses a date or a time, which is in UTC unless it has an offset.</summary>
+    public static DateTimeOffset ParseTime(string text, string option)
+    {
+        var isValid = DateTimeOffset.TryParseExact(
+            text, s_timeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
+        Require(isValid, $"{option} must be a date or a time, such as 2025-01-31 or 2025-01-31T12:00Z");
+        return time;
+    }
+
+    /// <summary>Parses the values of a repeatable option that have the form <c>name=value</c>.</summary>
+    public static Dictionary<string, string> ParsePairs(ParseResult parsed, Option<string[]> option)
+    {
+        var pairs = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var parts in (parsed.GetValue(option) ?? []).Select(text => text.Split('=', 2)))
+        {
+            Require(parts is [{ Length: > 0 }, { Length: > 0 }],
+                $"write {option.Name} {option.HelpName!.ToUpperInvariant()}");
+            Require(pairs.TryAdd(parts[0], parts[1]), $"{option.Name} names '{parts[0]}' twice");
+        }
+
+        return pairs;
     }
 
     /// <summary>Throws a usage error (exit code 2) unless the condition holds.</summary>

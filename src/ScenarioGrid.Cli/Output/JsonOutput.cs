@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -16,6 +17,15 @@ internal static class JsonOutput
 
     /// <summary>Prints an object whose members are written by the action.</summary>
     public static void Print(Action<Utf8JsonWriter> members) => Console.Out.WriteLine(Serialise(members));
+
+    /// <summary>Prints a value as the HTTP API returns it, with indentation.</summary>
+    public static void PrintValue(object value)
+    {
+        using var stream = new MemoryStream();
+        using var json = new Utf8JsonWriter(stream, Options);
+        JsonSerializer.Serialize(json, value, ApiDocuments.Options);
+        Console.Out.WriteLine(Encoding.UTF8.GetString(stream.ToArray()));
+    }
 
     /// <summary>Returns the text of an object whose members are written by the action.</summary>
     public static string Serialise(Action<Utf8JsonWriter> members)

@@ -30,9 +30,9 @@ internal static class PlanCommand
             + "Example: scenariogrid plan examples/oracle-window.yaml");
         input.AddTo(command);
         CommonOptions.AddTo(command, workers, output, noColor);
-        command.SetAction(async (parsed, _) =>
+        command.SetAction(async (parsed, stop) =>
         {
-            var campaign = await input.ReadAsync(parsed);
+            var campaign = await input.ReadAsync(parsed, stop);
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
             var cost = RunForecast.Measure(campaign);

@@ -23,12 +23,12 @@ internal static class ValidateCommand
             + "campaign, it prints the key figures of each input file.");
         input.AddTo(command);
         CommonOptions.AddTo(command, output);
-        command.SetAction(async (parsed, _) =>
+        command.SetAction(async (parsed, stop) =>
         {
             var isJson = parsed.GetValue(output) == "json";
             try
             {
-                var campaign = await input.ReadAsync(parsed);
+                var campaign = await input.ReadAsync(parsed, stop);
                 if (isJson)
                 {
                     PrintJson([], campaign.Warnings, campaign);

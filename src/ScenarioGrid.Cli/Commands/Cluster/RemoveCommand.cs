@@ -26,7 +26,7 @@ internal static class RemoveCommand
             Description = "Delete from this cluster instead (SCENARIOGRID_CLUSTER is ignored)",
             HelpName = "address",
         };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Do not ask for confirmation" };
+        var yes = Confirmation.CreateOption();
         var command = new Command("rm", "Delete local runs, or campaigns on a cluster.\n\n"
             + "Example: scenariogrid rm oracle-window-01\n"
             + "         scenariogrid rm oracle-window-01 --cluster local --yes")
@@ -69,7 +69,7 @@ internal static class RemoveCommand
         // A mistyped path must not delete an unrelated folder.
         CommonOptions.Require(File.Exists(Path.Combine(path, "manifest.json")),
             $"{path} is not a run folder: it has no manifest.json");
-        if (!isConfirmed && !Confirm($"remove {path}?"))
+        if (!isConfirmed && !Confirmation.Ask($"remove {path}?"))
         {
             return ExitCode.Interrupted;
         }
@@ -84,7 +84,7 @@ internal static class RemoveCommand
     {
         await using var link = await ClusterConnection.OpenAsync(address, new Terminal(noColor: true), stop);
         var id = (await link.FindAsync(name)).Campaign;
-        if (!isConfirmed && !Confirm($"remove {id} and its results from {link.Address}?"))
+        if (!isConfirmed && !Confirmation.Ask($"remove {id} and its results from {link.Address}?"))
         {
             return ExitCode.Interrupted;
         }
@@ -92,13 +92,5 @@ internal static class RemoveCommand
         await link.Service.RemoveAsync(id, ClusterConnection.Caller);
         Terminal.WriteLine($"removed {id} from {link.Address}");
         return ExitCode.Ok;
-    }
-
-    /// <summary>Asks for confirmation. Throws a usage error if standard input is not a terminal.</summary>
-    private static bool Confirm(string question)
-    {
-        CommonOptions.Require(!Console.IsInputRedirected, $"{question} The input is not a terminal; add --yes");
-        Console.Error.Write($"{StyledText.Sanitise(question)} [y/N] ");
-        return Console.In.ReadLine()?.Trim() is "y" or "Y" or "yes";
     }
 }

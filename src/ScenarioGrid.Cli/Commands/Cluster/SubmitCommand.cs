@@ -16,8 +16,8 @@ internal static class SubmitCommand
 {
     public static Command Create()
     {
-        var input = new CampaignArguments();
         var cluster = ClusterOption.Create();
+        var input = new CampaignArguments(cluster);
         var runs = CommonOptions.Runs();
         var id = new Option<string?>("--id")
         {
@@ -49,7 +49,7 @@ internal static class SubmitCommand
         {
             var blockPaths = CommonOptions.CheckBlock(parsed.GetValue(block));
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.ReadAsync(parsed);
+            var campaign = await input.ReadAsync(parsed, stop);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var address = ClusterOption.GetRequired(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, blockPaths, parsed.GetValue(partitioned),

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Feeds;
@@ -11,8 +10,6 @@ namespace ScenarioGrid.Cli.Commands.Importing;
 /// <summary>The subcommands of <c>import</c> for pools, Safes, governors and feeds.</summary>
 internal static class ContractImports
 {
-    private static readonly string[] s_timeFormats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
-
     public static Command CreateUniswapV2() =>
         CreatePool(PoolImporter.UniswapV2, "Import the reserves of a Uniswap v2 pair.");
 
@@ -72,7 +69,7 @@ internal static class ContractImports
         };
         ChainlinkImporter CreateImporter(ParseResult parsed, Address address) => Check(new ChainlinkImporter(address)
         {
-            Since = parsed.GetValue(since) is { } text ? ParseTime(text) : null,
+            Since = parsed.GetValue(since) is { } text ? CommonOptions.ParseTime(text, since.Name) : null,
             FromBlock = parsed.GetValue(fromBlock),
             Rounds = parsed.GetValue(rounds),
             QuotePrice = price.Read(parsed),
@@ -97,14 +94,6 @@ internal static class ContractImports
             new(kind, address) { Quote = parsed.GetValue(quote), QuotePrice = price.Read(parsed) };
 
         return ImportSubcommand.Create(kind, description, "Address of the pool", CreateImporter, quote, price.Option);
-    }
-
-    private static DateTimeOffset ParseTime(string text)
-    {
-        var isValid = DateTimeOffset.TryParseExact(
-            text, s_timeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
-        CommonOptions.Require(isValid, "--since must be a date or a time, such as 2025-01-31 or 2025-01-31T12:00Z");
-        return time;
     }
 
     private static ChainlinkImporter Check(ChainlinkImporter importer)

@@ -77,19 +77,6 @@ internal sealed class LenderImports
             [market, .. options.Options]);
     }
 
-    private static Dictionary<string, string> ParsePairs(ParseResult parsed, Option<string[]> option)
-    {
-        var pairs = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        foreach (var parts in (parsed.GetValue(option) ?? []).Select(text => text.Split('=', 2)))
-        {
-            CommonOptions.Require(parts is [{ Length: > 0 }, { Length: > 0 }],
-                $"write {option.Name} {option.HelpName!.ToUpperInvariant()}");
-            CommonOptions.Require(pairs.TryAdd(parts[0], parts[1]), $"{option.Name} names '{parts[0]}' twice");
-        }
-
-        return pairs;
-    }
-
     private LenderOptions Read(ParseResult parsed)
     {
         var fromBlock = parsed.GetValue(_fromBlock);
@@ -105,8 +92,8 @@ internal sealed class LenderImports
             MaxLogRange = logRange,
             Borrowers = borrowers is null ? null : BorrowerFile.Read(borrowers),
             QuotePrice = _quotePrice.Read(parsed),
-            Follows = ParsePairs(parsed, _follows),
-            Venues = ParsePairs(parsed, _venues).ToDictionary(
+            Follows = CommonOptions.ParsePairs(parsed, _follows),
+            Venues = CommonOptions.ParsePairs(parsed, _venues).ToDictionary(
                 pair => pair.Key, pair => ImportSubcommand.ParseAddress(pair.Value, $"the pool of --venue {pair.Key}")),
         };
     }

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -10,8 +12,11 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
 /// <summary>The argument and options of commands that read a campaign file.</summary>
-internal sealed class CampaignArguments
+/// <param name="runCluster">The command's own <c>--cluster</c> option, if it runs the campaign on a cluster.</param>
+internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 {
+    public RegistryOptions Registry { get; } = new(runCluster);
+
     public Argument<string> File { get; } = new("file")
     {
         Description = "Campaign file (YAML), or - for standard input", HelpName = "file",
@@ -56,12 +61,84 @@ internal sealed class CampaignArguments
         command.Options.Add(Cells);
         command.Options.Add(Exhaustive);
         command.Options.Add(Data);
+        Registry.AddTo(command);
     }
 
     /// <summary>Reads the campaign and prints its warnings. Throws a usage error that lists all errors.</summary>
-    public async Task<Campaign> ReadAsync(ParseResult parsed)
+    /// <remarks>It connects to the registry only if the campaign refers to a registered instance.</remarks>
+    public async Task<Campaign> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
         var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Data));
+        var overrides = GetOverrides(parsed);
+        if (!await ResolveAsync(source, overrides, Registry, parsed, stop) && Registry.FindGiven(parsed) is { } option)
+        {
+            Terminal.WriteError($"warning: {option} has no effect, because it only selects where registered instances "
+                + "are looked up, and the campaign has no 'from:'");
+        }
+
+        return await SelectCellsAsync(parsed, source, overrides);
+    }
+
+    /// <summary>Validates the campaign, and returns a self-contained text that keeps its <c>from:</c> references.
+    /// </summary>
+    public async Task<(Campaign Campaign, CampaignText Template)> ReadTemplateAsync(
+        ParseResult parsed, MonitoringConnection connection)
+    {
+        var source = Open(parsed.GetValue(File)!, parsed.GetCatalog(), parsed.GetValue(Data));
+        var overrides = GetOverrides(parsed);
+        await ResolveAsync(source, overrides, connection);
+        var campaign = await SelectCellsAsync(parsed, source, overrides);
+        var problems = new DiagnosticBag();
+        return (campaign, source.CreateTemplate(overrides, problems) ?? throw new CommandException(problems));
+    }
+
+    /// <summary>Reads a campaign file that has no <c>from:</c> references, with the given overrides.</summary>
+    public static Task<Campaign> ReadAsync(string path, ComponentCatalog catalog, params string[] overrides) =>
+        BindAsync(Open(path, catalog, null), overrides);
+
+    /// <summary>Reads a campaign file without overrides, and looks up the instances that it refers to.</summary>
+    public static async Task<Campaign> ReadAsync(
+        string path, RegistryOptions registry, ParseResult parsed, CancellationToken stop)
+    {
+        var source = Open(path, parsed.GetCatalog(), null);
+        await ResolveAsync(source, [], registry, parsed, stop);
+        return await BindAsync(source, []);
+    }
+
+    /// <summary>Looks up the registered instances of a campaign. Returns false if it refers to none.</summary>
+    private static async Task<bool> ResolveAsync(
+        CampaignSource source, List<string> overrides, RegistryOptions registry, ParseResult parsed,
+        CancellationToken stop)
+    {
+        if (!source.HasReferences(overrides))
+        {
+            return false;
+        }
+
+        // Without a registry, binding reports each reference with its line.
+        await using var connection = await registry.FindAsync(parsed, stop);
+        if (connection is not null)
+        {
+            await ResolveAsync(source, overrides, connection);
+        }
+
+        return true;
+    }
+
+    private static async Task ResolveAsync(
+        CampaignSource source, List<string> overrides, MonitoringConnection connection)
+    {
+        var instances = new RegistrySource(connection.Registry, connection.Caller);
+        await source.ResolveAsync(overrides, instances);
+        foreach (var snapshot in instances.Snapshots)
+        {
+            Terminal.WriteError(
+                $"{snapshot.Instance} from {connection.Address}: {InstancePrinter.Describe(snapshot.Summary)}");
+        }
+    }
+
+    private List<string> GetOverrides(ParseResult parsed)
+    {
         var overrides = (parsed.GetValue(Set) ?? []).ToList();
         if (parsed.GetValue(Paths) is { } paths)
         {
@@ -78,6 +155,12 @@ internal sealed class CampaignArguments
             overrides.Add("exhaustive=true");
         }
 
+        return overrides;
+    }
+
+    /// <summary>Binds the campaign, adds the overrides that <c>--cells</c> implies, and prints the warnings.</summary>
+    private async Task<Campaign> SelectCellsAsync(ParseResult parsed, CampaignSource source, List<string> overrides)
+    {
         var campaign = await BindAsync(source, overrides);
         var filters = parsed.GetValue(Cells) ?? [];
         if (filters.Length > 0)
@@ -99,10 +182,6 @@ internal sealed class CampaignArguments
 
         return campaign;
     }
-
-    /// <summary>Reads a campaign file with the given overrides.</summary>
-    public static Task<Campaign> ReadAsync(string path, ComponentCatalog catalog, params string[] overrides) =>
-        BindAsync(Open(path, catalog, null), overrides);
 
     private static CampaignSource Open(string path, ComponentCatalog catalog, string? dataFolder)
     {

@@ -17,20 +17,21 @@ internal static class TimeoutOption
         DefaultValueFactory = _ => defaultValue,
     };
 
-    /// <summary>Parses a duration such as 90s, 10m or 2h. A number without a unit is in seconds.</summary>
+    /// <summary>Parses a duration such as 90s, 10m, 2h or 7d. A number without a unit is in seconds.</summary>
     /// <param name="text">The duration.</param>
     /// <param name="option">The option that gave it, for the error message.</param>
+    /// <param name="maxDays">The longest duration that is accepted, in days.</param>
     /// <exception cref="CommandException">The text is not a valid duration.</exception>
-    public static TimeSpan Parse(string text, string option = "--timeout")
+    public static TimeSpan Parse(string text, string option = "--timeout", int maxDays = 31)
     {
-        const double maxSeconds = 31 * 86_400;
-        var secondsPerUnit = text.Length == 0 ? 0 : text[^1] switch { 'h' => 3600, 'm' => 60, _ => 1 };
-        var digits = text.TrimEnd('s', 'm', 'h');
+        const double day = 86_400;
+        var secondsPerUnit = text.Length == 0 ? 0 : text[^1] switch { 'd' => day, 'h' => 3600, 'm' => 60, _ => 1 };
+        var digits = text.TrimEnd('s', 'm', 'h', 'd');
         var isTime = text.Length - digits.Length <= 1
             && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _);
         var seconds = isTime ? double.Parse(digits, CultureInfo.InvariantCulture) * secondsPerUnit : -1;
-        CommonOptions.Require(seconds is >= 0 and <= maxSeconds,
-            $"{option} is '{text}'; write 90s, 10m or 2h, at most 31 days");
+        CommonOptions.Require(seconds >= 0 && seconds <= maxDays * day,
+            $"{option} is '{text}'; write 90s, 10m, 2h or 7d, at most {maxDays} days");
         return TimeSpan.FromSeconds(seconds);
     }
 }

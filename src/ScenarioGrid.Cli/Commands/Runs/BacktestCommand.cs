@@ -70,7 +70,7 @@ internal sealed class BacktestCommand
 
     private async Task<int> ExecuteAsync(ParseResult parsed, CancellationToken stop)
     {
-        var campaign = await _input.ReadAsync(parsed);
+        var campaign = await _input.ReadAsync(parsed, stop);
         var problems = new DiagnosticBag();
         var backtest = await RunCompletion.RunCancellableAsync(() => Prepare(parsed, campaign, problems), stop);
         var largest = backtest.Campaigns.MaxBy(replayed => replayed.Tables.All.Sum(table => table.Bytes.Length))!;

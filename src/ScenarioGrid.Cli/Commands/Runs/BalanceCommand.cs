@@ -15,8 +15,8 @@ internal static class BalanceCommand
 {
     public static Command Create()
     {
-        var input = new CampaignArguments();
         var search = new SearchOptions();
+        var input = new CampaignArguments(search.Cluster);
         var id = new Option<string?>("--id")
         {
             Description = "Name of the run folder (default: campaign name and a number)", HelpName = "name",
@@ -33,7 +33,7 @@ internal static class BalanceCommand
         command.SetAction(async (parsed, stop) =>
         {
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.ReadAsync(parsed);
+            var campaign = await input.ReadAsync(parsed, stop);
             var hasCriteria = campaign.Limits.Count > 0 || campaign.Objectives.Any(o => !o.IsReportOnly);
             CommonOptions.Require(
                 hasCriteria && campaign is { VariesOnlyDecisions: true, Sweep: { Axes.Count: > 0, Only: null } },

@@ -75,7 +75,7 @@ internal sealed class ConvergenceCommand
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         var workers = CommonOptions.CheckWorkers(parsed.GetValue(_workers));
-        var campaign = await _input.ReadAsync(parsed);
+        var campaign = await _input.ReadAsync(parsed, stop);
         var plan = new ScenarioPlan(campaign);
         var cell = parsed.GetValue(_cell) ?? campaign.Current ?? plan.Cells.Count / 2;
         CommonOptions.Require(cell >= 0 && cell < plan.Cells.Count,

@@ -14,8 +14,8 @@ internal static class ReverseStressCommand
 {
     public static Command Create()
     {
-        var input = new CampaignArguments();
         var search = new SearchOptions();
+        var input = new CampaignArguments(search.Cluster);
         var cell = new Option<long?>("--cell")
         {
             Description = "Cell to test (default: the current configuration, otherwise the scenario's settings)",
@@ -32,7 +32,7 @@ internal static class ReverseStressCommand
         CommonOptions.AddTo(command, cell, output);
         command.SetAction(async (parsed, stop) =>
         {
-            var campaign = await input.ReadAsync(parsed);
+            var campaign = await input.ReadAsync(parsed, stop);
             var grid = new CellGrid(campaign.Sweep, campaign.Seed);
             var number = parsed.GetValue(cell) ?? campaign.Current ?? (grid.Count == 1 ? 0 : null);
             CommonOptions.Require(number is null || (number >= 0 && number < grid.Count),

@@ -37,7 +37,7 @@ internal static class RunCommand
             var blockPaths = CommonOptions.CheckBlock(parsed.GetValue(block));
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             CommonOptions.CheckName(parsed.GetValue(id));
-            var campaign = await input.ReadAsync(parsed);
+            var campaign = await input.ReadAsync(parsed, stop);
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, blockPaths), workerCount);
             using var folder = RunFolder.Create(
                 parsed.GetValue(runs)!, parsed.GetValue(id), campaign, blockPaths, DateTime.UtcNow);

@@ -13,8 +13,9 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 /// <summary>The options that determine where a search runs: in this process or on a cluster.</summary>
 internal sealed class SearchOptions
 {
-    private readonly Option<string?> _cluster = ClusterOption.Create();
     private readonly Option<bool> _noColor = CommonOptions.NoColor();
+
+    public Option<string?> Cluster { get; } = ClusterOption.Create();
 
     public Option<string> Runs { get; } = CommonOptions.Runs();
 
@@ -23,7 +24,7 @@ internal sealed class SearchOptions
     public Option<int> Block { get; } = CommonOptions.Block();
 
     /// <summary>Adds the options to a command.</summary>
-    public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, _cluster, Block, Workers, _noColor);
+    public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, Cluster, Block, Workers, _noColor);
 
     /// <summary>Runs a search.</summary>
     /// <param name="parsed">The command line.</param>
@@ -51,7 +52,7 @@ internal sealed class SearchOptions
         var terminal = new Terminal(parsed.GetValue(_noColor));
         try
         {
-            if (parsed.GetValue(_cluster) is { } address)
+            if (parsed.GetValue(Cluster) is { } address)
             {
                 await using var link = await ClusterConnection.OpenAsync(
                     ClusterOption.GetRequired(address), terminal, stop);

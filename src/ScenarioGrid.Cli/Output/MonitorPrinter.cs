@@ -1,0 +1,137 @@
+using System.Globalization;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Cli.Output;
+
+/// <summary>Prints monitors, the results of their limits and their history.</summary>
+internal static class MonitorPrinter
+{
+    /// <summary>Prints one row for each monitor.</summary>
+    public static void PrintList(MonitorStatus[] monitors, Terminal terminal)
+    {
+        if (monitors.Length == 0)
+        {
+            terminal.WriteMessage("there is no monitor; add one with: scenariogrid monitor add");
+            return;
+        }
+
+        terminal.WriteTable(
+            ["monitor", "status", "for", "evaluated", "data age", "instances", "undelivered alerts"],
+            monitors.Select(CreateRow));
+    }
+
+    /// <summary>Prints the state of a monitor and its settings.</summary>
+    public static void PrintStatus(MonitorStatus status, Terminal terminal)
+    {
+        PrintState(status, terminal);
+        PrintSettings(status, terminal);
+    }
+
+    /// <summary>Prints the state, the latest results and the history of a monitor.</summary>
+    public static void Print(MonitorDetails details, Terminal terminal)
+    {
+        var status = details.Status;
+        if (details.Outdated.Length == 0)
+        {
+            PrintState(status, terminal);
+        }
+        else
+        {
+            terminal.WriteParagraph(StyledText.Bold($"{status.Name}: ") + StyledText.Yellow("OUTDATED")
+                + $". Its last result was a pass, but {string.Join(", and ", details.Outdated)}.");
+        }
+
+        PrintSettings(status, terminal);
+        if (status.LastEvaluation is { } evaluation)
+        {
+            PrintEvaluation(evaluation, terminal);
+        }
+
+        if (status.LastSweep is { } sweep)
+        {
+            terminal.WriteItem("Sweep:    ", $"{sweep.Reason} (run {sweep.Run ?? "-"}, {TimeText.Format(sweep.Time)})");
+        }
+
+        if (details.History.Length > 0)
+        {
+            Terminal.WriteLine();
+            terminal.WriteParagraph(StyledText.Bold("History"));
+            terminal.WriteTable(
+                ["entry", "time", "event", "status", "run", "alerts"], details.History.Select(CreateHistoryRow));
+        }
+    }
+
+    private static void PrintState(MonitorStatus status, Terminal terminal) => terminal.WriteParagraph(
+        StyledText.Bold($"{status.Name}: ") + FormatState(status.State)
+        + $" since {TimeText.Format(status.Since)}. {status.Reason}");
+
+    private static void PrintSettings(MonitorStatus status, Terminal terminal)
+    {
+        var interval = status.Interval is { } every ? $" and every {TimeText.Format(every)}" : "";
+        terminal.WriteItem("Schedule: ",
+            $"on each new snapshot{interval}; data is stale after {TimeText.Format(status.MaxDataAge)}");
+        var undelivered = status.UndeliveredAlerts > 0 ? $"; {Format(status.UndeliveredAlerts)} undelivered" : "";
+        terminal.WriteItem("Alerts:   ", string.Join(", ", status.Webhooks.DefaultIfEmpty("no webhook")) + undelivered);
+        foreach (var run in new[] { status.ActiveRun, status.ActiveSweep }.OfType<string>())
+        {
+            terminal.WriteItem("Running:  ", run);
+        }
+    }
+
+    private static void PrintEvaluation(MonitorEntry evaluation, Terminal terminal)
+    {
+        Terminal.WriteLine();
+        terminal.WriteParagraph(
+            StyledText.Bold($"Latest evaluation: run {evaluation.Run}, {TimeText.Format(evaluation.Time)}"));
+        terminal.WriteTable(["limit", "value", "case", "verdict"], evaluation.Limits.Select(CreateLimitRow));
+        foreach (var input in evaluation.Inputs)
+        {
+            var age = input.IsFixed ? "fixed" : $"{TimeText.FormatAge(input.DataTime)} old";
+            terminal.WriteItem("Data:     ",
+                $"{input.Instance} version {Format(input.Version)} of {TimeText.Format(input.DataTime)} ({age})");
+        }
+
+        Array.ForEach(evaluation.Changes, change => terminal.WriteItem("Changed:  ", change));
+    }
+
+    private static StyledText[] CreateRow(MonitorStatus status) =>
+    [
+        status.Name, FormatState(status.State), TimeText.FormatAge(status.Since),
+        status.LastEvaluation is { } evaluation ? TimeText.Format(evaluation.Time) : "-",
+        TimeText.FormatAge(status.DataTime), string.Join(", ", status.Inputs.Select(input => input.Instance)),
+        Format(status.UndeliveredAlerts),
+    ];
+
+    private static StyledText[] CreateLimitRow(LimitReading limit) =>
+        [limit.Text, limit.ValueText, limit.Case ?? "base case", FormatVerdict(limit.Verdict)];
+
+    private static StyledText[] CreateHistoryRow(MonitorEntry entry) =>
+    [
+        Format(entry.Number), TimeText.Format(entry.Time), FormatKind(entry.Kind), FormatState(entry.State),
+        entry.Run ?? "-", string.Join(", ", entry.Alerts.Select(FormatAlert).DefaultIfEmpty("-")),
+    ];
+
+    private static string FormatAlert(AlertDelivery alert) =>
+        $"{alert.Webhook} {alert.State.ToString().ToLowerInvariant()}";
+
+    private static string FormatKind(MonitorEntryKind kind) =>
+        kind == MonitorEntryKind.StateChange ? "change of status" : kind.ToString().ToLowerInvariant();
+
+    private static StyledText FormatVerdict(Verdict verdict) => verdict switch
+    {
+        Verdict.Pass => StyledText.Green("pass"),
+        Verdict.Fail => StyledText.Red("fail"),
+        _ => StyledText.Yellow("undecided"),
+    };
+
+    private static StyledText FormatState(MonitorState state) => state switch
+    {
+        MonitorState.Pass => StyledText.Green("PASS"),
+        MonitorState.Fail or MonitorState.Error => StyledText.Red(state.ToString().ToUpperInvariant()),
+        MonitorState.NotTested => StyledText.Yellow("NOT TESTED"),
+        _ => StyledText.Yellow(state.ToString().ToUpperInvariant()),
+    };
+
+    private static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
+}
