@@ -2,7 +2,9 @@ using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
@@ -86,12 +88,20 @@ internal static class CampaignRoutes
         {
             IsSweepOnly = sweepOnly,
         };
-        var submitted = service.SubmitAsync(submission, http.Caller());
+        var submitted = service.SubmitAsync(await ResolveAsync(http, service, submission), http.Caller());
         await audit.LogSubmissionAsync(http, body, submitted);
         var response = await submitted;
         return Results.Accepted(
             $"{Path}/{response.Campaign}", new SubmitDocument(response.Campaign, response.IsNew, response.Cells));
     }
+
+    /// <summary>Pins the campaign to the snapshots of the registered instances that it refers to.</summary>
+    private static async Task<CampaignSubmission> ResolveAsync(
+        HttpContext http, ICampaignService service, CampaignSubmission submission) =>
+        http.RequestServices.GetService<IRegistryService>() is { } registry
+            ? await CampaignResolver.ResolveAsync(submission, registry, service, http.Caller())
+                .WaitAsync(http.RequestAborted)
+            : submission;
 
     private static async Task<IResult> CancelAsync(
         string id, HttpContext http, ICampaignService service, AuditLog audit, string reason = "")

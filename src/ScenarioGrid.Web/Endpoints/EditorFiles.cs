@@ -86,11 +86,13 @@ internal sealed class EditorFiles : IDisposable
     /// <param name="name">The name of the campaign in messages.</param>
     /// <param name="text">The text.</param>
     /// <param name="stored">The tables that the text refers to by hash.</param>
+    /// <param name="instances">The registered instances, or null if there are none.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="cancellationToken">Cancels the wait for other requests.</param>
     /// <returns>The campaign, or null after reporting an error.</returns>
     public async Task<Campaign?> BindAsync(
-        string name, byte[] text, TableSet stored, DiagnosticBag problems, CancellationToken cancellationToken)
+        string name, byte[] text, TableSet stored, IInstanceSource? instances, DiagnosticBag problems,
+        CancellationToken cancellationToken)
     {
         await _lock.WaitAsync(cancellationToken);
         try
@@ -100,7 +102,13 @@ internal sealed class EditorFiles : IDisposable
                 _inputs = InputFiles.Search(_folders, _catalog);
             }
 
-            return CampaignSource.Open(name, text, _inputs, problems)?.Bind([], problems, stored);
+            var source = CampaignSource.Open(name, text, _inputs, problems);
+            if (source is not null && instances is not null)
+            {
+                await source.ResolveAsync([], instances);
+            }
+
+            return source?.Bind([], problems, stored);
         }
         finally
         {

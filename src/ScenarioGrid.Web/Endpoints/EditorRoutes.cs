@@ -8,9 +8,11 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -112,16 +114,36 @@ internal static class EditorRoutes
     private static async Task<Campaign?> BindAsync(
         RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems)
     {
-        var hashes = TableReferences.Find(Encoding.UTF8.GetString(text));
-        var tables = await cache.Source.FindTablesAsync(hashes, http.Caller());
-        return FindFiles(http) is { } files
-            ? await files.BindAsync(FileName, text, tables, problems, http.RequestAborted)
-            : CampaignFile.Read(FileName, text, cache.Source.Catalog, problems, tables);
+        var yaml = Encoding.UTF8.GetString(text);
+        var tables = await cache.Source.FindTablesAsync(TableReferences.Find(yaml), http.Caller());
+        var instances = FindInstances(http);
+        if (FindFiles(http) is { } files)
+        {
+            return await files.BindAsync(FileName, text, tables, instances, problems, http.RequestAborted);
+        }
+
+        if (instances is null || InstanceReferences.Find(yaml).Count == 0)
+        {
+            return CampaignFile.Read(FileName, text, cache.Source.Catalog, problems, tables);
+        }
+
+        if (await InstanceReferences.ResolveAsync(yaml, instances, problems) is not { } resolved)
+        {
+            return null;
+        }
+
+        var allTables = new TableSet([.. tables.All, .. resolved.Tables.All]);
+        var resolvedText = Encoding.UTF8.GetBytes(resolved.Text);
+        return CampaignFile.Read($"{FileName} with its snapshots", resolvedText, cache.Source.Catalog, problems,
+            allTables);
     }
+
+    private static RegistrySource? FindInstances(HttpContext http) =>
+        http.RequestServices.GetService<IRegistryService>() is { } registry ? new(registry, http.Caller()) : null;
 
     private static async Task<SubmitResponse> StartAsync(RunCache cache, HttpContext http, string text)
     {
-        if (FindFiles(http) is null)
+        if (FindFiles(http) is null && InstanceReferences.Find(text).Count == 0)
         {
             return await cache.Source.StartAsync(text, http.Caller());
         }

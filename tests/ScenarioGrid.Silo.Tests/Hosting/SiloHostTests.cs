@@ -16,6 +16,7 @@ using Orleans.Storage;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
@@ -87,7 +88,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     }
 
     [Fact]
-    public async Task An_Orleans_client_can_call_only_the_campaign_service_grain()
+    public async Task An_Orleans_client_can_call_only_the_service_grains()
     {
         var builder = Host.CreateApplicationBuilder();
         builder.UseOrleansClient(client => client
@@ -115,6 +116,18 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         await AssertForbiddenAsync(
             () => grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.FromMinutes(1)));
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task An_Orleans_client_reaches_the_registry_and_the_monitors_and_receives_their_errors()
+    {
+        var address = (RedisAddress)ClusterAddress.Parse($"redis://{_silos.Redis.Address}");
+        await using var connection = await OrleansCampaignService.ConnectAsync(
+            address, null, TimeSpan.FromMinutes(1), CancellationToken.None);
+        Assert.Empty(await connection.GetRegistry().ListInstancesAsync(Caller.Local));
+        var error = await Assert.ThrowsAsync<GridException>(
+            () => connection.GetMonitors().GetStatusAsync("none", Caller.Local));
+        Assert.Equal(GridErrorCode.UnknownMonitor, error.Code);
     }
 
     [Theory]

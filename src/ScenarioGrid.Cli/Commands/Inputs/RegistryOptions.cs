@@ -57,9 +57,8 @@ internal sealed class RegistryOptions(Option<string?>? runCluster = null)
     private async Task<MonitoringConnection?> ConnectAsync(ParseResult parsed, CancellationToken stop)
     {
         var cluster = parsed.GetValue(_cluster);
-        if (parsed.GetValue(_state) is { } folder)
+        if (parsed.GetValue(_state) is not null)
         {
-            CommonOptions.Require(folder.Length > 0, "--state needs the name of a folder");
             CommonOptions.Require(runCluster is not null || cluster is null or ClusterAddress.None,
                 "give --cluster or --state, but not both");
             return null;

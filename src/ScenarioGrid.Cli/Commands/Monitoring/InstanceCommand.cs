@@ -40,10 +40,15 @@ internal static class InstanceCommand
                 + "data comes from an import",
             HelpName = "time",
         };
+        var set = new Option<string[]>("--set")
+        {
+            Description = "Override a parameter, as in --set lending.positions.rows=256 (repeatable)",
+            HelpName = "name=value",
+        };
         var command = shared.CreateCommand("push", "Store a snapshot, and register the instance if it is new.\n\n"
             + "Example: scenariogrid instance push aave-ethereum aave-v3", Subject);
         command.Arguments.Add(path);
-        CommonOptions.AddTo(command, instance, time);
+        CommonOptions.AddTo(command, instance, time, set);
         command.SetAction(async (parsed, stop) =>
         {
             var name = shared.GetName(parsed);
@@ -53,6 +58,7 @@ internal static class InstanceCommand
             {
                 Instance = parsed.GetValue(instance),
                 DataTime = ParseDataTime(parsed.GetValue(time)),
+                Overrides = parsed.GetValue(set) ?? [],
             };
             var snapshot = SnapshotFiles.Read(source, parsed.GetCatalog(), options);
             await using var connection = await shared.Registry.OpenAsync(parsed, stop);

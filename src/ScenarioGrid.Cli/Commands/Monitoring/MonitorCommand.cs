@@ -75,7 +75,8 @@ internal static class MonitorCommand
             var (campaign, template) = await input.ReadTemplateAsync(parsed, connection);
             foreach (var table in template.Tables.All)
             {
-                await TableTransfer.UploadAsync(connection.Campaigns, table, connection.Caller);
+                await TableTransfer.UploadAsync(
+                    table, chunk => connection.Campaigns.WriteTableAsync(chunk, connection.Caller));
             }
 
             var definition = settings with { Name = parsed.GetValue(name) ?? campaign.Name, Text = template.Text };

@@ -17,7 +17,7 @@ internal sealed class BacktestCommand
 {
     private const int HashLength = 8;
 
-    private readonly CampaignArguments _input = new();
+    private readonly CampaignArguments _input;
     private readonly SearchOptions _grid = new();
     private readonly Option<string> _output = CommonOptions.Output("table", "json");
     private readonly Option<bool> _json = new("--json") { Description = "The same as --output json" };
@@ -51,6 +51,8 @@ internal sealed class BacktestCommand
     {
         Description = "File for the HTML report with the chart (default: in the folder of runs)", HelpName = "file",
     };
+
+    private BacktestCommand() => _input = new CampaignArguments(_grid.Cluster);
 
     public static Command Create()
     {

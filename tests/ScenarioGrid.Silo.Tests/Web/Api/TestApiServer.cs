@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
@@ -54,9 +55,10 @@ public sealed class TestApiServer : IAsyncDisposable
     /// <param name="logEverything">True to log every category at every level.</param>
     /// <param name="trustedProxy">The network whose forwarded headers are trusted, or null.</param>
     /// <param name="logFormat">The format of the log.</param>
+    /// <param name="addServices">Registers services that replace the fake ones, or null.</param>
     public static async Task<TestApiServer> StartAsync(
         HttpLimits? limits = null, TimeProvider? time = null, bool hasTokens = true, bool logEverything = false,
-        string? trustedProxy = null, LogFormat logFormat = LogFormat.Text)
+        string? trustedProxy = null, LogFormat logFormat = LogFormat.Text, Action<IServiceCollection>? addServices = null)
     {
         var tokens = Path.GetTempFileName();
         var tokensByRole = new Dictionary<Role, string>();
@@ -81,6 +83,8 @@ public sealed class TestApiServer : IAsyncDisposable
 
         builder.Services.AddSingleton(time ?? TimeProvider.System);
         builder.Services.AddSingleton<ICampaignService>(new FakeCampaignService());
+        builder.Services.AddSingleton(EmptyService.Create<IRegistryService>());
+        builder.Services.AddSingleton(EmptyService.Create<IMonitorService>());
         builder.Services.AddSingleton<ISiloHealth>(new FakeHealth());
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
         builder.Services.AddSingleton(SiloSettings.From(SettingSource.Read([], _ => null, "none")));
@@ -94,6 +98,7 @@ public sealed class TestApiServer : IAsyncDisposable
             Limits = limits
                 ?? new() { RequestsPerSecond = 10_000, SubmitsPerMinute = 10_000, FailuresPerMinute = 10_000 },
         });
+        addServices?.Invoke(builder.Services);
         var app = builder.Build().UseSiloHttp();
         await app.StartAsync();
         await app.Services.GetRequiredService<StoreProbe>().CheckAsync();

@@ -53,6 +53,18 @@ public class OpenApiTests
     }
 
     [Fact]
+    public async Task The_document_describes_the_body_and_the_response_of_a_refresh_schedule()
+    {
+        await using var server = await TestApiServer.StartAsync();
+        using var client = server.CreateClient(Role.Viewer);
+        using var document = JsonDocument.Parse(await client.GetStringAsync(OpenApi.Path));
+        var put = document.RootElement.GetProperty("paths").GetProperty("/api/v1/instances/{id}/schedule")
+            .GetProperty("put");
+        Assert.Matches("intervalSeconds|RefreshSchedule", put.GetProperty("requestBody").GetRawText());
+        Assert.Matches("InstanceStatus", put.GetProperty("responses").GetProperty("200").GetRawText());
+    }
+
+    [Fact]
     public async Task The_document_describes_the_body_and_parameters_of_a_submission()
     {
         await using var server = await TestApiServer.StartAsync();

@@ -16,6 +16,7 @@ public sealed class RoleTableTests
 
     /// <summary>
     /// The permitted requests, each with its minimum role and its status. All other requests are denied.
+    /// The requests have no body, so a route that needs JSON responds with 400 once the caller is authorised.
     /// </summary>
     private static readonly (string Path, string Method, Role? MinRole, int Status)[] Table =
     [
@@ -39,6 +40,26 @@ public sealed class RoleTableTests
         ("/api/v1/checks", "POST", Role.Submitter, 202),
         ("/api/v1/checks/mine", "GET", Role.Viewer, 200),
         ("/api/v1/checks/mine/cancel", "POST", Role.Submitter, 200),
+        ("/api/v1/instances", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine", "DELETE", Role.Submitter, 204),
+        ("/api/v1/instances/mine/snapshots", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine/snapshots", "POST", Role.Submitter, 400),
+        ("/api/v1/instances/mine/snapshot", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine/answers", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine/diff", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine/tables/mine", "GET", Role.Viewer, 200),
+        ("/api/v1/instances/mine/tables/mine", "PUT", Role.Submitter, 200),
+        ("/api/v1/instances/mine/schedule", "PUT", Role.Submitter, 400),
+        ("/api/v1/instances/mine/schedule", "DELETE", Role.Submitter, 200),
+        ("/api/v1/instances/mine/refresh", "POST", Role.Submitter, 202),
+        ("/api/v1/monitors", "GET", Role.Viewer, 200),
+        ("/api/v1/monitors/mine", "GET", Role.Viewer, 200),
+        ("/api/v1/monitors/mine", "PUT", Role.Submitter, 200),
+        ("/api/v1/monitors/mine", "DELETE", Role.Submitter, 204),
+        ("/api/v1/monitors/mine/history", "GET", Role.Viewer, 200),
+        ("/api/v1/monitors/mine/pause", "POST", Role.Submitter, 200),
+        ("/api/v1/monitors/mine/resume", "POST", Role.Submitter, 200),
         ("/api/v1/openapi.json", "GET", Role.Viewer, 200),
         ("/metrics", "GET", Role.Viewer, 200),
         ("/health/live", "GET", null, 200),
