@@ -19,6 +19,12 @@ internal sealed record MonitorDetails(MonitorStatus Status, MonitorEntry[] Histo
     {
         var status = await monitors.GetStatusAsync(name, caller);
         var history = await monitors.GetHistoryAsync(name, status.Entries + 1, entries, caller);
+        return new MonitorDetails(status, history.Entries, await FindOutdatedAsync(status, registry, caller));
+    }
+
+    /// <summary>Returns the reasons why a pass is outdated. There are none for any other state.</summary>
+    public static async Task<string[]> FindOutdatedAsync(MonitorStatus status, IRegistryService registry, Caller caller)
+    {
         var evaluated = status.State == MonitorState.Pass ? status.LastEvaluation?.Inputs : null;
         var outdated = new List<string>();
         foreach (var input in (evaluated ?? []).Where(input => !input.IsFixed))
@@ -35,7 +41,7 @@ internal sealed record MonitorDetails(MonitorStatus Status, MonitorEntry[] Histo
             }
         }
 
-        return new MonitorDetails(status, history.Entries, [.. outdated]);
+        return [.. outdated];
     }
 
     /// <summary>Returns the exit code, which is 0 only for a pass on the current data.</summary>

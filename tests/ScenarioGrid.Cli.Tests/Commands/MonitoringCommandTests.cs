@@ -1,6 +1,9 @@
 using System.Text.Json;
+using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -117,6 +120,29 @@ public sealed class MonitoringCommandTests : IDisposable
         Assert.Equal([MonitorState.Pass], Enum.GetValues<MonitorState>().Where(state => GetExitCode(state) == 0));
         Assert.Equal(ExitCode.Undecided, GetExitCode(MonitorState.Pass, "version 2 has not been evaluated yet"));
         Assert.Equal(ExitCode.LimitViolated, GetExitCode(MonitorState.Fail));
+    }
+
+    [Fact]
+    public async Task A_pass_is_outdated_by_a_newer_snapshot_unless_the_campaign_fixes_the_version()
+    {
+        await PushAsync("40M");
+        await PushAsync("13M");
+        await using var local = await LocalMonitoring.OpenAsync(
+            State, BuiltInComponents.Catalog, new Terminal(noColor: true), CancellationToken.None);
+        Task<string[]> FindOutdatedAsync(int version, bool isFixed)
+        {
+            const MonitorState Pass = MonitorState.Pass;
+            var entry = new MonitorEntry(1, default, MonitorEntryKind.Evaluation, Pass, Pass, "")
+            {
+                Inputs = [new MonitorInput("weth-usdc", version, null, default, isFixed)],
+            };
+            var status = new MonitorStatus("watched", Caller.Local.Name, Pass, "", default) { LastEvaluation = entry };
+            return MonitorDetails.FindOutdatedAsync(status, local.Registry, Caller.Local);
+        }
+
+        Assert.Single(await FindOutdatedAsync(1, isFixed: false));
+        Assert.Empty(await FindOutdatedAsync(1, isFixed: true));
+        Assert.Empty(await FindOutdatedAsync(2, isFixed: false));
     }
 
     private static JsonElement ParseJson(CliResult result) =>

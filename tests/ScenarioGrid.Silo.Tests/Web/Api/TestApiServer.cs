@@ -58,7 +58,8 @@ public sealed class TestApiServer : IAsyncDisposable
     /// <param name="addServices">Registers services that replace the fake ones, or null.</param>
     public static async Task<TestApiServer> StartAsync(
         HttpLimits? limits = null, TimeProvider? time = null, bool hasTokens = true, bool logEverything = false,
-        string? trustedProxy = null, LogFormat logFormat = LogFormat.Text, Action<IServiceCollection>? addServices = null)
+        string? trustedProxy = null, LogFormat logFormat = LogFormat.Text,
+        Action<IServiceCollection>? addServices = null)
     {
         var tokens = Path.GetTempFileName();
         var tokensByRole = new Dictionary<Role, string>();
