@@ -1,0 +1,236 @@
+using Orleans.Concurrency;
+using Orleans.Placement;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Registry;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>One monitor. The key of the grain is a <see cref="MonitorKey"/>.</summary>
+[Alias("ScenarioGrid.IMonitorGrain")]
+[GrainInterfaceType("ScenarioGrid.IMonitorGrain")]
+[Orleans.CodeGeneration.Version(1)]
+internal interface IMonitorGrain : IInstanceSubscriber, IGrainWithStringKey
+{
+    /// <summary>Stores a new monitor, which stays invisible until its tables are copied and it is started.</summary>
+    /// <returns>The stored record. It is that of an earlier call if the definition is the same.</returns>
+    /// <exception cref="GridException">CONFLICT, BUSY.</exception>
+    [Alias("Create")]
+    Task<MonitorRecord> CreateAsync(MonitorRecord monitor);
+
+    /// <summary>Starts the monitor that was created with the given token.</summary>
+    [Alias("Start")]
+    Task StartAsync(string token);
+
+    [Alias("Status")]
+    [AlwaysInterleave]
+    Task<MonitorStatus> GetStatusAsync();
+
+    [Alias("History")]
+    [AlwaysInterleave]
+    Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count);
+
+    [Alias("SetPaused")]
+    Task SetPausedAsync(bool isPaused);
+
+    [Alias("Remove")]
+    Task RemoveAsync();
+}
+
+/// <summary>The host of a <see cref="MonitorProcess"/>.</summary>
+/// <remarks>
+/// One reminder guarantees progress: it activates the grain on another silo after a failure. It is registered before
+/// the first write and unregistered after the last. Notifications and timers only make the monitor react sooner.
+/// </remarks>
+[GrainType("scenariogrid.monitor")]
+[RandomPlacement]
+internal sealed class MonitorGrain(
+    [PersistentState("monitor")] IPersistentState<StoredValueState<MonitorRecord>> state, MonitorServices services,
+    MonitorGauges gauges) : Grain, IMonitorGrain, IRemindable
+{
+    private const string ReminderName = "tick";
+
+    /// <summary>The time for which a removal waits for the deletion. The deletion continues afterwards.</summary>
+    private static readonly TimeSpan MaxDeletionWait = TimeSpan.FromSeconds(5);
+
+    private StoredValue<MonitorRecord> _stored = null!;
+    private MonitorProcess _process = null!;
+    private WorkLoop[] _loops = [];
+    private TaskCompletionSource? _deleted;
+    private DateTimeOffset _lastTick;
+    private bool _isDeactivated;
+
+    private MonitorKey Key => MonitorKey.Parse(this.GetPrimaryKeyString());
+
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        _stored = new StoredValue<MonitorRecord>(state, OnChanged);
+        _process = new MonitorProcess(_stored, services);
+        Func<Task<TimeSpan?>>[] steps = services.Options.IsStorageOnly
+            ? [AdvanceAsync]
+            : [AdvanceAsync, _process.AdvanceSweepAsync, _process.Alerts.DeliverAsync];
+        _loops = [.. steps.Select(step => new WorkLoop(this, step, services.Log))];
+        RequestSteps();
+        return Task.CompletedTask;
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        _isDeactivated = true;
+        Array.ForEach(_loops, loop => loop.Stop());
+        gauges.Withdraw(Key);
+        return Task.CompletedTask;
+    }
+
+    public async Task<MonitorRecord> CreateAsync(MonitorRecord monitor)
+    {
+        var existing = await _stored.GetAsync();
+        if (existing is { Phase: MonitorPhase.Adding } && !AreSame(existing.Definition, monitor.Definition))
+        {
+            await DeleteAsync();
+            existing = _stored.Value;
+        }
+
+        if (existing is { Phase: MonitorPhase.Removing })
+        {
+            throw new GridException(GridErrorCode.Busy, $"monitor '{Key.Name}' is being removed; try again later");
+        }
+
+        if (existing is not null && !AreSame(existing.Definition, monitor.Definition))
+        {
+            throw new GridException(GridErrorCode.Conflict,
+                $"monitor '{Key.Name}' exists with another campaign or other settings; remove it, or use another name");
+        }
+
+        if (existing is { Phase: MonitorPhase.Active })
+        {
+            return existing;
+        }
+
+        await this.RegisterOrUpdateReminder(ReminderName, services.Options.MinInterval, services.Options.MinInterval);
+        var created = (await _stored.UpdateAsync(current => current ?? monitor))!;
+        try
+        {
+            await services.Archive.RegisterAsync(created);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Busy)
+        {
+            await DeleteAsync();
+            throw;
+        }
+
+        return created;
+    }
+
+    public async Task StartAsync(string token)
+    {
+        MonitorRecord Check(MonitorRecord? monitor) =>
+            monitor?.Token == token && monitor.Phase != MonitorPhase.Removing
+                ? monitor
+                : throw new GridException(GridErrorCode.Conflict, $"monitor '{Key.Name}' was removed in the meantime");
+
+        await services.Inputs.SubscribeAsync(Check(await _stored.GetAsync()));
+        await _stored.UpdateAsync(current => Check(current) with { Phase = MonitorPhase.Active });
+    }
+
+    public async Task<MonitorStatus> GetStatusAsync() => await _process.GetStatusAsync(await GetActiveAsync());
+
+    public async Task<MonitorHistoryPage> GetHistoryAsync(long? before, int count) =>
+        await _process.History.ReadAsync(await GetActiveAsync(), before, count);
+
+    public async Task SetPausedAsync(bool isPaused)
+    {
+        var monitor = RequireActive(await _stored.GetAsync());
+        if (isPaused)
+        {
+            await _stored.UpdateAsync(current => RequireActive(current).Pause(services.Time.GetUtcNow()));
+        }
+        else if (monitor.IsPaused)
+        {
+            // The last reading is from before the pause, and would make fresh data look stale.
+            var observed = await services.Inputs.ObserveAsync(monitor);
+            await _stored.UpdateAsync(
+                current => RequireActive(current).Observe(observed).Resume(services.Time.GetUtcNow()));
+        }
+    }
+
+    public async Task RemoveAsync()
+    {
+        if (await _stored.GetAsync() is null)
+        {
+            throw MonitorKey.Unknown(Key.Name);
+        }
+
+        await DeleteAsync();
+    }
+
+    public Task OnInstanceChangedAsync(string instance)
+    {
+        RequestSteps();
+        return Task.CompletedTask;
+    }
+
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    {
+        if (_stored.Value is not null || _stored.IsUncertain)
+        {
+            // The grain stays active until the next tick, because its gauges end with its activation.
+            DelayDeactivation(2 * status.Period);
+            RequestSteps();
+        }
+        else if (await this.GetReminder(reminderName) is { } reminder)
+        {
+            await this.UnregisterReminder(reminder);
+        }
+    }
+
+    private static bool AreSame(MonitorDefinition first, MonitorDefinition second) =>
+        first.Webhooks.SequenceEqual(second.Webhooks) && first with { Webhooks = second.Webhooks } == second;
+
+    /// <summary>Returns the record for a read. An existing monitor can be read while the storage is down.</summary>
+    private async Task<MonitorRecord> GetActiveAsync() =>
+        _stored.Value is { Phase: MonitorPhase.Active } monitor ? monitor : RequireActive(await _stored.GetAsync());
+
+    private MonitorRecord RequireActive(MonitorRecord? monitor) =>
+        monitor is { Phase: MonitorPhase.Active } ? monitor : throw MonitorKey.Unknown(Key.Name);
+
+    private async Task DeleteAsync()
+    {
+        _deleted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _stored.UpdateAsync(current => current is null ? null : current with { Phase = MonitorPhase.Removing });
+        await Task.WhenAny(_deleted.Task, Task.Delay(MaxDeletionWait));
+    }
+
+    private async Task<TimeSpan?> AdvanceAsync()
+    {
+        var delay = await _process.AdvanceAsync();
+        _lastTick = services.Time.GetUtcNow();
+        PublishGauges();
+        return delay;
+    }
+
+    private void OnChanged()
+    {
+        if (_stored.Value is null)
+        {
+            _deleted?.TrySetResult();
+        }
+
+        PublishGauges();
+        RequestSteps();
+    }
+
+    private void PublishGauges()
+    {
+        if (_stored.Value is { Phase: MonitorPhase.Removing })
+        {
+            gauges.ReportRemoval(Key);
+        }
+        else if (_stored.Value is { Phase: MonitorPhase.Active } monitor && !_isDeactivated && _lastTick != default)
+        {
+            gauges.Publish(monitor, _process.Doubt is not null, _lastTick);
+        }
+    }
+
+    private void RequestSteps() => Array.ForEach(_loops, loop => loop.Request());
+}

@@ -1,0 +1,19 @@
+using ScenarioGrid.Client.Contracts;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The identity of a monitor. Its text form, <c>OWNER:NAME</c>, is the key of its grain.</summary>
+internal readonly record struct MonitorKey(string Owner, string Name)
+{
+    public static MonitorKey From(MonitorRecord monitor) => new(monitor.Owner, monitor.Definition.Name);
+
+    /// <summary>Parses the text form. A name without an owner has the given one.</summary>
+    public static MonitorKey Parse(string text, string defaultOwner = "") =>
+        text.Split(':', 2) is [var owner, var name] ? new MonitorKey(owner, name) : new MonitorKey(defaultOwner, text);
+
+    /// <summary>Creates the error for a monitor that does not exist.</summary>
+    public static GridException Unknown(string name) =>
+        new(GridErrorCode.UnknownMonitor, $"there is no monitor '{name}'");
+
+    public override string ToString() => $"{Owner}:{Name}";
+}

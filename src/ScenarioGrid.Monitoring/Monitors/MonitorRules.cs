@@ -1,0 +1,325 @@
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Monitoring.Settings;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The state machine of a monitor.</summary>
+/// <remarks>
+/// Each method returns the record after one event, or the same object if nothing changes. The caller stores the result
+/// in one write, so a change of state, its history entry and its alerts exist together or not at all.
+/// </remarks>
+internal static class MonitorRules
+{
+    private const string AwaitsEvaluation = "the newest data has not been evaluated yet";
+
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
+
+    /// <summary>Returns the state that a record implies at a given time. Nothing else decides on a pass.</summary>
+    public static (MonitorState State, string Reason) Assess(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        var assessed = AssessResult(monitor, now);
+
+        // When a problem ends, the result from before it must not return if newer data is already waiting.
+        var returnsToOldResult = monitor.Result is { } result && assessed.State == ToState(result.Status)
+            && assessed.State != monitor.State && monitor.HasUnevaluatedData();
+        return returnsToOldResult ? (monitor.State, AwaitsEvaluation) : assessed;
+    }
+
+    /// <summary>Returns true if an instance has a newer snapshot than the latest result used.</summary>
+    public static bool HasUnevaluatedData(this MonitorRecord monitor) =>
+        !HaveSameVersions(monitor.Result?.Inputs ?? [], monitor.Observed.Inputs);
+
+    /// <summary>Returns the oldest input that can become stale.</summary>
+    public static MonitorInput FindOldest(MonitorInput[] inputs) =>
+        inputs.Where(input => !input.IsFixed).MinBy(input => input.DataTime)!;
+
+    /// <summary>Takes a new reading of the instances into account, without recording a change of state.</summary>
+    public static MonitorRecord Observe(this MonitorRecord monitor, Observation observed)
+    {
+        var known = monitor.Observed;
+        if (known.Inputs.SequenceEqual(observed.Inputs) && known with { Inputs = observed.Inputs } == observed)
+        {
+            return monitor;
+        }
+
+        MonitorInput[] Renew(MonitorInput[] inputs) =>
+            [.. inputs.Zip(observed.Inputs, (old, newest) => old.Version == newest.Version ? newest : old)];
+        return monitor with
+        {
+            Observed = observed,
+            Result = monitor.Result is { } result ? result with { Inputs = Renew(result.Inputs) } : null,
+            Evaluation = monitor.Evaluation is { } run ? run with { Inputs = Renew(run.Inputs) } : null,
+        };
+    }
+
+    /// <summary>Adds a history entry if the state has changed.</summary>
+    public static MonitorRecord RecordState(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        var (state, reason) = monitor.Assess(now);
+        return state == monitor.State
+            ? monitor
+            : monitor.Append(monitor.CreateEntry(MonitorEntryKind.StateChange, state, reason, now));
+    }
+
+    /// <summary>Plans an evaluation of the newest snapshots if one is due and none is in progress.</summary>
+    public static MonitorRecord PlanEvaluation(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        var inputs = monitor.Observed.Inputs;
+        var isDue = monitor.DueAt <= now || !HaveSameVersions(monitor.PlannedInputs, inputs);
+        if (!isDue || monitor.IsPaused || monitor.Evaluation is not null || monitor.Observed.Missing is not null)
+        {
+            return monitor;
+        }
+
+        return monitor with
+        {
+            Evaluation = new PlannedRun(GetNextRunId(monitor), inputs, IsSweep: false),
+            Runs = monitor.Runs + 1,
+            PlannedInputs = inputs,
+            DueAt = now + monitor.Definition.Interval,
+        };
+    }
+
+    /// <summary>Records the result of the evaluation in progress, and plans a sweep if it is worse than the last.
+    /// </summary>
+    public static MonitorRecord CompleteEvaluation(
+        this MonitorRecord monitor, RunProgress.Completed outcome, string[] changes, DateTimeOffset now)
+    {
+        var run = monitor.Evaluation!;
+        var previousStatus = monitor.LastEvaluation?.RunStatus ?? RunStatus.Pass;
+        var next = monitor with
+        {
+            Result = new MonitorResult(run.Id, outcome.Status, Shorten(outcome.Summary), run.Inputs),
+            Evaluation = null,
+            RunError = null,
+            Outage = null,
+            FailedRuns = 0,
+        };
+        var (state, reason) = AssessResult(next, now);
+        var entry = next.CreateEntry(MonitorEntryKind.Evaluation, state, reason, now) with
+        {
+            Run = run.Id,
+            RunStatus = outcome.Status,
+            Inputs = run.Inputs,
+            Limits = outcome.Limits,
+            Changes = changes,
+        };
+
+        // A new verdict is reported even if stale data keeps the state the same.
+        var isNewVerdict = outcome.Status != previousStatus;
+        next = next.Append(entry, alwaysAlerts: isNewVerdict) with { LastEvaluation = entry };
+        if (!isNewVerdict && state == monitor.State)
+        {
+            return next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
+        }
+
+        if (outcome.Status == RunStatus.Pass)
+        {
+            return next.CancelSweep("a later evaluation has passed", now);
+        }
+
+        if (!next.HasSweep || GetSeverity(outcome.Status) <= GetSeverity(previousStatus))
+        {
+            return next;
+        }
+
+        return next.CancelSweep("a later evaluation has a worse result", now) with
+        {
+            Sweep = new PlannedRun(GetNextRunId(next), run.Inputs, IsSweep: true),
+            Runs = next.Runs + 1,
+        };
+    }
+
+    /// <summary>Records that the evaluation in progress has no valid result, and schedules another.</summary>
+    public static MonitorRecord FailEvaluation(
+        this MonitorRecord monitor, RunProgress.Failed failure, MonitoringOptions options, DateTimeOffset now)
+    {
+        var run = monitor.Evaluation!;
+        var next = monitor with
+        {
+            Evaluation = null,
+            RunError = Shorten(failure.Reason),
+            FailedRuns = monitor.FailedRuns + 1,
+            DueAt = now + Backoff.GetDelay(monitor.FailedRuns + 1, options.MinInterval, MaxRetryDelay),
+        };
+        var existingRun = failure.Exists ? run.Id : null;
+        if (next.RunError == monitor.RunError)
+        {
+            return next.Discard(existingRun);
+        }
+
+        var entry = next.CreateEntry(MonitorEntryKind.StateChange, MonitorState.Error, next.RunError, now);
+        return next.Append(entry with { Run = existingRun, Inputs = run.Inputs }) with
+        {
+            RoutineRuns = existingRun is null ? next.RoutineRuns : [.. next.RoutineRuns, existingRun],
+        };
+    }
+
+    /// <summary>Withdraws the latest result because silos disagree on it, and makes another evaluation due.</summary>
+    public static MonitorRecord Dispute(this MonitorRecord monitor, string run, DateTimeOffset now)
+    {
+        if (monitor.Result?.Run != run || monitor.RunError is not null)
+        {
+            return monitor;
+        }
+
+        var reason = $"silos computed different results for run {run}";
+        return (monitor with { RunError = reason, PlannedInputs = [] }).RecordState(now);
+    }
+
+    /// <summary>Records the beginning of an outage, or its end if the reason is null.</summary>
+    public static MonitorRecord SetOutage(this MonitorRecord monitor, string? reason, DateTimeOffset now) =>
+        (monitor.Outage is null) == (reason is null) ? monitor : (monitor with { Outage = reason }).RecordState(now);
+
+    /// <summary>Gives a run in progress a new id, so that it is submitted again.</summary>
+    public static MonitorRecord Repeat(this MonitorRecord monitor, PlannedRun run)
+    {
+        var repeated = run with { Id = GetNextRunId(monitor) };
+        var next = monitor.Discard(run.Id) with { Runs = monitor.Runs + 1 };
+        return run.IsSweep ? next with { Sweep = repeated } : next with { Evaluation = repeated };
+    }
+
+    /// <summary>Records the recommendation of the sweep in progress, or the reason why it has none.</summary>
+    public static MonitorRecord EndSweep(this MonitorRecord monitor, RunProgress outcome, DateTimeOffset now)
+    {
+        var completed = outcome as RunProgress.Completed;
+        var failure = outcome as RunProgress.Failed;
+        var reason = completed?.Summary ?? $"there is no recommendation, because {failure!.Reason}";
+        var entry = monitor.CreateEntry(MonitorEntryKind.Sweep, monitor.State, Shorten(reason), now) with
+        {
+            Run = failure is { Exists: false } ? null : monitor.Sweep!.Id,
+            RunStatus = completed?.Status,
+            Inputs = monitor.Sweep!.Inputs,
+        };
+        return monitor.Append(entry, alwaysAlerts: true) with { Sweep = null, LastSweep = entry };
+    }
+
+    public static MonitorRecord Pause(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        if (monitor.IsPaused)
+        {
+            return monitor;
+        }
+
+        var next = monitor.CancelSweep("the monitor was paused", now).Discard(monitor.Evaluation?.Id) with
+        {
+            IsPaused = true,
+            Evaluation = null,
+            Result = null,
+            RunError = null,
+            FailedRuns = 0,
+            PlannedInputs = [],
+        };
+        return next.RecordState(now);
+    }
+
+    public static MonitorRecord Resume(this MonitorRecord monitor, DateTimeOffset now) =>
+        monitor.IsPaused ? (monitor with { IsPaused = false, Outage = null }).RecordState(now) : monitor;
+
+    /// <summary>Marks a run for cancellation and removal. Does nothing if the id is null.</summary>
+    public static MonitorRecord Discard(this MonitorRecord monitor, string? run) =>
+        run is null ? monitor : monitor with { ObsoleteRuns = [.. monitor.ObsoleteRuns, run] };
+
+    /// <summary>Cuts a text to a length that keeps the stored state and the alerts bounded.</summary>
+    public static string Shorten(string text, int maxLength = 1000) =>
+        text.Length <= maxLength ? text : text[..(maxLength - 1)] + "…";
+
+    /// <summary>Formats a duration for a message, such as "2 h".</summary>
+    public static string Format(TimeSpan duration) => QuantityFormat.Text(duration.TotalSeconds, Second.Info);
+
+    private static (MonitorState State, string Reason) AssessResult(MonitorRecord monitor, DateTimeOffset now)
+    {
+        if (monitor.IsPaused)
+        {
+            return (MonitorState.Paused, "the monitor is paused and evaluates nothing");
+        }
+
+        if ((monitor.Observed.Missing ?? monitor.RunError ?? monitor.Outage) is { } error)
+        {
+            return (MonitorState.Error, error);
+        }
+
+        var result = monitor.Result;
+        if ((monitor.Observed.RefreshError ?? DescribeStaleData(monitor, now)) is { } problem)
+        {
+            var verdict = result is null ? "" : $"; on that data, {result.Reason}";
+            return (MonitorState.Stale, problem + verdict);
+        }
+
+        return result is null ? (MonitorState.Pending, AwaitsEvaluation) : (ToState(result.Status), result.Reason);
+    }
+
+    private static string? DescribeStaleData(MonitorRecord monitor, DateTimeOffset now)
+    {
+        var oldest = FindOldest(monitor.Result?.Inputs ?? monitor.Observed.Inputs);
+        var maxAge = monitor.Definition.MaxDataAge;
+        return now - oldest.DataTime <= maxAge
+            ? null
+            : FormattableString.Invariant(
+                $"the data of {oldest.Instance} is from {oldest.DataTime:u}, more than {Format(maxAge)} ago");
+    }
+
+    private static MonitorRecord CancelSweep(this MonitorRecord monitor, string cause, DateTimeOffset now)
+    {
+        if (monitor.Sweep is not { } sweep)
+        {
+            return monitor;
+        }
+
+        var reason = $"the sweep was cancelled, because {cause}";
+        var entry = monitor.CreateEntry(MonitorEntryKind.Sweep, monitor.State, reason, now);
+        return monitor.Append(entry with { Inputs = sweep.Inputs }).Discard(sweep.Id) with { Sweep = null };
+    }
+
+    private static MonitorEntry CreateEntry(
+        this MonitorRecord monitor, MonitorEntryKind kind, MonitorState state, string reason, DateTimeOffset now) =>
+        new(monitor.Entries + 1, now, kind, state, monitor.State, reason) { Inputs = monitor.Observed.Inputs };
+
+    /// <summary>Adds an entry to the history, and to the outbox if its state is news to the receivers.</summary>
+    private static MonitorRecord Append(this MonitorRecord monitor, MonitorEntry entry, bool alwaysAlerts = false)
+    {
+        var isNews = entry.State != monitor.AlertedState && entry.State != MonitorState.Pending;
+        var next = monitor with
+        {
+            State = entry.State,
+            Since = entry.State == monitor.State ? monitor.Since : entry.Time,
+            AlertedState = isNews ? entry.State : monitor.AlertedState,
+            Entries = entry.Number,
+            Recent = [.. monitor.Recent, entry],
+        };
+        return isNews || alwaysAlerts ? next.Enqueue(entry) : next;
+    }
+
+    private static string GetNextRunId(MonitorRecord monitor)
+    {
+        // The name is cut so that the token and the number always fit into a valid name.
+        const int MaxNameLength = 40;
+        var name = monitor.Definition.Name;
+        var prefix = $"{name[..Math.Min(name.Length, MaxNameLength)]}-{monitor.Token}";
+        return SafeName.AppendNumber(prefix, monitor.Runs + 1);
+    }
+
+    private static bool HaveSameVersions(MonitorInput[] first, MonitorInput[] second) =>
+        first.Select(input => input.Version).SequenceEqual(second.Select(input => input.Version));
+
+    private static MonitorState ToState(RunStatus status) => status switch
+    {
+        RunStatus.Pass => MonitorState.Pass,
+        RunStatus.Fail => MonitorState.Fail,
+        RunStatus.Undecided => MonitorState.Undecided,
+        RunStatus.NotTested => MonitorState.NotTested,
+        _ => MonitorState.Error,
+    };
+
+    private static int GetSeverity(RunStatus status) => status switch
+    {
+        RunStatus.Pass => 0,
+        RunStatus.NotTested => 1,
+        RunStatus.Undecided => 2,
+        _ => 3,
+    };
+}

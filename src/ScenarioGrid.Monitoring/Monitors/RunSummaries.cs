@@ -1,0 +1,133 @@
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The figures and sentences that describe a completed run. They never change its verdict.</summary>
+internal static class RunSummaries
+{
+    private const int MaxTextLength = 200;
+
+    /// <summary>Describes a run of the current configuration.</summary>
+    /// <param name="status">The status that the audit of the run recorded.</param>
+    /// <param name="state">The results of the run with the evidence for its decision.</param>
+    public static RunProgress.Completed DescribeEvaluation(RunStatus status, DecisionState state)
+    {
+        var campaign = state.Campaign;
+        var cell = state.Frontier.Cells.Single(cell => cell.Index == (campaign.Current ?? 0));
+        var cases = ListCases(campaign, cell, state.Results.Single(result => result.Cell == cell.Index));
+        LimitReading[] limits = [.. Enumerable.Range(0, campaign.Limits.Count).Select(i => Read(campaign, i, cases))];
+        var decisive = status == RunStatus.Fail ? Verdict.Fail : Verdict.Undecided;
+        var problems = string.Join("; ", limits.Where(limit => limit.Verdict == decisive).Select(Describe));
+        var summary = status switch
+        {
+            RunStatus.Pass => "the current configuration meets every limit",
+            RunStatus.NotTested =>
+                $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
+            _ when problems.Length > 0 => problems,
+            _ => "the check of the time step or of an attacker's tactics prevents a pass; see the report of the run",
+        };
+        return new RunProgress.Completed(status, summary, limits);
+    }
+
+    /// <summary>Describes the recommendation of a sweep.</summary>
+    public static string DescribeRecommendation(DecisionState state)
+    {
+        var recommendation = state.Frontier.Recommendation;
+        if (recommendation is not { Action: RecommendedAction.Change })
+        {
+            return recommendation?.Reason switch
+            {
+                null => "there is no recommendation, because the sweep varies circumstances and not decisions",
+                DecisionReason.NonePasses => "no configuration of the sweep is shown to meet every limit",
+                DecisionReason.CurrentUndecided => "no change is recommended, as the current result is undecided",
+                DecisionReason.Untested => "no change is recommended, as an attack cannot take effect in the scenario",
+                DecisionReason.CurrentNotEvaluated => "the current configuration has no result",
+                _ => "keep the current configuration",
+            };
+        }
+
+        var changes = recommendation.Changes.Select(change =>
+        {
+            var axis = state.Grid.Axes[change.Axis];
+            return $"{axis.Name} from {axis.FormatValue(change.Current)} to {axis.FormatValue(change.Recommended)}";
+        });
+        var caveat = recommendation.IsProvisional ? "; a wider range could contain a better configuration" : "";
+        return $"change {string.Join(" and ", changes)}{caveat}";
+    }
+
+    /// <summary>Lists the base case, followed by the stress cases and tactics that prevent a pass.</summary>
+    private static List<Case> ListCases(Campaign campaign, EvaluatedCell cell, CellResult result)
+    {
+        Estimate[] criteria = [.. campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        List<Case> cases = [new Case(null, criteria)];
+        if (AttackConstraints.FindWorst(cell.AttackCases, stressCase: null) is { } tactic)
+        {
+            cases.Add(new Case($"a tactic of {tactic.Attack}", tactic.Criteria));
+        }
+
+        var required = cell.PassesRequiredCases ? [] : campaign.StressCases.All;
+        foreach (var (stressCase, estimates) in required.Zip(result.StressCases))
+        {
+            cases.Add(new Case($"stress case {stressCase.Name}", estimates));
+            if (AttackConstraints.FindWorst(cell.AttackCases, stressCase.Name) is { } attack)
+            {
+                cases.Add(new Case($"a tactic of {attack.Attack} in stress case {stressCase.Name}", attack.Criteria));
+            }
+        }
+
+        return cases.FindAll(candidate => candidate.Criteria.Length > 0);
+    }
+
+    private static LimitReading Read(Campaign campaign, int index, List<Case> cases)
+    {
+        LimitVerdict Judge(Case candidate) => StressCaseVerdict.Evaluate(campaign, candidate.Criteria)[index];
+        var baseSeverity = GetSeverity(Judge(cases[0]).Verdict);
+        var worst = cases.Where(candidate => GetSeverity(Judge(candidate).Verdict) > baseSeverity)
+            .MaxBy(candidate => (GetSeverity(Judge(candidate).Verdict), -Judge(candidate).Margin)) ?? cases[0];
+        var limit = campaign.Limits[index];
+        var estimate = worst.Criteria[campaign.Objectives.Count + index];
+        var unit = campaign.GetUnit(limit.Measure, limit.Statistic);
+        var measure = $"{campaign.Measures[limit.Measure].Name}.{limit.Statistic}";
+        var symbol = unit.IsCompatibleWith(Fraction.Info) ? "fraction" : unit.Symbol;
+        var text = MonitorRules.Shorten(limit.Text, MaxTextLength);
+        var reading = new LimitReading(text, measure, limit.Sign, limit.Limit, symbol, Judge(worst).Verdict)
+        {
+            Label = MeasureLabels.Get(campaign, limit.Measure, limit.Statistic),
+            Case = worst.Name is null ? null : MonitorRules.Shorten(worst.Name, MaxTextLength),
+        };
+        return reading with
+        {
+            Value = ToFinite(estimate.Value),
+            Low = ToFinite(estimate.Low),
+            High = ToFinite(estimate.High),
+            ValueText = QuantityFormat.Text(estimate.Value, unit),
+            LimitText = QuantityFormat.Text(limit.Limit, unit),
+        };
+    }
+
+    private static string Describe(LimitReading limit)
+    {
+        var place = limit.Case is null ? "" : $" with {limit.Case}";
+        var outcome = limit.Verdict == Verdict.Fail ? "which breaches" : "which is not shown to meet";
+        return $"{limit.Measure} is {limit.ValueText}{place}, {outcome} the limit {limit.Comparison} {limit.LimitText}";
+    }
+
+    private static double? ToFinite(double value) => double.IsFinite(value) ? value : null;
+
+    private static int GetSeverity(Verdict verdict) => verdict switch
+    {
+        Verdict.Pass => 0,
+        Verdict.Undecided => 1,
+        _ => 2,
+    };
+
+    /// <summary>The estimates of the objectives and limits in one case. The base case has no name.</summary>
+    private sealed record Case(string? Name, Estimate[] Criteria);
+}
