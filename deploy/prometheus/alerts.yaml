@@ -107,3 +107,41 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} cells are queued. Submissions are rejected above five million."
           runbook: docs/operations.md#queue-deep
+      - alert: ScenarioGridMonitorFailing
+        # The states are 0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error and 7 paused.
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 2)
+        labels: {severity: critical}
+        annotations:
+          summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} breaches a limit.
+          runbook: docs/operations.md#monitor-failing
+      - alert: ScenarioGridMonitorUndecided
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 3 or scenariogrid_monitor_state == 4)
+        labels: {severity: warning}
+        annotations:
+          summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} is not shown to meet its limits.
+          runbook: docs/operations.md#monitor-undecided
+      - alert: ScenarioGridMonitorWithoutResult
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 5 or scenariogrid_monitor_state == 6)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} has stale data or an error.
+          runbook: docs/operations.md#monitor-without-result
+      - alert: ScenarioGridMonitorAlertsUndelivered
+        expr: max by (owner, monitor) (scenariogrid_monitor_undelivered_alerts) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} cannot deliver its alerts.
+          runbook: docs/operations.md#monitor-alerts-undelivered
+      - alert: ScenarioGridMonitorSilent
+        # The gauges end with the grain, so the rule reads past samples. It leaves out monitors that were removed.
+        # The 600 seconds must be several times --min-interval-seconds.
+        expr: >-
+          time() - max by (owner, monitor) (max_over_time(scenariogrid_monitor_last_tick_seconds[1d])) > 600
+          unless max by (owner, monitor) (max_over_time(scenariogrid_monitor_removed_seconds[2d]))
+          >= max by (owner, monitor) (max_over_time(scenariogrid_monitor_last_tick_seconds[1d]))
+        labels: {severity: critical}
+        annotations:
+          summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} has stopped reporting.
+          runbook: docs/operations.md#monitor-silent

@@ -20,9 +20,8 @@ public interface IMonitorService
     /// </remarks>
     /// <exception cref="GridException">
     /// INVALID: the campaign is not valid, has no limits, varies settings without naming the current configuration or
-    /// follows no registered instance, or a webhook or an interval is not allowed. UNKNOWN_INSTANCE. TABLE_MISSING.
-    /// CONFLICT: the name belongs to a different monitor. BUSY: the owner has reached a quota. FORBIDDEN: the caller is
-    /// a viewer.
+    /// follows no registered instance, or a webhook or an interval is not allowed. TABLE_MISSING. CONFLICT: the name
+    /// belongs to a different monitor. BUSY: the owner has reached a quota. FORBIDDEN: the caller is a viewer.
     /// </exception>
     [Alias("AddMonitor")]
     Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller);

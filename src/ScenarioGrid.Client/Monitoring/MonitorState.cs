@@ -6,7 +6,10 @@ namespace ScenarioGrid.Client.Monitoring;
 [Alias("ScenarioGrid.MonitorState")]
 public enum MonitorState
 {
-    /// <summary>The monitor has no result yet, because it was added or resumed recently.</summary>
+    /// <summary>
+    /// The monitor has no result yet, because it was added or resumed recently. A status also shows this instead of a
+    /// pass while a newer snapshot awaits its evaluation.
+    /// </summary>
     Pending,
 
     /// <summary>The current configuration meets every limit on data that is not stale.</summary>

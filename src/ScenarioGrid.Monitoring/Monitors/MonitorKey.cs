@@ -7,9 +7,12 @@ internal readonly record struct MonitorKey(string Owner, string Name)
 {
     public static MonitorKey From(MonitorRecord monitor) => new(monitor.Owner, monitor.Definition.Name);
 
-    /// <summary>Parses the text form. A name without an owner has the given one.</summary>
-    public static MonitorKey Parse(string text, string defaultOwner = "") =>
-        text.Split(':', 2) is [var owner, var name] ? new MonitorKey(owner, name) : new MonitorKey(defaultOwner, text);
+    /// <summary>Parses the text form.</summary>
+    public static MonitorKey Parse(string text)
+    {
+        var parts = text.Split(':', 2);
+        return new MonitorKey(parts[0], parts[1]);
+    }
 
     /// <summary>Creates the error for a monitor that does not exist.</summary>
     public static GridException Unknown(string name) =>

@@ -60,9 +60,13 @@ internal static class MonitorRules
     public static MonitorRecord RecordState(this MonitorRecord monitor, DateTimeOffset now)
     {
         var (state, reason) = monitor.Assess(now);
-        return state == monitor.State
-            ? monitor
-            : monitor.Append(monitor.CreateEntry(MonitorEntryKind.StateChange, state, reason, now));
+        if (state == monitor.State)
+        {
+            return monitor;
+        }
+
+        var entry = monitor.CreateEntry(MonitorEntryKind.StateChange, state, reason, now);
+        return monitor.Append(entry with { Inputs = monitor.Result?.Inputs ?? entry.Inputs });
     }
 
     /// <summary>Plans an evaluation of the newest snapshots if one is due and none is in progress.</summary>

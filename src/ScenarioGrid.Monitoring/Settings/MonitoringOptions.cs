@@ -30,6 +30,17 @@ public sealed record MonitoringOptions
     /// </summary>
     public TimeSpan Retention { get; init; }
 
+    /// <summary>The time after which an evaluation that has not ended is cancelled and reported as an error.</summary>
+    public TimeSpan MaxRunTime { get; init; } = TimeSpan.FromHours(1);
+
+    /// <summary>The time for which a monitor may be unable to work, for example while the store restarts or the
+    /// owner's quota is used up, before it records an error and sends an alert.</summary>
+    public TimeSpan MaxOutage { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>The number of runs without a change of state that a monitor keeps in the job store. It removes older
+    /// ones, whose tables would otherwise use up the owner's quota.</summary>
+    public int MaxRoutineRuns { get; init; } = 5;
+
     /// <summary>The address of the pages, for links in alerts, or null for no links.</summary>
     public Uri? PublicUrl { get; init; }
 

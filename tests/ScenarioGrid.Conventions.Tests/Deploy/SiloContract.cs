@@ -26,8 +26,8 @@ internal static partial class SiloContract
     };
 
     private static readonly IReadOnlyList<(string Kind, string Name)> Instruments =
-        [.. new[] { "Telemetry/GridMeter", "Scheduling/GridGauges" }
-            .SelectMany(f => InstrumentDeclaration().Matches(Repository.Read($"src/ScenarioGrid.Grains/{f}.cs")))
+        [.. new[] { "Grains/Telemetry/GridMeter", "Grains/Scheduling/GridGauges", "Monitoring/Monitors/MonitorGauges" }
+            .SelectMany(f => InstrumentDeclaration().Matches(Repository.Read($"src/ScenarioGrid.{f}.cs")))
             .Select(ParseInstrument)];
 
     /// <summary>The Prometheus names of all instruments of the silo's meter.</summary>

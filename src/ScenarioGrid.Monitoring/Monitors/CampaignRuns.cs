@@ -1,0 +1,132 @@
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The runs of monitors as ordinary campaigns of their owners, to which the same quotas apply.</summary>
+internal sealed class CampaignRuns(
+    ICampaignService service, MonitorCampaigns campaigns, MonitorArchive archive, ComponentCatalog catalog,
+    AdmissionLimits limits) : IMonitorRuns
+{
+    private const long MaxResultBytes = 256L << 20;
+
+    /// <summary>A sweep waits while campaigns of low priority use this part of the quota, so that evaluations fit.
+    /// </summary>
+    private const double MaxSweepShare = 0.25;
+
+    /// <inheritdoc/>
+    /// <remarks>Binding a campaign and reading its results take time, so they do not use the grain's scheduler.
+    /// </remarks>
+    public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) => Task.Run(async () =>
+    {
+        var cluster = Connect(monitor);
+        return await cluster.Client.FindAsync(run.Id) is { } status
+            ? await ReadAsync(cluster, status, run)
+            : await SubmitAsync(cluster, monitor, run);
+    });
+
+    public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>
+        await Connect(monitor).Client.FindAsync(run) is { Status: RunStatus.Disputed };
+
+    public Task DiscardAsync(MonitorRecord monitor, string run) =>
+        Connect(monitor).Client.DiscardAsync(run, $"monitor {monitor.Definition.Name} no longer needs it");
+
+    private static async Task<RunProgress> ReadAsync(RemoteCluster cluster, CampaignStatus status, PlannedRun run)
+    {
+        if (!status.HasEnded)
+        {
+            // A campaign that has not ended has a reason only if no silo runs its engine.
+            return status.Reason is null
+                ? new RunProgress.Running(DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs))
+                : new RunProgress.Orphaned();
+        }
+
+        var problem = status switch
+        {
+            { State: CampaignState.Cancelled } => $"the run was cancelled: {status.Reason}",
+            { Status: RunStatus.Disputed } => "silos computed different results for the run",
+            { Status: RunStatus.Incomplete or RunStatus.NoLimits } => "a simulation of the run ended with an error",
+            _ => null,
+        };
+        try
+        {
+            return problem is null ? await ReadResultsAsync(cluster, status, run) : new RunProgress.Failed(problem);
+        }
+        catch (Exception e) when (e is RunFolderException || IsPermanent(e))
+        {
+            return new RunProgress.Failed($"the results of the run cannot be read: {e.Message}");
+        }
+    }
+
+    private static async Task<RunProgress> ReadResultsAsync(
+        RemoteCluster cluster, CampaignStatus status, PlannedRun run)
+    {
+        using var folder = await RemoteRun.FetchIntoMemoryAsync(
+            cluster, status, earlier: null, MaxResultBytes, CancellationToken.None);
+        if (folder.IsLarge)
+        {
+            return new RunProgress.Failed("the results are too large to analyse on a silo; fetch the run");
+        }
+
+        if (StoredDecision.Read(folder, status.ResultHash!) is not { } evidence)
+        {
+            return new RunProgress.Failed("the evidence for the verdict of the run is missing or damaged");
+        }
+
+        var state = SweepDecision.Create(folder.Campaign, folder.Read()).GetState(evidence);
+        return run.IsSweep
+            ? new RunProgress.Completed(status.Status, RunSummaries.DescribeRecommendation(state), [])
+            : RunSummaries.DescribeEvaluation(status.Status, state);
+    }
+
+    private static bool IsPermanent(Exception exception) => exception is GridException
+    {
+        Code: GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.TableMissing
+            or GridErrorCode.TableDamaged or GridErrorCode.CampaignDamaged or GridErrorCode.ResultsDamaged
+            or GridErrorCode.ResultsDiffer,
+    };
+
+    private RemoteCluster Connect(MonitorRecord monitor) => new(service, monitor.GetCaller(), "the cluster", catalog);
+
+    private async Task<RunProgress> SubmitAsync(RemoteCluster cluster, MonitorRecord monitor, PlannedRun run)
+    {
+        if (run.IsSweep)
+        {
+            await CheckRoomForSweepAsync(cluster.Caller);
+        }
+
+        try
+        {
+            var tables = await archive.ReadTablesAsync(monitor);
+            var (campaign, _) = await campaigns.BindAsync(monitor.Definition.Text, tables, run.Inputs, cluster.Caller);
+            campaign = run.IsSweep ? campaign : MonitorCampaigns.RestrictToCurrent(campaign);
+            var submission = new CampaignSubmission(campaign.Text, ScenarioPlan.DefaultBlockPaths)
+            {
+                Id = run.Id,
+                Priority = run.IsSweep ? Priority.Low : Priority.Normal,
+            };
+            await cluster.Client.SubmitAsync(submission, campaign.Tables);
+        }
+        catch (GridException e) when (IsPermanent(e))
+        {
+            return new RunProgress.Failed($"the campaign was rejected: {e.Message}", Exists: false);
+        }
+
+        return await ReadAsync(cluster, await cluster.Client.GetStatusAsync(run.Id), run);
+    }
+
+    private async Task CheckRoomForSweepAsync(Caller owner)
+    {
+        var running = (await service.ListAsync(owner)).Count(run => !run.HasEnded && run.Priority == Priority.Low);
+        if (running >= Math.Max(1, MaxSweepShare * limits.MaxCampaignsPerOwner))
+        {
+            throw new GridException(GridErrorCode.Busy, "the sweep waits for other campaigns of low priority");
+        }
+    }
+}

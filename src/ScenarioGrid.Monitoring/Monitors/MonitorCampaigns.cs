@@ -1,0 +1,111 @@
+using System.Text;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Monitoring.Monitors;
+
+/// <summary>The campaigns that the text of a monitor gives with particular snapshots.</summary>
+internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatalog catalog)
+{
+    /// <summary>The most limits and the most references of a monitor. They bound the size of its entries.</summary>
+    private const int MaxItems = 32;
+
+    /// <summary>Binds the text of a monitor and checks that it can be monitored.</summary>
+    /// <param name="text">The campaign with its references.</param>
+    /// <param name="tables">The tables that the text refers to.</param>
+    /// <param name="inputs">The snapshots to use, or none to use the newest.</param>
+    /// <param name="owner">The owner of the instances.</param>
+    /// <returns>The campaign with its whole sweep, and the snapshot of each reference.</returns>
+    /// <exception cref="GridException">INVALID.</exception>
+    public async Task<(Campaign Campaign, MonitorInput[] Inputs)> BindAsync(
+        string text, TableSet tables, MonitorInput[] inputs, Caller owner)
+    {
+        var references = InstanceReferences.Find(text);
+        Require(references.Count <= MaxItems, $"a monitor may refer to at most {MaxItems} registered instances");
+        var versions = references.Zip(inputs).ToDictionary(pair => pair.First, pair => (int)pair.Second.Version);
+        var source = new PinnedSource(new RegistrySource(registry, owner), versions);
+        var problems = new DiagnosticBag();
+        var resolved = await InstanceReferences.ResolveAsync(text, source, problems);
+        var campaign = resolved is null ? null : Read(resolved, tables, problems);
+        Require(campaign is not null, problems.ToString());
+        Require(references.Any(reference => !IsFixed(reference)),
+            "the campaign follows no registered instance, so its result would never change; write at least one "
+            + "instance as {from: NAME}, without a version or a date");
+        Check(campaign!);
+        var used = references.Zip(source.Registry.Snapshots, (reference, snapshot) =>
+            RegistryInputs.ToInput(snapshot.Instance, snapshot.Summary, IsFixed(reference)));
+        return (campaign!, [.. used]);
+    }
+
+    /// <summary>Returns the campaign with only its current configuration, which keeps its stress cases, attacks, time
+    /// grid and random numbers.</summary>
+    /// <exception cref="GridException">INVALID.</exception>
+    public static Campaign RestrictToCurrent(Campaign campaign)
+    {
+        if (!HasSweep(campaign))
+        {
+            return campaign;
+        }
+
+        try
+        {
+            var current = campaign.Current!.Value;
+            return campaign.WithOnlyCells([campaign.Sweep.Only?[(int)current] ?? current]);
+        }
+        catch (CampaignException e)
+        {
+            throw new GridException(GridErrorCode.Invalid, e.Message);
+        }
+    }
+
+    /// <summary>Returns true if the campaign can have other configurations than the current one.</summary>
+    public static bool HasSweep(Campaign campaign) =>
+        campaign.Sweep.Axes.Any(axis => axis.IsSwept) || campaign.Sweep.Presets.Count > 0;
+
+    /// <exception cref="GridException">INVALID, unless the condition holds.</exception>
+    public static void Require(bool condition, string problem)
+    {
+        if (!condition)
+        {
+            throw new GridException(GridErrorCode.Invalid, problem);
+        }
+    }
+
+    private static bool IsFixed(InstanceReference reference) =>
+        reference.Version is not null || reference.AsOf is not null;
+
+    private static void Check(Campaign campaign)
+    {
+        Require(campaign.Limits.Count > 0, "the campaign has no limits, so it can neither pass nor fail; add 'limits'");
+        Require(campaign.Limits.Count <= MaxItems, $"a monitor may have at most {MaxItems} limits");
+        Require(campaign.Current is not null || !HasSweep(campaign),
+            "the campaign varies settings but does not include the current configuration, which is the one that a "
+            + "monitor evaluates; add 'current: {}' to use the values of the scenario and its snapshots");
+    }
+
+    private Campaign? Read(CampaignText resolved, TableSet ownTables, DiagnosticBag problems)
+    {
+        try
+        {
+            var tables = new TableSet(resolved.Tables.All.Concat(ownTables.All).DistinctBy(table => table.Hash));
+            return CampaignFile.Read("campaign", Encoding.UTF8.GetBytes(resolved.Text), catalog, problems, tables);
+        }
+        catch (TableException e)
+        {
+            throw new GridException(GridErrorCode.Invalid, e.Message);
+        }
+    }
+
+    /// <summary>A source that replaces references by the versions that a run was planned with.</summary>
+    private sealed record PinnedSource(RegistrySource Registry, Dictionary<InstanceReference, int> Versions)
+        : IInstanceSource
+    {
+        public Task<ResolvedInstance> ResolveAsync(InstanceReference reference) => Registry.ResolveAsync(
+            Versions.TryGetValue(reference, out var version) ? new(reference.Name, version) : reference);
+    }
+}
