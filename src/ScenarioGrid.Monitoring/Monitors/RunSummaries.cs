@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
@@ -107,8 +108,8 @@ internal static class RunSummaries
             Value = ToFinite(estimate.Value),
             Low = ToFinite(estimate.Low),
             High = ToFinite(estimate.High),
-            ValueText = QuantityFormat.Text(estimate.Value, unit),
-            LimitText = QuantityFormat.Text(limit.Limit, unit),
+            ValueText = Figures.Format(estimate.Value, unit, limit.Limit),
+            LimitText = Figures.FormatExact(limit.Limit, unit),
         };
     }
 
