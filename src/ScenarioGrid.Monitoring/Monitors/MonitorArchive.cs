@@ -2,6 +2,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Monitoring.Registry;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 
@@ -61,7 +62,7 @@ internal sealed class MonitorArchive(IGrainFactory grains) : IMonitorArchive
     private IMonitorPageGrain GetPage(MonitorRecord monitor, long page) => grains.GetGrain<IMonitorPageGrain>(
         FormattableString.Invariant($"{MonitorKey.From(monitor)}:{monitor.Token}:{page}"));
 
-    private IMonitorChunkGrain GetChunk(MonitorRecord monitor, string hash, int offset) =>
-        grains.GetGrain<IMonitorChunkGrain>(
-            FormattableString.Invariant($"{MonitorKey.From(monitor)}:{monitor.Token}:{hash}:{offset}"));
+    private ITableChunkGrain GetChunk(MonitorRecord monitor, string hash, int offset) =>
+        grains.GetGrain<ITableChunkGrain>(
+            FormattableString.Invariant($"monitor@{MonitorKey.From(monitor)}:{monitor.Token}:{hash}:{offset}"));
 }

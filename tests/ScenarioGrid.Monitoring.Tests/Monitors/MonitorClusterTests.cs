@@ -1,0 +1,251 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using System.Threading.Channels;
+using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Monitoring.Alerts;
+using ScenarioGrid.Monitoring.Monitors;
+using ScenarioGrid.Monitoring.Settings;
+
+namespace ScenarioGrid.Monitoring.Tests.Monitors;
+
+/// <summary>Tests monitors with their grains, the registry and real runs.</summary>
+public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
+{
+    private const string Scenario = """
+        version: 1
+        campaign: liveness
+        paths: 128
+        scenario:
+          horizon: 10d
+          tick: 2h
+          instances:
+            eth: {kind: gbm-market, spot: 3000 USD}
+            ethereum: {kind: proof-of-stake-chain, market: eth}
+            bridge: {from: main-bridge, chain: ethereum, market: eth}
+
+        """;
+
+    private const string Limits = "limits: [bridge.downtime.mean < 1d]\n";
+    private const string Sweep = "sweep: {bridge.threshold: [7, 11, 18]}\n";
+    private const string Campaign = Scenario + Limits + Sweep + "current: {}\n";
+
+    private static readonly Caller Ann = new("ann", Role.Submitter);
+    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
+
+    private readonly Channel<AlertMessage> _alerts = Channel.CreateUnbounded<AlertMessage>();
+    private readonly ConcurrentDictionary<string, bool> _keys = new();
+    private MonitoringCluster _cluster = null!;
+
+    private IMonitorService Monitors => _cluster.Services.GetRequiredService<IMonitorService>();
+
+    [Fact]
+    public async Task A_worse_snapshot_causes_an_alert_with_the_change_and_then_a_recommendation()
+    {
+        await StartAsync();
+        await AddAsync(Campaign);
+        var passing = await WaitForAsync(status => status.State == MonitorState.Pass);
+        Assert.Equal(1, (await _cluster.Campaigns.GetStatusAsync(passing.LastEvaluation!.Run!, Ann)).Cells);
+
+        await PushAsync(threshold: 19);
+        var failure = (await ReceiveAsync()).Data.Entry;
+        var limit = Assert.Single(failure.Limits);
+        Assert.Equal((MonitorState.Fail, Verdict.Fail), (failure.State, limit.Verdict));
+        Assert.Equal(("s", 86_400), (limit.Unit, limit.Limit));
+        Assert.InRange(limit.Low!.Value, limit.Limit, limit.Value!.Value);
+        Assert.Contains(failure.Changes, change => change.Contains("from 9 to 19", StringComparison.Ordinal));
+        Assert.StartsWith("change bridge.threshold from 19 to ", (await ReceiveAsync()).Data.Entry.Reason);
+        await AssertCodeAsync(GridErrorCode.Conflict, _cluster.Registry.RemoveInstanceAsync("main-bridge", Ann));
+
+        Assert.Equal(MonitorState.Paused, (await Monitors.PauseAsync("risk", Ann)).State);
+        Assert.Equal(MonitorState.Paused, (await ReceiveAsync()).Data.Entry.State);
+        await PushAsync(threshold: 11);
+        await Monitors.ResumeAsync("risk", Ann);
+        Assert.Equal(MonitorState.Pass, (await ReceiveAsync()).Data.Entry.State);
+
+        await Monitors.RemoveAsync("risk", Ann);
+        await WaitUntilAsync(() => !_cluster.Storage.GetKeys().Any(IsMonitorKey));
+        Assert.Empty(await Monitors.ListAsync(Ann));
+        await _cluster.Registry.RemoveInstanceAsync("main-bridge", Ann);
+    }
+
+    [Fact]
+    public async Task A_required_stress_case_fails_the_monitor_although_the_base_case_passes()
+    {
+        await StartAsync();
+        await AddAsync(Scenario + Limits + "uncertainties: {bridge.availability: [30 %, 95 %]}\n");
+        var entry = (await ReceiveAsync()).Data.Entry;
+        Assert.Equal((MonitorState.Fail, Verdict.Fail), (entry.State, entry.Limits[0].Verdict));
+        Assert.StartsWith("stress case", entry.Limits[0].Case);
+        Assert.Null((await Monitors.GetStatusAsync("risk", Ann)).ActiveSweep);
+    }
+
+    [Fact]
+    public async Task A_snapshot_with_which_the_campaign_is_invalid_is_an_error()
+    {
+        await StartAsync();
+        await AddAsync(Scenario + Limits + "current: {bridge.threshold: 11}\n");
+        await WaitForAsync(status => status.State == MonitorState.Pass);
+        await PushAsync(threshold: 5, signers: 7);
+        Assert.Equal(MonitorState.Error, (await ReceiveAsync()).Data.Entry.State);
+    }
+
+    [Fact]
+    public async Task Invalid_monitors_are_rejected_and_owners_roles_and_quotas_apply()
+    {
+        await StartAsync(maxMonitors: 1);
+        string[] invalid =
+        [
+            Scenario, Scenario + Limits + Sweep, Campaign.Replace("main-bridge", "other"),
+            Campaign.Replace("main-bridge", "main-bridge, version: 1"), "{",
+        ];
+        foreach (var text in invalid)
+        {
+            await AssertCodeAsync(GridErrorCode.Invalid, AddAsync(text));
+        }
+
+        var definition = new MonitorDefinition("second", Campaign);
+        var bob = new Caller("bob", Role.Submitter);
+        await AssertCodeAsync(GridErrorCode.Invalid, Monitors.AddAsync(definition with { Webhooks = ["x"] }, Ann));
+        await AssertCodeAsync(GridErrorCode.Invalid, Monitors.AddAsync(definition, bob));
+        await AssertCodeAsync(GridErrorCode.Forbidden, Monitors.AddAsync(definition, Ann with { Role = Role.Viewer }));
+        await AddAsync(Campaign);
+        await AddAsync(Campaign);
+        await AssertCodeAsync(GridErrorCode.Conflict, AddAsync(Scenario + Limits));
+        await AssertCodeAsync(GridErrorCode.Busy, Monitors.AddAsync(definition, Ann));
+        await AssertCodeAsync(GridErrorCode.UnknownMonitor, Monitors.GetStatusAsync("second", Ann));
+        await AssertCodeAsync(GridErrorCode.UnknownMonitor, Monitors.GetStatusAsync("risk@ann", bob));
+        await AssertCodeAsync(GridErrorCode.UnknownMonitor, Monitors.RemoveAsync("risk", bob));
+        Assert.Empty(await Monitors.ListAsync(bob));
+        Assert.Equal("risk@ann", Assert.Single(await Monitors.ListAsync(bob with { Role = Role.Operator })).Name);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task Writes_that_fail_or_lose_their_response_neither_lose_nor_repeat_an_entry()
+    {
+        await StartAsync();
+        await AddAsync(Campaign);
+        var writes = 0;
+        _cluster.Storage.BeforeWrite = key => FailIf(IsMonitorKey(key) && Interlocked.Increment(ref writes) % 2 == 1);
+        _cluster.Storage.AfterWrite = key => FailIf(IsMonitorKey(key));
+        await WaitForAsync(status => status.LastEvaluation is not null);
+        await PushAsync(threshold: 19);
+        await AssertFailureAndSweepAsync();
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_monitor_continues_on_another_silo_if_its_silo_is_killed_after_a_write(int write)
+    {
+        await StartAsync(silos: 2);
+        await AddAsync(Campaign);
+        await WaitForAsync(status => status.State == MonitorState.Pass);
+        await WaitUntilAsync(() => FindHosts().Length == 1);
+        var host = FindHosts()[0];
+        var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var writes = 0;
+        _cluster.Storage.BeforeWrite = key => FailIf(IsMonitorKey(key) && reached.Task.IsCompleted);
+        _cluster.Storage.AfterWrite = key =>
+            FailIf(IsMonitorKey(key) && Interlocked.Increment(ref writes) == write && reached.TrySetResult());
+        await PushAsync(threshold: 19);
+        await reached.Task.WaitAsync(Deadline);
+        await _cluster.Cluster.KillSiloAsync(host);
+        _cluster.Storage.BeforeWrite = null;
+        await AssertFailureAndSweepAsync();
+    }
+
+    Task<string?> IAlertSender.SendAsync(string webhook, string id, byte[] body)
+    {
+        if (_keys.TryAdd(id, true))
+        {
+            _alerts.Writer.TryWrite(JsonSerializer.Deserialize<AlertMessage>(body, ApiDocuments.Options)!);
+        }
+
+        return Task.FromResult<string?>(null);
+    }
+
+    Task IAsyncLifetime.InitializeAsync() => Task.CompletedTask;
+
+    async Task IAsyncLifetime.DisposeAsync() => await _cluster.DisposeAsync();
+
+    private static bool IsMonitorKey(string key) => key.Contains("ann:risk", StringComparison.Ordinal);
+
+    private static void FailIf(bool condition)
+    {
+        if (condition)
+        {
+            throw new IOException("The storage failed.");
+        }
+    }
+
+    private static async Task AssertCodeAsync(GridErrorCode code, Task call) =>
+        Assert.Equal(code, (await Assert.ThrowsAsync<GridException>(() => call)).Code);
+
+    private static Task WaitUntilAsync(Func<bool> condition) => WaitUntilAsync(() => Task.FromResult(condition()));
+
+    private static async Task WaitUntilAsync(Func<Task<bool>> condition)
+    {
+        using var deadline = new CancellationTokenSource(Deadline);
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (!await condition())
+        {
+            await poll.WaitForNextTickAsync(deadline.Token);
+        }
+    }
+
+    private async Task AssertFailureAndSweepAsync()
+    {
+        Assert.Equal(MonitorState.Fail, (await ReceiveAsync()).Data.Entry.State);
+        Assert.Equal(RunStatus.Fail, (await ReceiveAsync()).Data.Entry.RunStatus);
+        await WaitForAsync(status => status is { LastSweep: not null, UndeliveredAlerts: 0 });
+        var history = await Monitors.GetHistoryAsync("risk", before: null, count: 10, Ann);
+        Assert.Equal(["3 Sweep Fail", "2 Evaluation Fail", "1 Evaluation Pass"],
+            history.Entries.Select(entry => $"{entry.Number} {entry.Kind} {entry.State}"));
+        Assert.Equal(3, (await _cluster.Campaigns.ListAsync(Ann)).Length);
+    }
+
+    private Orleans.TestingHost.InProcessSiloHandle[] FindHosts() => [.. _cluster.Cluster.GetActiveSilos().Where(
+        silo => MonitorProcessTests.ReadGauges(silo.ServiceProvider.GetRequiredService<MonitorGauges>()).Count > 0)];
+
+    private async Task StartAsync(int silos = 1, int maxMonitors = 100)
+    {
+        var target = new WebhookTarget(new Uri("http://127.0.0.1/"), new byte[32]);
+        var options = new MonitoringOptions
+        {
+            Webhooks = new Dictionary<string, WebhookTarget> { ["team"] = target },
+            MinInterval = TimeSpan.FromSeconds(2),
+            MaxMonitorsPerOwner = maxMonitors,
+        };
+        _cluster = await MonitoringCluster.StartAsync(
+            options, silos, silo => silo.Services.AddSingleton<IAlertSender>(this));
+        await PushAsync(threshold: 9);
+    }
+
+    private Task<PushResponse> PushAsync(int threshold, int signers = 19)
+    {
+        var definition = $"kind: multisig-bridge\nsigners: {signers}\nthreshold: {threshold}\navailability: 92 %\n";
+        var content = new SnapshotContent(definition, _cluster.Clock.GetUtcNow());
+        return _cluster.Registry.PushSnapshotAsync("main-bridge", content, Ann);
+    }
+
+    private Task<MonitorStatus> AddAsync(string text) =>
+        Monitors.AddAsync(new MonitorDefinition("risk", text) { Webhooks = ["team"] }, Ann);
+
+    private Task<AlertMessage> ReceiveAsync() => _alerts.Reader.ReadAsync().AsTask().WaitAsync(Deadline);
+
+    private async Task<MonitorStatus> WaitForAsync(Func<MonitorStatus, bool> condition)
+    {
+        MonitorStatus status = null!;
+        await WaitUntilAsync(async () =>
+        {
+            status = await Monitors.GetStatusAsync("risk", Ann);
+            return condition(status);
+        });
+        return status;
+    }
+}
