@@ -145,3 +145,10 @@ groups:
         annotations:
           summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} has stopped reporting.
           runbook: docs/operations.md#monitor-silent
+      - alert: ScenarioGridMonitorsHidden
+        expr: sum(scenariogrid_active_monitors) > (count(scenariogrid_monitor_state) or vector(0))
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus does not see the gauges of all monitors, so their alerts cannot fire.
+          runbook: docs/operations.md#monitors-hidden

@@ -1,4 +1,5 @@
-# Prometheus configuration fragment that scrapes the silos on Kubernetes. The token needs the viewer role.
+# Prometheus configuration fragment that scrapes the silos on Kubernetes.
+# The token needs the viewer role and the name prometheus. With another name, it cannot see the gauges of monitors.
 rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: scenariogrid

@@ -18,6 +18,8 @@ internal sealed class MonitorGauges : IDisposable
     public MonitorGauges(MonitorServices services)
     {
         _time = services.Time;
+        Meter.CreateObservableGauge("scenariogrid.active_monitors", () => _reports.Count, null,
+            "Monitors whose grains are active on this silo.");
         Meter.CreateObservableGauge("scenariogrid.monitor_state", () => Measure(GetState), null,
             "0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error, 7 paused.");
         Meter.CreateObservableGauge("scenariogrid.monitor_measure", () => MeasureLimits(limit => limit.Value), null,

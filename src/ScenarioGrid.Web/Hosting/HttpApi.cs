@@ -102,7 +102,9 @@ public static class HttpApi
             .MapPages(app.Services.GetRequiredService<RunCache>());
 
         // By default, the exporter responds to every HTTP method.
-        app.MapPrometheusScrapingEndpoint("/metrics").RequireAuthorization(Callers.Viewer)
+        app.MapPrometheusScrapingEndpoint(
+                "/metrics", meterProvider: null, branch => branch.Use(MetricsFilter.InvokeAsync), optionsName: null)
+            .RequireAuthorization(Callers.Viewer)
             .WithMetadata(new HttpMethodMetadata([HttpMethods.Get]));
         return app;
     }

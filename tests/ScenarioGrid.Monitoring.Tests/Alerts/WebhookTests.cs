@@ -39,7 +39,8 @@ public class WebhookTests
             $"HTTP/1.1 {status} Status\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n"));
         Assert.Equal(expected, await sending);
         Assert.Equal("msg_1", headers["webhook-id"]);
-        Assert.Equal(WebhookSender.Sign(Key, "msg_1", headers["webhook-timestamp"], body), headers["webhook-signature"]);
+        var signature = WebhookSender.Sign(Key, "msg_1", headers["webhook-timestamp"], body);
+        Assert.Equal(signature, headers["webhook-signature"]);
     }
 
     [Fact]

@@ -240,7 +240,8 @@ public class MonitorProcessTests
         using var gauges = new MonitorGauges(monitor.Services);
         gauges.Publish(monitor.Stored.Value!, isInDoubt: false, monitor.Now);
         var values = ReadGauges(gauges);
-        Assert.Equal([1, 3, 5, 6], ((string[])["state", "measure", "limit", "data_age_seconds"]).Select(n => values[n]));
+        string[] names = ["state", "measure", "limit", "data_age_seconds"];
+        Assert.Equal([1, 3, 5, 6], names.Select(name => values[name]));
         monitor.Now += TimeSpan.FromHours(2);
         Assert.Equal((int)MonitorState.Stale, ReadGauges(gauges)["state"]);
         gauges.Withdraw(MonitorKey.From(monitor.Stored.Value!));
@@ -254,7 +255,7 @@ public class MonitorProcessTests
         using var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
-            if (instrument.Meter == gauges.Meter)
+            if (instrument.Meter == gauges.Meter && instrument is ObservableGauge<double>)
             {
                 listener.EnableMeasurementEvents(instrument);
             }
