@@ -21,6 +21,7 @@ public static class MonitoringHosting
         silo.Services.AddSingleton<RegistryContext>();
         silo.Services.AddSingleton<RegistryService>();
         silo.Services.AddSingleton<IRegistryService>(services => services.GetRequiredService<RegistryService>());
+        silo.Services.AddMonitors();
         silo.Configure<ReminderOptions>(reminders => reminders.MinimumReminderPeriod = options.MinInterval);
         return silo;
     }
