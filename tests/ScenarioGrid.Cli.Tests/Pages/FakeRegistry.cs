@@ -55,7 +55,9 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
         var first = CreateFigure(from!.Value);
         var second = CreateFigure(to!.Value);
         ParameterChange[] parameters =
-            [new("positions", "table:" + new string('a', 64), "table:" + new string('b', 64)), new("ltv", null, Markup)];
+        [
+            new("positions", "table:" + new string('a', 64), "table:" + new string('b', 64)), new("ltv", null, Markup),
+        ];
         return Task.FromResult(new SnapshotDiff(
             CreateSummary(from.Value), CreateSummary(to.Value), parameters,
             [new(first.Name, first.Label, first, second)], [$"{first.Label} rose from {first.Text} to {second.Text}"]));

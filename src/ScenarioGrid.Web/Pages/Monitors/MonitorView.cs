@@ -91,7 +91,7 @@ public sealed class MonitorView(
             if (old is not null && old.Version != input.Version)
             {
                 yield return new LinkView(
-                    $"{input.Instance}, version {old.Version} to {input.Version}",
+                    $"Compare versions {old.Version} and {input.Version} of {input.Instance}",
                     $"{GetInstanceUrl(input)}?from={old.Version}&to={input.Version}#differences");
             }
         }
