@@ -1,0 +1,104 @@
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Kernel.Components;
+using static ScenarioGrid.Monitoring.Tests.Registry.TestSnapshots;
+
+namespace ScenarioGrid.Monitoring.Tests.Registry;
+
+[Collection(nameof(RegistryFixture))]
+public sealed class AnswerTests(RegistryFixture fixture)
+{
+    private readonly Caller _user = CreateUser();
+
+    public static TheoryData<string> VenueKinds => [.. ListKinds(family => family == Family.Venues)];
+
+    private IRegistryService Registry => fixture.Cluster.Registry;
+
+    [Fact]
+    public async Task The_difference_of_two_books_names_the_debt_that_came_close_to_liquidation()
+    {
+        await SnapshotTransfer.PushAsync(Registry, "aave", Lender(40), _user);
+        await SnapshotTransfer.PushAsync(Registry, "aave", Lender(78, block: 1), _user);
+        var diff = await Registry.DiffSnapshotsAsync("aave", null, null, _user);
+
+        Assert.Equal("debt with health below 1.05 rose from 0 to 78M USD", diff.Sentences[0]);
+        Assert.Equal("positions", Assert.Single(diff.Parameters).Name);
+    }
+
+    [Fact]
+    public async Task The_exposure_describes_all_accounts_of_a_book_that_is_stored_in_fewer_rows()
+    {
+        const int Borrowers = 400;
+        var lender = Lender(40, smallBorrowers: Borrowers);
+        var answers = await PushAsync(lender);
+        var debts = Enumerable.Range(1, Borrowers).Where(i => 0.7 * 1600 * (10 + i) < 900 * i).Sum(i => 900.0 * i);
+        var afterHalving = Enumerable.Range(1, Borrowers).Where(i => 800 * (10 + i) < 900 * i).Sum(i => 900.0 * i);
+
+        Assert.True(answers.Exposure!.IsFullBook);
+        Assert.Equal(Borrowers + 1, answers.Exposure.Health.Sum(band => band.Accounts));
+        Assert.Equal(debts, answers.Figure("liquidatableAfterFall30"), 1e-3);
+        Assert.Equal(afterHalving, answers.Figure("liquidatableAfterFall50"), 1e-3);
+        Assert.DoesNotContain(fixture.GetRecords(_user), key => key.Contains(lender.Content.FullBook!));
+        Assert.False((await Registry.PushSnapshotAsync("it", lender.Content, _user)).IsNewVersion);
+
+        var merged = await PushAsync(lender with { Content = lender.Content with { FullBook = null } });
+        Assert.False(merged.Exposure!.IsFullBook);
+    }
+
+    [Fact]
+    public async Task The_depth_of_a_constant_product_pool_follows_its_invariant()
+    {
+        var answers = await PushAsync(Pool(100).WithoutTables());
+        Assert.All(answers.Depth!.Sales, sale =>
+        {
+            var net = 0.997 * sale.Size;
+            Assert.Equal(1 - Math.Pow(50e6 / (50e6 + net), 2), sale.PriceImpact, 1e-9);
+            Assert.Equal(1 - 50e6 * net / (50e6 + net) / sale.Size, sale.Slippage, 1e-6);
+        });
+    }
+
+    [Theory]
+    [MemberData(nameof(VenueKinds))]
+    public async Task A_larger_sale_at_any_venue_has_more_slippage(string kind)
+    {
+        var sales = (await PushAsync(Create($"kind: {kind}").WithoutTables())).Depth!.Sales;
+        var text = string.Join("; ", sales.Select(sale => sale.ToString()));
+        var isOrdered = sales.Zip(sales[1..], (a, b) => a.Size <= b.Size && a.Slippage <= b.Slippage + 1e-9);
+        Assert.False(isOrdered.Contains(false), text);
+        Assert.True(sales[^1] is { Size: > 0, Slippage: > 0 and < 1 }, text);
+        Assert.True(sales.All(sale => sale.Slippage < sale.PriceImpact + 0.01), text);
+    }
+
+    [Theory]
+    [InlineData("kind: council-treasury, value: 30M USD, limit: none", null, 30e6)]
+    [InlineData("kind: multisig-bridge, tvl: 30M USD, limit: token-bucket, bucketCapacity: 1M USD, "
+        + "bucketRate: 1 USD/s, detectionTime: 1h, responseTime: 1h", 1_086_400.0, 1_007_200)]
+    public async Task The_value_at_risk_of_a_set_of_signers_is_bounded_by_its_limits(
+        string definition, double? limit, double atRisk)
+    {
+        var content = Create($"{{{definition}, signers: 5, threshold: 3}}");
+        var security = (await PushAsync(content.WithoutTables())).Security!;
+        Assert.Equal((5, 3, limit), (security.Signers, security.Threshold, security.Limit));
+        Assert.Equal(atRisk, security.ValueAtRisk!.Value, 1.0);
+    }
+
+    [Fact]
+    public async Task Every_protocol_and_bridge_can_be_registered_with_its_defaults()
+    {
+        Family[] families = [Family.Bridges, Family.Governance, Family.Lending, Family.Margin, Family.Routes];
+        foreach (var kind in ListKinds(families.Contains))
+        {
+            Assert.NotEmpty((await PushAsync(Create($"kind: {kind}").WithoutTables())).Notes);
+            await Registry.RemoveInstanceAsync("it", _user);
+        }
+    }
+
+    private static IEnumerable<string> ListKinds(Func<Family, bool> isIncluded) => MonitoringCluster.Catalog
+        .Components.Values.Where(kind => isIncluded(kind.Family)).Select(kind => kind.Name).Order();
+
+    private async Task<InstanceAnswers> PushAsync(PreparedSnapshot snapshot)
+    {
+        await SnapshotTransfer.PushAsync(Registry, "it", snapshot, _user);
+        return await Registry.GetAnswersAsync("it", null, _user);
+    }
+}
