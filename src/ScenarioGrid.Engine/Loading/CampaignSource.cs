@@ -206,7 +206,8 @@ public sealed class CampaignSource
         try
         {
             stored ??= TableSet.Read(_inputs.Folders.CampaignFolder, TableReferences.Find(root));
-            return new TableSet([.. stored.All, .. _references.GetTables(root), .. imported.Select(table => table.Table)]);
+            var registered = _references.GetTables(root);
+            return new TableSet([.. stored.All, .. registered, .. imported.Select(table => table.Table)]);
         }
         catch (Exception e) when (e is TableException or IOException or UnauthorizedAccessException)
         {

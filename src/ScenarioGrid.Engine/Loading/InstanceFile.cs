@@ -17,7 +17,7 @@ public sealed record InstanceFile(
 {
     /// <summary>Reads and validates an instance.</summary>
     /// <param name="path">A campaign, a file that a campaign can include, or a map with a kind and parameters.</param>
-    /// <param name="name">The name of the instance, or null if the file has only one.</param>
+    /// <param name="name">The name of the instance, or null if the file has only one besides markets.</param>
     /// <param name="catalog">The component kinds.</param>
     /// <param name="overrides">Settings in the syntax of <c>--set</c>.</param>
     /// <exception cref="CampaignException">The instance or one of its input files is invalid.</exception>
@@ -40,7 +40,7 @@ public sealed record InstanceFile(
         SpecMap root, string? name, InputFolders folders, ComponentCatalog catalog, KeyReader keys)
     {
         var problems = keys.Problems;
-        if (Select(root, name, keys) is not { } instance
+        if (Select(root, name, catalog, keys) is not { } instance
             || InstanceDefinition.ReadKind(instance, catalog, problems) is not { } kind)
         {
             return null;
@@ -96,7 +96,7 @@ public sealed record InstanceFile(
         }
     }
 
-    private static SpecMap? Select(SpecMap root, string? name, KeyReader keys)
+    private static SpecMap? Select(SpecMap root, string? name, ComponentCatalog catalog, KeyReader keys)
     {
         if (name is null && root.TryGet("kind", out _))
         {
@@ -104,7 +104,10 @@ public sealed record InstanceFile(
         }
 
         var entries = IncludedFiles.FindInstances(root)?.Entries ?? [];
-        if (entries.Where(entry => name is null || entry.Key == name).ToList() is [var only])
+        bool IsMarket(SpecNode node) => node is SpecMap map && map.TryGet("kind", out var kind)
+            && catalog.Components.GetValueOrDefault(IncludeMerger.Format(kind))?.Family == Family.Markets;
+        var matches = entries.Where(entry => name is null ? !IsMarket(entry.Value) : entry.Key == name).ToList();
+        if (matches is [var only])
         {
             return keys.As<SpecMap>(only.Value, only.Key, "a map with its kind and parameters");
         }

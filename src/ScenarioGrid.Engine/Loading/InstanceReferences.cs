@@ -116,7 +116,7 @@ public sealed class InstanceReferences
         {
             var instance = (SpecMap)entry.Value;
             if (Resolve(instance, problems) is { } snapshot
-                && InstanceDefinition.Parse(snapshot.Definition, problems, snapshot.Origin.Split(',')[0]) is { } map)
+                && InstanceDefinition.Parse(snapshot.Definition, problems, $"snapshot of {entry.Key}") is { } map)
             {
                 changes[$"scenario.instances.{entry.Key}"] = Combine(instance, map, problems);
                 notes.AddRange(Describe(entry, snapshot, map, problems));

@@ -27,6 +27,9 @@ internal abstract partial class RegisteredInstanceGrain(
     /// <summary>The longest wait for the reminder. Orleans does not accept waits of more than 49 days.</summary>
     private static readonly TimeSpan s_maxReminderWait = TimeSpan.FromDays(30);
 
+    /// <summary>The shortest wait, which lets a tick that came slightly early end before the next one.</summary>
+    private static readonly TimeSpan s_minReminderWait = TimeSpan.FromSeconds(1);
+
     private readonly StateCell<InstanceState> _state = new(storage);
     private readonly SemaphoreSlim _lock = new(1);
 
@@ -306,7 +309,7 @@ internal abstract partial class RegisteredInstanceGrain(
         time = storedTime < time ? storedTime.Value : time;
         if (!(_reminderTime <= time))
         {
-            await RegisterReminderAsync(time);
+            await RegisterReminderAsync(time, minWait: context.Options.MinInterval);
         }
     }
 
@@ -321,18 +324,17 @@ internal abstract partial class RegisteredInstanceGrain(
                 await this.UnregisterReminder(reminder);
             }
         }
-        else if (time > Now + context.Options.MinInterval)
+        else if (time > Now)
         {
-            await RegisterReminderAsync(time);
+            await RegisterReminderAsync(time, minWait: s_minReminderWait);
         }
     }
 
-    private async Task RegisterReminderAsync(DateTimeOffset time)
+    private async Task RegisterReminderAsync(DateTimeOffset time, TimeSpan minWait)
     {
-        var period = context.Options.MinInterval;
-        var ticks = Math.Max(Math.Min((time - Now).Ticks, s_maxReminderWait.Ticks), period.Ticks);
+        var ticks = Math.Max(Math.Min((time - Now).Ticks, s_maxReminderWait.Ticks), minWait.Ticks);
         _reminderTime = null;
-        await this.RegisterOrUpdateReminder(ReminderName, TimeSpan.FromTicks(ticks), period);
+        await this.RegisterOrUpdateReminder(ReminderName, TimeSpan.FromTicks(ticks), context.Options.MinInterval);
         _reminderTime = time;
     }
 

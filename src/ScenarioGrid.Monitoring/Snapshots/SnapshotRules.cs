@@ -36,8 +36,7 @@ internal static partial class SnapshotRules
         Require(content.DataTime > DateTimeOffset.UnixEpoch, "a snapshot needs the time of its data");
         Require(content.DataTime <= now + s_clockTolerance,
             $"the time of the data, {Format(content.DataTime)}, is in the future; the silo's time is {Format(now)}");
-        Require(content.Block is null or { ChainId: > 0, Number: >= 0 }
-            && (content.Block is null || BlockHash().IsMatch(content.Block.Hash ?? "")),
+        Require(content.Block is null || IsValid(content.Block),
             "a block needs a positive chain id, a number, and a hash of 0x and 64 hexadecimal digits");
         Require(content.FullBook is null || Table.IsHash(content.FullBook), "the full book must be a table's hash");
         var problems = new DiagnosticBag();
@@ -81,6 +80,9 @@ internal static partial class SnapshotRules
     }
 
     public static GridException Invalid(string problem) => new(GridErrorCode.Invalid, problem);
+
+    private static bool IsValid(SnapshotBlock block) =>
+        block is { ChainId: > 0, Number: >= 0, Hash: not null } && BlockHash().IsMatch(block.Hash);
 
     private static void CheckNotes(string description, string[] warnings)
     {

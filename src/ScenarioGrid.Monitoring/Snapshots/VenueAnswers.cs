@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Units;
@@ -12,12 +13,17 @@ internal static class VenueAnswers
     private static readonly string[] s_ports =
         ["spot", "sell", "soldBase", "proceeds", "hasLadder", "sellDepths", "reserveBase"];
 
+    /// <summary>The inputs from a market for which a calm market at the venue's own price can be assumed.</summary>
+    private static readonly string[] s_marketPorts = ["price", "volatility", "onChainShare"];
+
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
     {
         var kind = instance.Kind;
-        var needsOtherVenues = kind.Slots.Any(slot => slot.Required && slot.Name != "market");
-        if (needsOtherVenues || s_ports.Any(port => kind.FindPort(port) is null))
+        var required = kind.Ports.Where(port => port is { Kind: LaneKind.Input, Fallback: null });
+        var needsOthers = required.Any(port => port.Route is not { Slots: ["market"] } route
+            || !s_marketPorts.Contains(route.Port));
+        if (needsOthers || s_ports.Any(port => kind.FindPort(port) is null))
         {
             const string Note = "The depth of this kind depends on other instances, so only a campaign gives it.";
             return new InstanceAnswers(0, [.. Figures.FromTables(instance)], [Note]);
@@ -58,7 +64,8 @@ internal static class VenueAnswers
         {
             var sold = venue["soldBase"].Span[point] * spot;
             var slippage = sold > 0 ? 1 - venue["proceeds"].Span[point] / sold : 0;
-            sales[point] = new SaleImpact(amounts[point] * spot, 1 - LadderPoints.SellPrices[point], slippage);
+            var impact = Math.Round(1 - LadderPoints.SellPrices[point], 6);
+            sales[point] = new SaleImpact(amounts[point] * spot, impact, slippage);
         }
 
         return sales;

@@ -8,9 +8,12 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 [Collection(nameof(RegistryFixture))]
 public sealed class AnswerTests(RegistryFixture fixture)
 {
+    private const string PrincipalTokenVenue = "principal-token-venue";
+
     private readonly Caller _user = CreateUser();
 
-    public static TheoryData<string> VenueKinds => [.. ListKinds(family => family == Family.Venues)];
+    public static TheoryData<string> VenueKinds =>
+        [.. ListKinds(family => family == Family.Venues).Except([PrincipalTokenVenue])];
 
     private IRegistryService Registry => fixture.Cluster.Registry;
 
@@ -68,6 +71,10 @@ public sealed class AnswerTests(RegistryFixture fixture)
         Assert.True(sales[^1] is { Size: > 0, Slippage: > 0 and < 1 }, text);
         Assert.True(sales.All(sale => sale.Slippage < sale.PriceImpact + 0.01), text);
     }
+
+    [Fact]
+    public async Task A_venue_whose_curve_depends_on_its_market_reports_no_depth() =>
+        Assert.Null((await PushAsync(Create($"kind: {PrincipalTokenVenue}").WithoutTables())).Depth);
 
     [Theory]
     [InlineData("kind: council-treasury, value: 30M USD, limit: none", null, 30e6)]
