@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -28,6 +29,7 @@ namespace ScenarioGrid.Silo.Hosting;
 /// <summary>Builds the host of a silo: Orleans on Redis, the ScenarioGrid services and the HTTP server.</summary>
 internal static class SiloHost
 {
+    private const string OrleansMeter = "Microsoft.Orleans";
     private const double MinReminderReadSeconds = 5;
     private const double MaxReminderReadSeconds = 300;
 
@@ -156,6 +158,13 @@ internal static class SiloHost
         options.DefunctSiloExpiration = TimeSpan.FromMinutes(10);
     }
 
+    /// <summary>Drops the instruments of Orleans, many of which record every message, except for the number of active
+    /// grains of each type.</summary>
+    private static MetricStreamConfiguration? KeepOnlyGrainCounts(Instrument instrument) =>
+        instrument.Meter.Name == OrleansMeter && instrument.Name != "orleans-grains"
+            ? MetricStreamConfiguration.Drop
+            : null;
+
     private static void AddTelemetry(IServiceCollection services, SiloSettings settings)
     {
         var telemetry = services.AddOpenTelemetry();
@@ -163,6 +172,7 @@ internal static class SiloHost
             "scenariogrid", serviceNamespace: settings.ClusterId, serviceVersion: SiloProgram.Version,
             serviceInstanceId: $"{settings.Address}:{settings.SiloPort}"));
         telemetry.WithMetrics(metrics => metrics.AddMeter(GridMeter.Name, "System.Runtime"));
+        telemetry.WithMetrics(metrics => metrics.AddMeter(OrleansMeter).AddView(KeepOnlyGrainCounts));
         if (settings.Telemetry is { } endpoint)
         {
             telemetry.WithMetrics(metrics => metrics.AddOtlpExporter(o =>
