@@ -47,13 +47,14 @@ public sealed class MonitoringCluster : IAsyncDisposable
         var builder = new InProcessTestClusterBuilder((short)silos);
         var clock = new ShiftedClock();
         var storage = new TestStorage();
+        var reminders = new SharedReminderTable();
         var jobs = new MemoryStore(TimeProvider.System);
         builder.ConfigureSilo((_, silo) =>
         {
             silo.Services.AddSingleton<TimeProvider>(clock);
             silo.Services.AddSingleton<IJobStore>(jobs);
             silo.Services.AddGrainStorage("Default", (s, _) => storage.Connect(s.GetRequiredService<Serializer>()));
-            silo.UseInMemoryReminderService();
+            silo.AddReminders().Services.AddSingleton<IReminderTable>(reminders);
             silo.AddScenarioGrid(Catalog, workers: 1);
             silo.AddMonitoring(options ?? new MonitoringOptions());
             configure?.Invoke(silo);

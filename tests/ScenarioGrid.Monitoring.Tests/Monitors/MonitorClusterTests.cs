@@ -1,9 +1,13 @@
 using System.Collections.Concurrent;
+using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
 using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Monitors;
@@ -33,7 +37,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     private const string Campaign = Scenario + Limits + Sweep + "current: {}\n";
 
     private static readonly Caller Ann = new("ann", Role.Submitter);
-    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(2);
 
     private readonly Channel<AlertMessage> _alerts = Channel.CreateUnbounded<AlertMessage>();
     private readonly ConcurrentDictionary<string, bool> _keys = new();
@@ -80,6 +84,48 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         Assert.Equal((MonitorState.Fail, Verdict.Fail), (entry.State, entry.Limits[0].Verdict));
         Assert.StartsWith("stress case", entry.Limits[0].Case);
         Assert.Null((await Monitors.GetStatusAsync("risk", Ann)).ActiveSweep);
+    }
+
+    [Fact]
+    public async Task An_attack_that_breaks_a_limit_fails_the_monitor()
+    {
+        await StartAsync();
+        await PushAsync(threshold: 2);
+        await AddAsync(Scenario + """
+              stress:
+                - {at: 1d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 50 /yr, for: 8d}
+            limits: [bridge.isExploited.prob < 10 %]
+            """);
+        var entry = (await ReceiveAsync()).Data.Entry;
+        Assert.Equal(RunStatus.Fail, (await _cluster.Campaigns.GetStatusAsync(entry.Run!, Ann)).Status);
+        Assert.Equal((MonitorState.Fail, "fraction"), (entry.State, entry.Limits[0].Unit));
+    }
+
+    [Fact]
+    public async Task A_monitor_keeps_its_own_tables_until_it_is_removed()
+    {
+        await StartAsync();
+        using var folder = new TempFolder();
+        var bars = Enumerable.Range(0, 400).Select(bar => $"{1_700_000_000 + 3600L * bar},{3000 + bar * 37 % 50}");
+        await File.WriteAllLinesAsync(folder["eth.csv"], ["time,close", .. bars]);
+        var text = Scenario.Replace("gbm-market", "bootstrap-market, series: {file: eth.csv}") + Limits;
+        var problems = new DiagnosticBag();
+        var source = CampaignSource.Open(
+            folder["campaign.yaml"], Encoding.UTF8.GetBytes(text), MonitoringCluster.Catalog, problems)!;
+        await source.ResolveAsync([], new RegistrySource(_cluster.Registry, Ann));
+        var template = source.CreateTemplate([], problems);
+        Assert.True(template is not null, problems.ToString());
+        var table = Assert.Single(template.Tables.All);
+        await TableTransfer.UploadAsync(table, chunk => _cluster.Campaigns.WriteTableAsync(chunk, Ann));
+        await AddAsync(template.Text);
+        var passing = await WaitForAsync(status => status.State == MonitorState.Pass);
+
+        await _cluster.Campaigns.RemoveAsync(passing.LastEvaluation!.Run!, Ann);
+        await AssertCodeAsync(GridErrorCode.TableMissing, _cluster.Campaigns.ReadTableAsync(table.Hash, 0, null, Ann));
+        await PushAsync(threshold: 19);
+        Assert.Equal(MonitorState.Fail, (await ReceiveAsync()).Data.Entry.State);
+        await Monitors.RemoveAsync("risk", Ann);
+        await WaitUntilAsync(() => !_cluster.Storage.GetKeys().Any(IsMonitorKey));
     }
 
     [Fact]
