@@ -1,5 +1,6 @@
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Import.Rpc;
 
@@ -52,6 +53,15 @@ internal static class ExitCode
         RunStatus.Fail => LimitViolated,
         RunStatus.Undecided or RunStatus.NotTested => Undecided,
         _ => Failed,
+    };
+
+    /// <summary>Returns the exit code for the state of a monitor. Only a pass gives 0.</summary>
+    public static int FromState(MonitorState state) => state switch
+    {
+        MonitorState.Pass => Ok,
+        MonitorState.Fail => LimitViolated,
+        MonitorState.Error => Failed,
+        _ => Undecided,
     };
 
     /// <summary>Returns the exit code for several runs. The order of precedence is 1, 99, 98, 0.</summary>

@@ -24,25 +24,23 @@ internal static class MonitorPrinter
     /// <summary>Prints the state of a monitor and its settings.</summary>
     public static void PrintStatus(MonitorStatus status, Terminal terminal)
     {
-        PrintState(status, terminal);
-        PrintSettings(status, terminal);
+        terminal.WriteParagraph(StyledText.Bold($"{status.Name}: ") + FormatState(status.State)
+            + $" since {TimeText.Format(status.Since)}: {status.Reason}");
+        var interval = status.Interval is { } every ? $" and every {TimeText.Format(every)}" : "";
+        terminal.WriteItem("Schedule: ",
+            $"on each new snapshot{interval}; data is stale after {TimeText.Format(status.MaxDataAge)}");
+        var undelivered = status.UndeliveredAlerts > 0 ? $"; {Format(status.UndeliveredAlerts)} undelivered" : "";
+        terminal.WriteItem("Alerts:   ", string.Join(", ", status.Webhooks.DefaultIfEmpty("no webhook")) + undelivered);
+        foreach (var run in new[] { status.ActiveRun, status.ActiveSweep }.OfType<string>())
+        {
+            terminal.WriteItem("Running:  ", run);
+        }
     }
 
     /// <summary>Prints the state, the latest results and the history of a monitor.</summary>
-    public static void Print(MonitorDetails details, Terminal terminal)
+    public static void Print(MonitorStatus status, MonitorEntry[] history, Terminal terminal)
     {
-        var status = details.Status;
-        if (details.Outdated.Length == 0)
-        {
-            PrintState(status, terminal);
-        }
-        else
-        {
-            terminal.WriteParagraph(StyledText.Bold($"{status.Name}: ") + StyledText.Yellow("OUTDATED")
-                + $". Its last result was a pass, but {string.Join(", and ", details.Outdated)}.");
-        }
-
-        PrintSettings(status, terminal);
+        PrintStatus(status, terminal);
         if (status.LastEvaluation is { } evaluation)
         {
             PrintEvaluation(evaluation, terminal);
@@ -53,29 +51,12 @@ internal static class MonitorPrinter
             terminal.WriteItem("Sweep:    ", $"{sweep.Reason} (run {sweep.Run ?? "-"}, {TimeText.Format(sweep.Time)})");
         }
 
-        if (details.History.Length > 0)
+        if (history.Length > 0)
         {
             Terminal.WriteLine();
             terminal.WriteParagraph(StyledText.Bold("History"));
             terminal.WriteTable(
-                ["entry", "time", "event", "status", "run", "alerts"], details.History.Select(CreateHistoryRow));
-        }
-    }
-
-    private static void PrintState(MonitorStatus status, Terminal terminal) => terminal.WriteParagraph(
-        StyledText.Bold($"{status.Name}: ") + FormatState(status.State)
-        + $" since {TimeText.Format(status.Since)}. {status.Reason}");
-
-    private static void PrintSettings(MonitorStatus status, Terminal terminal)
-    {
-        var interval = status.Interval is { } every ? $" and every {TimeText.Format(every)}" : "";
-        terminal.WriteItem("Schedule: ",
-            $"on each new snapshot{interval}; data is stale after {TimeText.Format(status.MaxDataAge)}");
-        var undelivered = status.UndeliveredAlerts > 0 ? $"; {Format(status.UndeliveredAlerts)} undelivered" : "";
-        terminal.WriteItem("Alerts:   ", string.Join(", ", status.Webhooks.DefaultIfEmpty("no webhook")) + undelivered);
-        foreach (var run in new[] { status.ActiveRun, status.ActiveSweep }.OfType<string>())
-        {
-            terminal.WriteItem("Running:  ", run);
+                ["entry", "time", "event", "status", "run", "alerts"], history.Select(CreateHistoryRow));
         }
     }
 

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Orleans.Runtime;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Http;
@@ -23,6 +24,7 @@ internal sealed record GridFault(GridErrorCode Code, string Detail)
         StoreException store => new(GridErrorCode.StoreDown, store.Message),
         BadHttpRequestException bad => new(HttpProblem.GetCode(bad.StatusCode), bad.Message),
         ObjectDisposedException => new(GridErrorCode.StoreDown, "this silo is shutting down; retry with another one"),
+        OrleansException => new(GridErrorCode.StoreDown, "another silo did not complete the request; try again"),
         TimeoutException => new(GridErrorCode.Timeout, TimeoutDetail),
         _ => new(GridErrorCode.Internal, InternalDetail),
     };

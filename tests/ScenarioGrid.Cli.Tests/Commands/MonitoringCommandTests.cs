@@ -1,9 +1,6 @@
 using System.Text.Json;
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -112,37 +109,11 @@ public sealed class MonitoringCommandTests : IDisposable
     }
 
     [Fact]
-    public void Only_a_pass_on_the_current_data_has_exit_code_0()
+    public void Only_a_pass_has_exit_code_0()
     {
-        static int GetExitCode(MonitorState state, params string[] outdated) =>
-            new MonitorDetails(new MonitorStatus("a", "b", state, "", default), [], outdated).GetExitCode();
-
-        Assert.Equal([MonitorState.Pass], Enum.GetValues<MonitorState>().Where(state => GetExitCode(state) == 0));
-        Assert.Equal(ExitCode.Undecided, GetExitCode(MonitorState.Pass, "version 2 has not been evaluated yet"));
-        Assert.Equal(ExitCode.LimitViolated, GetExitCode(MonitorState.Fail));
-    }
-
-    [Fact]
-    public async Task A_pass_is_outdated_by_a_newer_snapshot_unless_the_campaign_fixes_the_version()
-    {
-        await PushAsync("40M");
-        await PushAsync("13M");
-        await using var local = await LocalMonitoring.OpenAsync(
-            State, BuiltInComponents.Catalog, new Terminal(noColor: true), CancellationToken.None);
-        Task<string[]> FindOutdatedAsync(int version, bool isFixed)
-        {
-            const MonitorState Pass = MonitorState.Pass;
-            var entry = new MonitorEntry(1, default, MonitorEntryKind.Evaluation, Pass, Pass, "")
-            {
-                Inputs = [new MonitorInput("weth-usdc", version, null, default, isFixed)],
-            };
-            var status = new MonitorStatus("watched", Caller.Local.Name, Pass, "", default) { LastEvaluation = entry };
-            return MonitorDetails.FindOutdatedAsync(status, local.Registry, Caller.Local);
-        }
-
-        Assert.Single(await FindOutdatedAsync(1, isFixed: false));
-        Assert.Empty(await FindOutdatedAsync(1, isFixed: true));
-        Assert.Empty(await FindOutdatedAsync(2, isFixed: false));
+        var successful = Enum.GetValues<MonitorState>().Where(state => ExitCode.FromState(state) == ExitCode.Ok);
+        Assert.Equal([MonitorState.Pass], successful);
+        Assert.Equal(ExitCode.LimitViolated, ExitCode.FromState(MonitorState.Fail));
     }
 
     private static JsonElement ParseJson(CliResult result) =>

@@ -12,7 +12,7 @@ internal static class InstanceCommand
     public const string Subject = "Name of the registered instance; an operator may write OWNER:NAME";
 
     public static Command Create() =>
-        new("instance", "Register protocols, venues and bridges, and keep their snapshots.\n\n"
+        new("instance", "Keep snapshots of live protocols, venues and bridges.\n\n"
             + "A campaign refers to a registered instance with 'aave: {from: aave-ethereum}'.")
         {
             CreatePush(),

@@ -1,9 +1,11 @@
 using System.CommandLine;
+using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Cli.Commands.Monitoring;
@@ -16,7 +18,7 @@ internal static class MonitorCommand
     private const int MaxEntries = 500;
 
     public static Command Create() =>
-        new("monitor", "Evaluate a campaign on every new snapshot, and alert when its status changes.")
+        new("monitor", "Rerun a campaign on new snapshots, and alert on changes.")
         {
             CreateAdd(),
             CreateList(),
@@ -127,11 +129,13 @@ internal static class MonitorCommand
             var count = parsed.GetValue(entries);
             CommonOptions.Require(count is >= 1 and <= MaxEntries, $"--history must be between 1 and {MaxEntries}");
             await using var connection = await shared.Registry.OpenExistingAsync(parsed, stop);
-            var details = await MonitorDetails.ReadAsync(
-                connection.Monitors, connection.Registry, name, count, connection.Caller);
-            shared.Print(parsed, details.ToJson(), terminal => MonitorPrinter.Print(details, terminal));
+            var status = await connection.Monitors.GetStatusAsync(name, connection.Caller);
+            var page = await connection.Monitors.GetHistoryAsync(name, status.Entries + 1, count, connection.Caller);
+            var json = JsonSerializer.SerializeToNode(status, ApiDocuments.Options)!;
+            json["history"] = JsonSerializer.SerializeToNode(page.Entries, ApiDocuments.Options);
+            shared.Print(parsed, json, terminal => MonitorPrinter.Print(status, page.Entries, terminal));
             MonitoringArguments.WarnIfStopped(connection);
-            return details.GetExitCode();
+            return ExitCode.FromState(status.State);
         });
         return command;
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Runtime;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
@@ -9,6 +10,7 @@ using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Models;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Local;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo.Tests.Web.Api;
@@ -201,6 +203,10 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         var events = Regex.Matches(server.Log, " audit: (.*) by=alice token=[0-9a-f]{12} from=127");
         Assert.Equal(expected, events.Select(match => Regex.Replace(match.Groups[1].Value, "[0-9a-f]{64}", "HASH")));
     }
+
+    [Fact]
+    public void The_loss_of_a_silo_during_a_request_is_reported_as_an_error_that_clients_retry() =>
+        Assert.Equal(GridErrorCode.StoreDown, GridFault.From(new SiloUnavailableException()).Code);
 
     private static SnapshotContent CreateSnapshot(string liquidity) =>
         new($"{{kind: constant-product-venue, liquidity: {liquidity} USD, fee: 30 bps}}", DateTimeOffset.UtcNow);
