@@ -64,6 +64,16 @@ public class ConsoleAppTests
     }
 
     [Fact]
+    public void No_command_has_two_options_with_the_same_name()
+    {
+        var commands = CommandList.CreateGroups().SelectMany(group => group.Commands)
+            .SelectMany(command => command.Subcommands.Prepend(command));
+
+        Assert.All(commands, command =>
+            Assert.Distinct(command.Options.SelectMany(option => option.Aliases.Prepend(option.Name))));
+    }
+
+    [Fact]
     public async Task Every_command_summary_fits_a_line_of_80_columns()
     {
         var help = (await ConsoleRun.RunAsync("--help")).Expect(ExitCode.Ok);

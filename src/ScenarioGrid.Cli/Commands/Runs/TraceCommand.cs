@@ -27,7 +27,6 @@ public static class TraceCommand
         };
         source.CompletionSources.Add(_ => RunFolder.ListIds(CommonOptions.DefaultRuns));
         var run = new RunInput(source);
-        var registry = new RegistryOptions(run.Cluster);
         var cell = new Option<string>("--cell")
         {
             Description = "Cell number, or current, recommended or the name of a preset",
@@ -60,12 +59,11 @@ public static class TraceCommand
             + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 24h..25h"
             + ClusterOption.RunHelp);
         run.AddTo(command);
-        registry.AddTo(command);
         CommonOptions.AddTo(command, cell, path, ticks, instance, state, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (plan, number, ranking) = await PlanAsync(run, registry, parsed, parsed.GetValue(cell)!, stop);
+            var (plan, number, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell)!, terminal, stop);
             if (plan.Campaign.RareEvent is not null)
             {
                 terminal.WriteMessage(PathChoice.RareEventCaveat);
@@ -92,15 +90,17 @@ public static class TraceCommand
     }
 
     private static async Task<TracedCell> PlanAsync(
-        RunInput run, RegistryOptions registry, ParseResult parsed, string name, CancellationToken stop)
+        RunInput run, ParseResult parsed, string name, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
+            // This command has a --state of its own, so it cannot name a state folder.
+            var registry = new RegistryOptions(run.Cluster);
             var unrun = new ScenarioPlan(await CampaignArguments.ReadAsync(source, registry, parsed, stop));
             return new TracedCell(unrun, CheckCell(unrun, CellName.Find(unrun.Campaign, name, source)), null);
         }
 
-        using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
+        using var folder = await run.OpenAsync(parsed, terminal, stop);
         var cell = CellName.Find(folder, name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
         return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadFirstObjective(folder, cell));
