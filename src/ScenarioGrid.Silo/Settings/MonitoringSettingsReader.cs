@@ -31,6 +31,7 @@ public static class MonitoringSettingsReader
             MaxInstancesPerOwner = SiloSettings.ParseInteger(source, Setting.InstancesPerOwner, 0, MaxQuota),
             MaxMonitorsPerOwner = SiloSettings.ParseInteger(source, Setting.MonitorsPerOwner, 0, MaxQuota),
             MaxBytesPerOwner = (long)megabytes << 20,
+            MaxRunTime = TimeSpan.FromMinutes(SiloSettings.ParseInteger(source, Setting.EvaluationMinutes, 1, 10_080)),
             Retention = TimeSpan.FromDays(SiloSettings.ParseInteger(source, Setting.HistoryDays, 0, 36_500)),
             PublicUrl = ParsePublicUrl(source),
             ImportCacheFolder = ParseCacheFolder(source),

@@ -112,6 +112,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting SnapshotMegabytesPerOwner { get; } = new(
         "snapshot-megabytes-per-owner", "256", "MiB of snapshots and their tables that one owner may have stored");
 
+    public static Setting EvaluationMinutes { get; } = new(
+        "evaluation-minutes", "60", "minutes after which a monitor cancels an evaluation and reports an error");
+
     public static Setting HistoryDays { get; } = new(
         "history-days", "365", "days for which old snapshots and the history of monitors are kept; 0: no limit");
 
@@ -144,6 +147,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, SharingMegabytes, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        ImportCache,
+        EvaluationMinutes, ImportCache,
     ];
 }
