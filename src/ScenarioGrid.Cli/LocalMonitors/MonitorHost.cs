@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Silo.Local;
@@ -36,9 +37,11 @@ internal sealed class MonitorHost(string stateFolder, string runs, ComponentCata
     public async Task RunAsync(Func<MonitoringOptions> readOptions, CancellationToken stop)
     {
         using var folder = await LockAsync(stop);
-        _silo = Task.Run(() => FolderSilo.StartAsync(folder, catalog, readOptions()), CancellationToken.None);
+        var options = readOptions();
+        _silo = Task.Run(() => FolderSilo.StartAsync(folder, catalog, options), CancellationToken.None);
         await using var silo = await _silo;
         report($"The monitors in {stateFolder} are running.");
+        await WarnOfMissingConnectionsAsync(silo, options);
 
         var archiver = new RunArchiver(silo.Campaigns, catalog, runs, report);
         using var abandon = new CancellationTokenSource();
@@ -50,6 +53,21 @@ internal sealed class MonitorHost(string stateFolder, string runs, ComponentCata
         }
 
         stop.ThrowIfCancellationRequested();
+    }
+
+    /// <summary>Reports the endpoints and webhooks that are in use, but that this process does not know.</summary>
+    private async Task WarnOfMissingConnectionsAsync(FolderSilo silo, MonitoringOptions options)
+    {
+        var instances = await silo.Registry.ListInstancesAsync(Caller.Local);
+        var monitors = await silo.Monitors.ListAsync(Caller.Local);
+        var endpoints = instances.Select(instance => instance.Refresh?.Schedule.Endpoint).OfType<string>();
+        var webhooks = monitors.SelectMany(monitor => monitor.Webhooks);
+        string[] missing = [.. endpoints.Except(options.Endpoints.Keys), .. webhooks.Except(options.Webhooks.Keys)];
+        if (missing.Length > 0)
+        {
+            report($"warning: these endpoints and webhooks are in use but not configured: {string.Join(", ", missing)}."
+                + " Their refreshes fail and their alerts are not sent. Start 'ui' with --connections-file.");
+        }
     }
 
     /// <summary>Returns the silo, or null if there is none. A page must not report that there are no monitors while

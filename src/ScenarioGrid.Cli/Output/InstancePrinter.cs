@@ -10,7 +10,9 @@ namespace ScenarioGrid.Cli.Output;
 internal static class InstancePrinter
 {
     private const int MaxVersions = 5;
-    private const int MaxMoves = 12;
+
+    /// <summary>The price moves that the terminal shows for each factor, in percent.</summary>
+    private static readonly double[] s_shownMoves = [-50, -30, -10, 10, 30, 50];
 
     /// <summary>Describes a version, as in "version 3, block 19000000, data of 2026-03-01 12:00 UTC (2.0 h old)".
     /// </summary>
@@ -113,11 +115,9 @@ internal static class InstancePrinter
         {
             PrintTable("Debt by health factor", ["health factor", exposure.IsFullBook ? "accounts" : "rows", "debt"],
                 exposure.Health, row => [FormatRange(row), FormatNumber(row.Accounts), FormatUsd(row.Debt)], terminal);
-            var moves = exposure.PriceMoves;
-            var omission = moves.Length > MaxMoves ? $" ({MaxMoves} of {moves.Length}; --output json has all)" : "";
-            PrintTable($"Debt at risk after a price move{omission}",
-                ["factor", "move", "liquidatable debt", "debt above collateral"], [.. moves.Take(MaxMoves)],
-                CreateMoveRow, terminal);
+            var moves = exposure.PriceMoves.Where(row => s_shownMoves.Contains(Math.Round(100 * row.Move)));
+            PrintTable("Debt at risk after a price move (--output json has further moves)",
+                ["factor", "move", "liquidatable debt", "debt above collateral"], [.. moves], CreateMoveRow, terminal);
         }
 
         PrintTable("Price impact of an immediate sale", ["sale", "price impact", "slippage"],

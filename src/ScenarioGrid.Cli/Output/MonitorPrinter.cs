@@ -43,7 +43,9 @@ internal static class MonitorPrinter
         PrintStatus(status, terminal);
         if (status.LastEvaluation is { } evaluation)
         {
-            PrintEvaluation(evaluation, terminal);
+            var isCurrent = status.State is not (MonitorState.Stale or MonitorState.Error or MonitorState.Paused
+                or MonitorState.Pending);
+            PrintEvaluation(evaluation, isCurrent, terminal);
         }
 
         if (status.LastSweep is { } sweep)
@@ -60,12 +62,13 @@ internal static class MonitorPrinter
         }
     }
 
-    private static void PrintEvaluation(MonitorEntry evaluation, Terminal terminal)
+    private static void PrintEvaluation(MonitorEntry evaluation, bool isCurrent, Terminal terminal)
     {
         Terminal.WriteLine();
         terminal.WriteParagraph(
             StyledText.Bold($"Latest evaluation: run {evaluation.Run}, {TimeText.Format(evaluation.Time)}"));
-        terminal.WriteTable(["limit", "value", "case", "verdict"], evaluation.Limits.Select(CreateLimitRow));
+        terminal.WriteTable(
+            ["limit", "value", "case", "verdict"], evaluation.Limits.Select(limit => CreateLimitRow(limit, isCurrent)));
         foreach (var input in evaluation.Inputs)
         {
             var age = input.IsFixed ? "fixed" : $"{TimeText.FormatAge(input.DataTime)} old";
@@ -80,12 +83,18 @@ internal static class MonitorPrinter
     [
         status.Name, FormatState(status.State), TimeText.FormatAge(status.Since),
         status.LastEvaluation is { } evaluation ? TimeText.Format(evaluation.Time) : "-",
-        TimeText.FormatAge(status.DataTime), string.Join(", ", status.Inputs.Select(input => input.Instance)),
+        TimeText.FormatAge(status.DataTime), string.Join(", ", status.Inputs.Select(FormatInput)),
         Format(status.UndeliveredAlerts),
     ];
 
-    private static StyledText[] CreateLimitRow(LimitReading limit) =>
-        [limit.Text, limit.ValueText, limit.Case ?? "base case", FormatVerdict(limit.Verdict)];
+    private static StyledText[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
+    [
+        limit.Text, limit.ValueText, limit.Case ?? "base case",
+        isCurrent || limit.Verdict != Verdict.Pass ? FormatVerdict(limit.Verdict) : StyledText.Yellow("not current"),
+    ];
+
+    private static string FormatInput(MonitorInput input) =>
+        input.IsFixed ? $"{input.Instance} (fixed at version {Format(input.Version)})" : input.Instance;
 
     private static StyledText[] CreateHistoryRow(MonitorEntry entry) =>
     [

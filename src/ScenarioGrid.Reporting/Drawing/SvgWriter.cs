@@ -36,7 +36,7 @@ internal static class SvgWriter
         Svg + "rect", CreateLength("x", box.Left), CreateLength("y", box.Top), CreateLength("width", box.Width),
         CreateLength("height", box.Height));
 
-    /// <summary>Writes a text with its measured width, so that it also fits if only a wider font is installed.</summary>
+    /// <summary>Writes a text with its measured width, so that it also fits in a wider font.</summary>
     private static XElement ConvertCaption(Caption caption) => new(
         Svg + "text", CreateLength("x", caption.X), CreateLength("y", caption.Baseline),
         CreateLength("font-size", caption.Size), CreateLength("textLength", caption.Width),

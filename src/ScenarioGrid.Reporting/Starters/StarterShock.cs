@@ -46,9 +46,8 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int? Opposit
             ? afterRise > afterFall
             : moving.SelectMany(other => other.Assets).Sum(total => total.Supplied - total.Borrowed) < 0;
         var hasOpposite = Math.Min(afterFall, afterRise) >= MinShareAtRisk;
-        return isRiseWorse
-            ? new StarterShock(factor, rise, hasOpposite ? fall : null)
-            : new StarterShock(factor, fall, hasOpposite ? rise : null);
+        var opposite = isRiseWorse ? fall : rise;
+        return new StarterShock(factor, isRiseWorse ? rise : fall, hasOpposite ? opposite : null);
     }
 
     /// <summary>Returns the share of today's debt that a move makes newly liquidatable.</summary>

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using Orleans.Runtime;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Http;

@@ -178,13 +178,15 @@ public sealed class PoolImportTests : IDisposable
 
     private FakeNode DefineV2() => _node.Define(s_pool, "getReserves()", s_million, 4 * s_million, 0);
 
-    private FakeNode DefineV3() => _node
-        .Define(s_pool, "slot0()", BigInteger.One << 96, 0, 0, 1, 1, 0, 1)
-        .Define(s_pool, "liquidity()", 5 * s_million)
-        .Define(s_pool, "tickSpacing()", Spacing)
-        .Define(s_pool, "fee()", 3000)
-        .Define(s_pool, "tickBitmap(int16)", arguments => Words(GetBitmap(ToSigned(arguments[0]))))
-        .Define(s_pool, "ticks(int24)", arguments => GetTick(_nets.GetValueOrDefault(ToSigned(arguments[0]))));
+    private FakeNode DefineV3()
+    {
+        _node.Define(s_pool, "slot0()", BigInteger.One << 96, 0, 0, 1, 1, 0, 1)
+            .Define(s_pool, "liquidity()", 5 * s_million)
+            .Define(s_pool, "tickSpacing()", Spacing)
+            .Define(s_pool, "fee()", 3000);
+        return _node.Define(s_pool, "tickBitmap(int16)", arguments => Words(GetBitmap(ToSigned(arguments[0]))))
+            .Define(s_pool, "ticks(int24)", arguments => GetTick(_nets.GetValueOrDefault(ToSigned(arguments[0]))));
+    }
 
     private BigInteger GetBitmap(int word) => _nets.Keys.Select(tick => tick / Spacing - 256 * word)
         .Where(bit => bit is >= 0 and < 256).Aggregate(BigInteger.Zero, (bits, bit) => bits | (BigInteger.One << bit));

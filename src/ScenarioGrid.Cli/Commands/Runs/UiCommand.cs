@@ -8,6 +8,7 @@ using ScenarioGrid.Cli.LocalMonitors;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Monitoring.Settings;
+using ScenarioGrid.Silo.Local;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Hosting;
 
@@ -88,6 +89,12 @@ internal static class UiCommand
         var options = connectionsFile is not null || LocalMonitoring.Exists(stateFolder)
             ? LocalMonitoring.ReadOptions(stateFolder, connectionsFile)
             : null;
+        if (connectionsFile is not null)
+        {
+            // This creates the folder. Otherwise the first command would open it itself, without the connections.
+            StateFolder.TryLock(stateFolder)?.Dispose();
+        }
+
         MonitoringOptions GetOptions(Uri pages)
         {
             var read = options ?? LocalMonitoring.ReadOptions(stateFolder, connectionsFile);

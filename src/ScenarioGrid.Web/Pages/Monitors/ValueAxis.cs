@@ -46,8 +46,8 @@ public sealed class ValueAxis
         {
             var step = GetStep();
             var first = Math.Ceiling(_min / step);
-            return Enumerable.Range(0, 2 * Intervals).Select(i => (first + i) * step).Where(tick => tick <= _max)
-                .Select(tick => IsLogarithmic ? Math.Pow(10, tick) : tick)
+            var ticks = Enumerable.Range(0, 2 * Intervals).Select(i => (first + i) * step).Where(tick => tick <= _max);
+            return ticks.Select(tick => IsLogarithmic ? Math.Pow(10, tick) : tick)
                 .Where(value => value >= 0 || HasNegativeValues)
                 .Select(value => (GetY(value), Figures.FormatExact(value, _unit)));
         }
