@@ -26,8 +26,8 @@ internal static class BookSummary
         [
             Dollars("supplied", "supplied", rows.Sum(row => row.Value.Collateral)),
             Dollars("debt", "debt", rows.Sum(row => row.Value.Debt)),
-            Share("largestShare", "debt of the largest account", reduced.LargestShare),
-            Share("topTenShare", "debt of the ten largest accounts", reduced.TopTenShare),
+            Share("largestShare", "share of all debt in the largest account", reduced.LargestShare),
+            Share("topTenShare", "share of all debt in the ten largest accounts", reduced.TopTenShare),
         ];
         DataFigure[] risks =
         [

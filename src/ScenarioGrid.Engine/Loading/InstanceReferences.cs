@@ -16,12 +16,16 @@ public sealed class InstanceReferences
     internal const string AsOfKey = "asOf";
 
     private const string Code = "FROM";
+    private const int MaxReferences = 32;
 
     private static readonly string[] s_keys = [FromKey, VersionKey, AsOfKey];
     private static readonly string[] s_timeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
 
     private readonly Dictionary<InstanceReference, ResolvedInstance> _resolved = [];
     private readonly Dictionary<InstanceReference, string> _errors = [];
+
+    /// <summary>The message for a limit that the references exceed together, or null.</summary>
+    private string? _limitError;
 
     internal InstanceReferences()
     {
@@ -86,11 +90,30 @@ public sealed class InstanceReferences
     {
         _resolved.Clear();
         _errors.Clear();
-        foreach (var reference in Find(root))
+        _limitError = null;
+        var references = Find(root);
+        if (references.Length > MaxReferences)
+        {
+            _limitError = $"the campaign has {references.Length} different references to registered instances; "
+                + $"use at most {MaxReferences}";
+            return;
+        }
+
+        var tables = TableSet.Empty;
+        foreach (var reference in references)
         {
             try
             {
-                _resolved[reference] = await source.ResolveAsync(reference);
+                // The set keeps the first copy of each table and checks the total size.
+                var snapshot = await source.ResolveAsync(reference);
+                tables = new TableSet(tables.All.Concat(snapshot.Tables.All));
+                var shared = snapshot.Tables.All.Select(table => tables.Find(table.Hash)!);
+                _resolved[reference] = snapshot with { Tables = new TableSet(shared) };
+            }
+            catch (TableException e)
+            {
+                _limitError = e.Message;
+                return;
             }
             catch (UnresolvedInstanceException e)
             {
@@ -109,6 +132,12 @@ public sealed class InstanceReferences
     /// <summary>Returns the campaign with its snapshots merged in, or null after reporting a problem.</summary>
     internal SpecMap? Merge(SpecMap root, DiagnosticBag problems)
     {
+        if (_limitError is not null)
+        {
+            problems.Add(root, Code, _limitError);
+            return null;
+        }
+
         var errorsBefore = problems.Count;
         var notes = new List<string>();
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);

@@ -40,6 +40,10 @@ internal interface IRegisteredInstanceGrain : IGrainWithStringKey
 
     [Alias("Remove")]
     Task RemoveAsync();
+
+    /// <summary>Drops the oldest versions if that lets a new table fit into the owner's quota.</summary>
+    [Alias("MakeRoom")]
+    Task MakeRoomAsync(int bytes);
 }
 
 /// <summary>A registered protocol.</summary>

@@ -31,6 +31,10 @@ internal interface IInstanceIndexGrain : IGrainWithStringKey
     /// <exception cref="GridException">BUSY.</exception>
     [Alias("SetBytes")]
     Task SetBytesAsync(string name, long bytes);
+
+    /// <summary>Returns the unused part of the quota of bytes. It is negative if the quota is exceeded.</summary>
+    [Alias("GetFreeBytes")]
+    Task<long> GetFreeBytesAsync();
 }
 
 /// <summary>The name of an instance, its category, and the highest version that the name had before.</summary>
@@ -135,6 +139,9 @@ internal sealed class InstanceIndexGrain(
             await _state.WriteAsync(state with { Bytes = sizes });
         }
     }
+
+    public async Task<long> GetFreeBytesAsync() =>
+        options.MaxBytesPerOwner - (await _state.ReadAsync()).Bytes.Values.Sum();
 
     private void RequireRoom(bool hasRoom, string quota)
     {

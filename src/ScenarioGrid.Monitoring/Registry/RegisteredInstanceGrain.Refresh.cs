@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Registry;
@@ -45,10 +46,18 @@ internal abstract partial class RegisteredInstanceGrain
         return await RequestRefreshAsync(state, refresh);
     });
 
-    public Task<InstanceStatus> RefreshAsync() => LockAsync(state => RequestRefreshAsync(
-        state,
-        RequireRegistered(state).Refresh ?? throw VersionHistory.Conflict(
-            $"{Key.Name} has no refresh schedule; give the endpoint, the kind of import and the address")));
+    public Task<InstanceStatus> RefreshAsync() => LockAsync(state =>
+    {
+        var refresh = RequireRegistered(state).Refresh ?? throw VersionHistory.Conflict(
+            $"{Key.Name} has no refresh schedule; give the endpoint, the kind of import and the address");
+        if (context.Options.IsStorageOnly)
+        {
+            // The process that runs the schedule may know the endpoint, so this is not a failed refresh.
+            ImportRequest.CheckEndpoint(refresh.Status.Schedule.Endpoint, context.Options);
+        }
+
+        return RequestRefreshAsync(state, refresh);
+    });
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
@@ -114,10 +123,12 @@ internal abstract partial class RegisteredInstanceGrain
     {
         try
         {
-            var snapshot = await Task.Run(() => context.Importer.ImportAsync(started.Status.Schedule, stop), stop);
+            var owner = Key.Owner;
+            var schedule = started.Status.Schedule;
+            var snapshot = await Task.Run(() => context.Importer.ImportAsync(schedule, owner, stop), stop);
             foreach (var table in snapshot.Tables.All)
             {
-                await Tables.WriteAsync(table);
+                await WriteTableAsync(table, snapshot.Tables);
             }
 
             await FinishAsync(started, error: null, state => StoreAsync(state, snapshot.Content));
@@ -135,6 +146,19 @@ internal abstract partial class RegisteredInstanceGrain
         {
             _firstTransientError ??= Now;
             throw;
+        }
+    }
+
+    private async Task WriteTableAsync(Table table, TableSet snapshotTables)
+    {
+        try
+        {
+            await Tables.WriteAsync(table);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Busy)
+        {
+            await LockAsync(state => EvictAsync(state, table.Bytes.Length, snapshotTables));
+            await Tables.WriteAsync(table);
         }
     }
 

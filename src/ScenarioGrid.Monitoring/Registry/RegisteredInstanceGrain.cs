@@ -108,6 +108,8 @@ internal abstract partial class RegisteredInstanceGrain(
         return removed;
     });
 
+    public Task MakeRoomAsync(int bytes) => LockAsync(state => EvictAsync(state, bytes, neededTables: TableSet.Empty));
+
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
         // The next tick repeats the work of one that finds the grain busy.
@@ -213,6 +215,7 @@ internal abstract partial class RegisteredInstanceGrain(
         var fullBook = content.FullBook is { } full ? (await Tables.ReadAsync(full)).All.Single() : null;
         var body = await Task.Run(() => CreateBody(content, tables, fullBook));
         state = await RegisterAsync(state, kind);
+        var remaining = (await EvictAsync(await _state.ReadAsync(), body.Bytes.Length, tables)).Versions;
         await Tables.WriteAsync(body);
         var number = state.LastVersion + 1;
         var sizes = tables.All.Append(body).ToDictionary(table => table.Hash, table => table.Bytes.Length);
@@ -220,7 +223,7 @@ internal abstract partial class RegisteredInstanceGrain(
         var time = content.DataTime.ToUniversalTime();
         var summary = new SnapshotSummary(
             number, hash, time, content.Block, time, content.Block, Now, sizes.Values.Sum(size => (long)size));
-        return state with { LastVersion = number, Versions = [.. state.Versions, new(summary, body.Hash, sizes)] };
+        return state with { LastVersion = number, Versions = [.. remaining, new(summary, body.Hash, sizes)] };
     }
 
     private Table CreateBody(SnapshotContent content, TableSet tables, Table? fullBook)
@@ -271,6 +274,27 @@ internal abstract partial class RegisteredInstanceGrain(
         }
 
         await _state.WriteAsync(null);
+    }
+
+    /// <summary>Drops the oldest versions if that lets a new table fit into the owner's quota.</summary>
+    /// <param name="state">The stored state.</param>
+    /// <param name="bytes">The size of the new table.</param>
+    /// <param name="neededTables">The tables of the next version, which old versions may share.</param>
+    private async Task<InstanceState> EvictAsync(InstanceState state, int bytes, TableSet neededTables)
+    {
+        var stored = state.Versions.SelectMany(version => version.Tables.Keys);
+        string[] kept = [.. neededTables.All.Select(table => table.Hash).Intersect(stored)];
+        var missingBytes = bytes - await Index.GetFreeBytesAsync();
+        var count = VersionHistory.CountVersionsToEvict(state.Versions, missingBytes, kept);
+        if (count == 0)
+        {
+            return state;
+        }
+
+        await Tables.List.KeepAsync(kept, state.LastVersion);
+        state = await SaveAsync(state with { Versions = state.Versions[count..], HasDroppedVersions = true });
+        context.Log.LogInformation("instance {Instance} dropped {Count} versions to stay within the quota", Key, count);
+        return await DropOldVersionsAsync(state);
     }
 
     private async Task<InstanceState> DropOldVersionsAsync(InstanceState state)

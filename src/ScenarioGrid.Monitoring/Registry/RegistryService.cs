@@ -13,8 +13,25 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
 {
     private const int CallsAtOnce = 64;
 
-    public async Task<int> WriteInstanceTableAsync(string instance, TableChunk chunk, Caller caller) =>
-        await new InstanceTables(grains, await ParseForChangeAsync(instance, caller)).List.WriteAsync(chunk);
+    public async Task<int> WriteInstanceTableAsync(string instance, TableChunk chunk, Caller caller)
+    {
+        var key = await ParseForChangeAsync(instance, caller);
+        var tables = new InstanceTables(grains, key).List;
+        try
+        {
+            return await tables.WriteAsync(chunk);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Busy)
+        {
+            if (await grains.GetGrain<IInstanceIndexGrain>(key.Owner).FindAsync(key.Name) is not { } entry)
+            {
+                throw;
+            }
+
+            await GetGrain(key, entry.Category).MakeRoomAsync(chunk.Length);
+            return await tables.WriteAsync(chunk);
+        }
+    }
 
     public async Task<TableChunk> ReadInstanceTableAsync(string instance, string hash, int offset, Caller caller)
     {

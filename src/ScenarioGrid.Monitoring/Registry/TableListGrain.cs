@@ -143,7 +143,7 @@ internal sealed class TableListGrain(
         SnapshotRules.Require(chunk.Length is > 0 and <= Table.MaxBytes, "a table has from 1 byte to 32 MiB");
         var size = Math.Min(TableChunk.MaxBytes, chunk.Length - chunk.Offset);
         var isAligned = chunk.Offset >= 0 && chunk.Offset < chunk.Length && chunk.Offset % TableChunk.MaxBytes == 0;
-        SnapshotRules.Require(isAligned && (chunk.Bytes.Length == 0 || chunk.Bytes.Length == size),
+        SnapshotRules.Require(isAligned && (chunk.Bytes!.Length == 0 || chunk.Bytes.Length == size),
             "every chunk but the last has 256 KiB, and starts at a multiple of that size");
     }
 

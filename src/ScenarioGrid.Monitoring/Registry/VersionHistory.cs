@@ -78,6 +78,31 @@ internal static class VersionHistory
         return state;
     }
 
+    /// <summary>Returns how many of the oldest versions must be dropped to free a number of bytes. It is 0 if even
+    /// all but the latest would not free enough.</summary>
+    /// <param name="versions">The versions, oldest first.</param>
+    /// <param name="bytes">The number of bytes to free.</param>
+    /// <param name="keptTables">The hashes of tables that stay in any case.</param>
+    public static int CountVersionsToEvict(StoredVersion[] versions, long bytes, string[] keptTables)
+    {
+        // A table is deleted with the last version that uses it.
+        var seen = keptTables.ToHashSet();
+        var freed = new long[versions.Length];
+        for (var index = versions.Length - 1; index >= 0; index--)
+        {
+            freed[index] = versions[index].Tables.Where(table => seen.Add(table.Key)).Sum(table => (long)table.Value);
+        }
+
+        var count = 0;
+        while (bytes > 0 && count < versions.Length - 1)
+        {
+            bytes -= freed[count];
+            count++;
+        }
+
+        return bytes > 0 ? 0 : count;
+    }
+
     /// <summary>Returns the time at which the oldest version expires. It is counted from the version's replacement.
     /// </summary>
     public static DateTimeOffset? GetNextExpiry(InstanceState state, MonitoringOptions options) =>

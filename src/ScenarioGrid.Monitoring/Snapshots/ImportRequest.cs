@@ -14,7 +14,7 @@ using static ScenarioGrid.Monitoring.Snapshots.SnapshotRules;
 
 namespace ScenarioGrid.Monitoring.Snapshots;
 
-/// <summary>A validated refresh schedule. No error repeats a value, which may be a secret pasted by mistake.</summary>
+/// <summary>A validated refresh schedule. No error repeats a value that may be a secret pasted by mistake.</summary>
 internal sealed class ImportRequest
 {
     private const int MaxOptions = 16;
@@ -22,6 +22,9 @@ internal sealed class ImportRequest
     private const double MinPrice = 1e-9;
     private const double MaxPrice = 1e9;
     private const double MaxValue = 1e12;
+
+    /// <summary>The longest endpoint name that an error repeats. The keys of providers are longer.</summary>
+    private const int MaxQuotedNameLength = 20;
 
     private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(30);
 
@@ -72,13 +75,21 @@ internal sealed class ImportRequest
 
     public SnapshotFileOptions Files { get; }
 
+    /// <exception cref="GridException">INVALID: this process does not know the endpoint.</exception>
+    public static void CheckEndpoint(string name, MonitoringOptions options)
+    {
+        var problem = name.Length <= MaxQuotedNameLength && SafeName.IsValid(name)
+            ? $"the endpoint '{name}' is not configured; add it"
+            : "the endpoint is not configured; give a name, never a URL or a key, and add it";
+        var names = string.Join(", ", options.Endpoints.Keys.Order(StringComparer.Ordinal));
+        var known = names.Length == 0 ? "" : $", or choose one of {names}";
+        Require(options.Endpoints.ContainsKey(name),
+            $"{problem} to the connections file of the silos or of 'scenariogrid ui'{known}");
+    }
+
     private static void CheckShape(RefreshSchedule schedule, MonitoringOptions options)
     {
-        var known = options.Endpoints.Count == 0
-            ? "there is none yet, and the operator adds them with --connections-file"
-            : $"choose one of {string.Join(", ", options.Endpoints.Keys.Order(StringComparer.Ordinal))}";
-        Require(options.Endpoints.ContainsKey(schedule.Endpoint ?? ""),
-            $"the endpoint must be a name that the operator has configured, and not a URL; {known}");
+        CheckEndpoint(schedule.Endpoint ?? "", options);
         Require(s_imports.ContainsKey(schedule.Import ?? ""),
             $"the kind of import must be one of {string.Join(", ", s_imports.Keys)}");
         var min = options.MinInterval.TotalSeconds;

@@ -99,9 +99,11 @@ internal static class ProtocolAnswers
         }
     }
 
-    private static IEnumerable<InstanceFigure> ListParameters(InstanceSpec instance) =>
-        instance.Kind.Parameters.Zip(instance.Values)
+    private static IEnumerable<InstanceFigure> ListParameters(InstanceSpec instance)
+    {
+        var written = instance.Kind.Parameters.Zip(instance.Values)
             .Where(item => item.First.Unit is not null && double.IsFinite(item.Second))
-            .Where(item => instance.WrittenParameters.Contains(item.First.Name))
-            .Select(item => Figures.Create(item.First.Name, item.First.Name, item.Second, item.First.Unit));
+            .Where(item => instance.WrittenParameters.Contains(item.First.Name));
+        return written.Select(item => Figures.Create(item.First.Name, item.First.Name, item.Second, item.First.Unit));
+    }
 }

@@ -1,4 +1,6 @@
+using System.Globalization;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
@@ -11,14 +13,23 @@ internal static class SnapshotComparison
     /// <summary>The relative change from which a figure is listed before the changed parameters.</summary>
     private const double LargeChange = 0.05;
 
+    /// <summary>The prefixes of the figures that give one quantity at several health factors or price falls.</summary>
+    private static readonly string[] s_series =
+        ["debtBelowHealth", "liquidatableAfterFall", "aboveCollateralAfterFall"];
+
     public static SnapshotDiff Compare(
         SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second)
     {
         var parameters = CompareParameters(first.Content, second.Content);
         var figures = CompareFigures(first.Answers.Figures, second.Answers.Figures);
-        var visible = figures.Where(change => change.From?.Text != change.To?.Text).ToLookup(IsLarge);
-        var described = visible.SelectMany(group => group).Select(change => change.Name).ToList();
-        var isTable = parameters.Where(change => !described.Contains(change.Name)).ToLookup(
+        var changed = Array.FindAll(figures, change => change.From?.Text != change.To?.Text);
+        var visible = changed.DistinctBy(change => (GetSeries(change), change.From?.Text, change.To?.Text))
+            .ToLookup(IsLarge);
+        var described = changed.Select(change => change.Name).ToList();
+        var rounded = parameters
+            .Select(change => new ParameterChange(change.Name, Round(change.From), Round(change.To)))
+            .Where(change => change.From != change.To);
+        var isTable = rounded.Where(change => !described.Contains(change.Name)).ToLookup(
             change => Table.ParseReference(change.To ?? change.From!) is not null);
         var newWarnings = (second.Content.Warnings ?? []).Except(first.Content.Warnings ?? []);
         List<string> sentences = [.. visible[true].Select(Describe), .. isTable[false].Select(Describe)];
@@ -49,6 +60,15 @@ internal static class SnapshotComparison
         var changes = after.UnionBy(before, figure => figure.Name).Select(Pair);
         return [.. changes.Where(change => change.From?.Value != change.To?.Value)];
     }
+
+    private static string GetSeries(FigureChange change) =>
+        Array.Find(s_series, prefix => change.Name.StartsWith(prefix, StringComparison.Ordinal)) ?? change.Name;
+
+    /// <summary>Rounds a number without a unit to four significant digits. Other values are unchanged.</summary>
+    private static string? Round(string? text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            ? QuantityFormat.Number(value)
+            : text;
 
     private static bool IsLarge(FigureChange change) => change is not { From: { } from, To: { } to }
         || Math.Abs(to.Value - from.Value) >= LargeChange * Math.Abs(from.Value);

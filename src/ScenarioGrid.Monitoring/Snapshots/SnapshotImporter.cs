@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Loading;
@@ -13,30 +14,34 @@ internal interface ISnapshotImporter
 {
     /// <summary>Reads the latest block.</summary>
     /// <exception cref="GridException">The import failed. The message does not contain the endpoint.</exception>
-    Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, CancellationToken stop);
+    Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, string owner, CancellationToken stop);
 }
 
-/// <summary>Runs the imports of a silo, a few at a time.</summary>
+/// <summary>Runs the imports of a silo, a few at a time. One owner can use only some of the slots.</summary>
 /// <remarks>An import is written to a temporary folder and read as <c>instance push</c> reads it, so both give the same
 /// snapshot.</remarks>
 internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatalog catalog)
     : ISnapshotImporter, IDisposable
 {
     private const int MaxConcurrentImports = 8;
+    private const int MaxConcurrentImportsPerOwner = 2;
 
     private static readonly TimeSpan s_timeLimit = TimeSpan.FromHours(2);
 
     private readonly SemaphoreSlim _slots = new(MaxConcurrentImports);
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _ownerSlots = new(StringComparer.Ordinal);
 
-    public async Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, CancellationToken stop)
+    public async Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, string owner, CancellationToken stop)
     {
         var request = new ImportRequest(schedule, options);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        await _slots.WaitAsync(stop);
+        limit.CancelAfter(s_timeLimit);
+        var ownerSlots = _ownerSlots.GetOrAdd(owner, _ => new SemaphoreSlim(MaxConcurrentImportsPerOwner));
+        async Task<PreparedSnapshot> RunAsync() =>
+            Encode(await request.Importer.RunAsync(request.Chain, limit.Token), request);
         try
         {
-            limit.CancelAfter(s_timeLimit);
-            return Encode(await request.Importer.RunAsync(request.Chain, limit.Token), request);
+            return await UseSlotAsync(ownerSlots, () => UseSlotAsync(_slots, RunAsync, limit.Token), limit.Token);
         }
         catch (ImportException e)
         {
@@ -44,15 +49,26 @@ internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatal
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            throw new GridException(GridErrorCode.Timeout, "the import did not finish within 2 hours");
-        }
-        finally
-        {
-            _slots.Release();
+            throw new GridException(GridErrorCode.Timeout,
+                "the import did not finish within 2 hours, including the wait for other imports");
         }
     }
 
     public void Dispose() => _slots.Dispose();
+
+    private static async Task<PreparedSnapshot> UseSlotAsync(
+        SemaphoreSlim slots, Func<Task<PreparedSnapshot>> import, CancellationToken stop)
+    {
+        await slots.WaitAsync(stop);
+        try
+        {
+            return await import();
+        }
+        finally
+        {
+            slots.Release();
+        }
+    }
 
     private PreparedSnapshot Encode(ImportResult result, ImportRequest request)
     {

@@ -25,7 +25,26 @@ public sealed class AnswerTests(RegistryFixture fixture)
         var diff = await Registry.DiffSnapshotsAsync("aave", null, null, _user);
 
         Assert.Equal("debt with health below 1.05 rose from 0 to 78M USD", diff.Sentences[0]);
+        Assert.Single(diff.Sentences, sentence => sentence.StartsWith("debt with health below"));
         Assert.Equal("positions", Assert.Single(diff.Parameters).Name);
+    }
+
+    [Fact]
+    public async Task Numbers_without_a_unit_are_compared_in_four_digits()
+    {
+        string[] values = ["0.0529087931118", "0.402757787741", "0.402761"];
+        foreach (var (block, value) in values.Index())
+        {
+            var lender = Lender(40, block);
+            var definition = $"{lender.Content.Definition.TrimEnd()}\ninitialUtilisation: {value}\n";
+            var content = lender.Content with { Definition = definition };
+            await SnapshotTransfer.PushAsync(Registry, "aave", new(content, lender.Tables), _user);
+        }
+
+        var diff = await Registry.DiffSnapshotsAsync("aave", 1, 2, _user);
+
+        Assert.Equal("initialUtilisation changed from 0.05291 to 0.4028", Assert.Single(diff.Sentences));
+        Assert.Empty((await Registry.DiffSnapshotsAsync("aave", 2, 3, _user)).Sentences);
     }
 
     [Fact]

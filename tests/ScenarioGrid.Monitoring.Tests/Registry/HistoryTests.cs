@@ -119,6 +119,30 @@ public sealed class HistoryTests(RegistryFixture fixture)
     }
 
     [Fact]
+    public async Task A_full_quota_evicts_the_oldest_versions_only_if_that_makes_enough_room()
+    {
+        Task UploadAsync(string name, long bytes) => Client.TableTransfer.UploadAsync(
+            new Table(new byte[bytes]), chunk => Registry.WriteInstanceTableAsync(name, chunk, _user));
+        async Task<int[]> ListAsync() =>
+            [.. (await Registry.ListSnapshotsAsync("pool", null, _user)).Select(summary => summary.Version)];
+        for (var block = 1; block <= 3; block++)
+        {
+            await PushAsync(Pool(block, block));
+        }
+
+        var index = fixture.Cluster.Grains.GetGrain<IInstanceIndexGrain>(_user.Name);
+        await UploadAsync("other", await index.GetFreeBytesAsync() - 100);
+        await PushAsync(Pool(4, block: 4));
+        Assert.Equal("4 3 2", string.Join(' ', await ListAsync()));
+
+        await AssertFailsAsync(GridErrorCode.Busy, () => UploadAsync("pool", 100_000));
+        Assert.Equal("4 3 2", string.Join(' ', await ListAsync()));
+
+        await UploadAsync("pool", await index.GetFreeBytesAsync() + 1);
+        Assert.Equal("4 3", string.Join(' ', await ListAsync()));
+    }
+
+    [Fact]
     public async Task An_upload_is_verified_and_expires_if_no_snapshot_uses_it()
     {
         var table = new Table(new byte[TableChunk.MaxBytes + 1]);

@@ -38,6 +38,17 @@ public sealed class ReferenceTests(RegistryFixture fixture) : IAsyncLifetime
         await Registry.PushSnapshotAsync("pool", Pool(20, block: 5), _user);
     }
 
+    [Fact]
+    public async Task Too_many_references_are_rejected_before_any_is_read()
+    {
+        var lines = Enumerable.Range(0, 31).Select(i => $"\n    p{i}: {{from: pool, asOf: {2030 + i}-01-01}}");
+        var source = new RegistrySource(Registry, _user);
+
+        Assert.Null(await InstanceReferences.ResolveAsync(Text + string.Concat(lines), source, _problems));
+        Assert.Contains("33 different references", _problems.ToString());
+        Assert.Empty(source.Snapshots);
+    }
+
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]

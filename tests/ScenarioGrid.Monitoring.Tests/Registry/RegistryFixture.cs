@@ -50,7 +50,8 @@ public sealed class RegistryFixture : IAsyncLifetime
 
     private sealed class ScriptedImporter(RegistryFixture fixture) : ISnapshotImporter
     {
-        public async Task<PreparedSnapshot> ImportAsync(RefreshSchedule schedule, CancellationToken stop) =>
+        public async Task<PreparedSnapshot> ImportAsync(
+            RefreshSchedule schedule, string owner, CancellationToken stop) =>
             (await fixture.GetOutcomes(schedule).Reader.ReadAsync(stop))();
     }
 }
