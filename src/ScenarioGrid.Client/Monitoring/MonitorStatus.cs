@@ -52,7 +52,7 @@ public sealed record MonitorStatus(
     [Id(11)]
     public MonitorEntry? LastEvaluation { get; init; }
 
-    /// <summary>The latest sweep that has ended, or null if there is none.</summary>
+    /// <summary>The latest sweep that has ended, or null if there is none or a later evaluation has passed.</summary>
     [Id(12)]
     public MonitorEntry? LastSweep { get; init; }
 

@@ -24,7 +24,7 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
         List<string> lines =
         [
             isSweep
-                ? $"{subject} has ended its sweep: {entry.Reason}"
+                ? $"{subject} finished its sweep: {entry.Reason}"
                 : $"{subject}: {Describe(entry.State).ToUpperInvariant()} (was {Describe(entry.PreviousState)})",
         ];
         if (!isSweep)

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.JobStore;
@@ -26,9 +27,13 @@ internal sealed class CampaignRuns(
     public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) => Task.Run(async () =>
     {
         var cluster = Connect(monitor);
-        return await cluster.Client.FindAsync(run.Id) is { } status
-            ? await ReadAsync(cluster, status, run)
-            : await SubmitAsync(cluster, monitor, run);
+        if (await cluster.Client.FindAsync(run.Id) is not { } status)
+        {
+            return await SubmitAsync(cluster, monitor, run);
+        }
+
+        var failure = status.HasEnded ? await VerifyAsync(monitor, run) : null;
+        return failure ?? await ReadAsync(cluster, status, run);
     });
 
     public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>
@@ -94,6 +99,31 @@ internal sealed class CampaignRuns(
 
     private RemoteCluster Connect(MonitorRecord monitor) => new(service, monitor.GetCaller(), "the cluster", catalog);
 
+    private async Task<Campaign> BindAsync(MonitorRecord monitor, PlannedRun run)
+    {
+        var tables = await archive.ReadTablesAsync(monitor);
+        var (campaign, _) = await campaigns.BindAsync(monitor.Definition.Text, tables, run.Inputs, monitor.GetCaller());
+        return run.IsSweep ? campaign : MonitorCampaigns.RestrictToCurrent(campaign);
+    }
+
+    /// <summary>Returns a failure unless the campaign with the id of a run is the one that the monitor submits.
+    /// </summary>
+    private async Task<RunProgress?> VerifyAsync(MonitorRecord monitor, PlannedRun run)
+    {
+        try
+        {
+            var expected = await BindAsync(monitor, run);
+            var submitted = await service.GetSubmissionAsync(run.Id, monitor.GetCaller());
+            return submitted.Text == expected.Text && !submitted.IsSweepOnly
+                ? null
+                : new RunProgress.Failed($"another campaign has taken the id {run.Id}", Exists: false);
+        }
+        catch (GridException e) when (IsPermanent(e))
+        {
+            return new RunProgress.Failed($"the campaign of the run cannot be verified: {e.Message}");
+        }
+    }
+
     private async Task<RunProgress> SubmitAsync(RemoteCluster cluster, MonitorRecord monitor, PlannedRun run)
     {
         if (run.IsSweep)
@@ -103,9 +133,7 @@ internal sealed class CampaignRuns(
 
         try
         {
-            var tables = await archive.ReadTablesAsync(monitor);
-            var (campaign, _) = await campaigns.BindAsync(monitor.Definition.Text, tables, run.Inputs, cluster.Caller);
-            campaign = run.IsSweep ? campaign : MonitorCampaigns.RestrictToCurrent(campaign);
+            var campaign = await BindAsync(monitor, run);
             var submission = new CampaignSubmission(campaign.Text, ScenarioPlan.DefaultBlockPaths)
             {
                 Id = run.Id,

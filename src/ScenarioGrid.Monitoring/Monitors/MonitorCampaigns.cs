@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
@@ -36,10 +37,16 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         Require(references.Any(reference => !IsFixed(reference)),
             "the campaign follows no registered instance, so its result would never change; write at least one "
             + "instance as {from: NAME}, without a version or a date");
-        Check(campaign!);
+        Check(campaign);
+        var followed = references.Zip(source.Registry.Snapshots).Where(pair => !IsFixed(pair.First))
+            .ToDictionary(pair => pair.First.Name, pair => pair.Second.Content.Definition);
+        var overrides = SnapshotOverrides.Find(text, campaign, followed);
+        Require(overrides.Count == 0,
+            $"the campaign sets {string.Join(", ", overrides)}, which a followed snapshot supplies, so the monitor "
+            + "would miss a change on the chain; leave it out of the instance and of 'current' (write 'current: {}')");
         var used = references.Zip(source.Registry.Snapshots, (reference, snapshot) =>
             RegistryInputs.ToInput(snapshot.Instance, snapshot.Summary, IsFixed(reference)));
-        return (campaign!, [.. used]);
+        return (campaign, [.. used]);
     }
 
     /// <summary>Returns the campaign with only its current configuration, which keeps its stress cases, attacks, time
@@ -68,7 +75,7 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         campaign.Sweep.Axes.Any(axis => axis.IsSwept) || campaign.Sweep.Presets.Count > 0;
 
     /// <exception cref="GridException">INVALID, unless the condition holds.</exception>
-    public static void Require(bool condition, string problem)
+    public static void Require([DoesNotReturnIf(false)] bool condition, string problem)
     {
         if (!condition)
         {

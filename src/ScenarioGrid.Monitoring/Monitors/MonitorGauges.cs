@@ -65,7 +65,12 @@ internal sealed class MonitorGauges : IDisposable
     private double GetState(Report report)
     {
         var state = report.Monitor.Assess(_time.GetUtcNow()).State;
-        return (int)(state == MonitorState.Pass && report.IsInDoubt ? MonitorState.Error : state);
+        return (int)(state switch
+        {
+            MonitorState.Pass when report.IsInDoubt => MonitorState.Error,
+            MonitorState.Pass when report.Monitor.HasUnevaluatedData() => MonitorState.Pending,
+            _ => state,
+        });
     }
 
     private double GetDataAge(Report report)

@@ -172,7 +172,7 @@ internal sealed class MonitorProcess
         // Data that expired while no silo was running is recorded as stale, even if it has been renewed since.
         var previousTick = Now - 2 * _services.Options.MinInterval;
         await UpdateAsync(current =>
-            current.Assess(previousTick).State == MonitorState.Stale ? current.RecordState(Now) : current);
+            current.Assess(previousTick).State == MonitorState.Stale ? current.RecordExpiry(Now) : current);
         var observed = await _services.Inputs.ObserveAsync(_stored.Value!);
         var monitor = await UpdateAsync(current => current.Observe(observed).RecordState(Now).PlanEvaluation(Now));
         TimeSpan? delay = null;

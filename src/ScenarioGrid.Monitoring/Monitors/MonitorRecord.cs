@@ -151,7 +151,7 @@ internal sealed record MonitorRecord
 
 /// <summary>A reading of the registered instances that a campaign refers to.</summary>
 /// <param name="Inputs">The newest snapshots, and those of fixed references. Their order never changes.</param>
-/// <param name="RefreshError">The failure of the latest refresh of an instance, or null.</param>
+/// <param name="RefreshError">The description of a failed or overdue refresh of an instance, or null.</param>
 /// <param name="Missing">The description of an instance that has no snapshot any more, or null.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.MonitorObservation")]

@@ -69,6 +69,19 @@ internal static class MonitorRules
         return monitor.Append(entry with { Inputs = monitor.Result?.Inputs ?? entry.Inputs });
     }
 
+    /// <summary>Records stale data with the time at which it expired, so that no earlier state covers that period.
+    /// </summary>
+    public static MonitorRecord RecordExpiry(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        var oldest = FindOldest(monitor.Result?.Inputs ?? monitor.Observed.Inputs);
+        var expiry = (oldest.DataTime + monitor.Definition.MaxDataAge).AddTicks(1);
+
+        // The times in the history never decrease.
+        MonitorEntry?[] latest = [monitor.Recent.LastOrDefault(), monitor.LastEvaluation, monitor.LastSweep];
+        var time = latest.Select(entry => entry?.Time ?? monitor.Since).Append(monitor.Since).Append(expiry).Max();
+        return monitor.RecordState(time < now ? time : now);
+    }
+
     /// <summary>Plans an evaluation of the newest snapshots if one is due and none is in progress.</summary>
     public static MonitorRecord PlanEvaluation(this MonitorRecord monitor, DateTimeOffset now)
     {
@@ -102,6 +115,7 @@ internal static class MonitorRules
             RunError = null,
             Outage = null,
             FailedRuns = 0,
+            LastSweep = outcome.Status == RunStatus.Pass ? null : monitor.LastSweep,
         };
         var (state, reason) = AssessResult(next, now);
         var entry = next.CreateEntry(MonitorEntryKind.Evaluation, state, reason, now) with
@@ -250,7 +264,7 @@ internal static class MonitorRules
         var result = monitor.Result;
         if ((monitor.Observed.RefreshError ?? DescribeStaleData(monitor, now)) is { } problem)
         {
-            var verdict = result is null ? "" : $"; on that data, {result.Reason}";
+            var verdict = result is null ? "" : $"; on the last snapshot, {result.Reason}";
             return (MonitorState.Stale, problem + verdict);
         }
 

@@ -109,7 +109,7 @@ internal sealed class MonitorService(
         {
             // The value is not repeated unless it is a name, because it could be a secret URL.
             Require(webhook is not null && SafeName.IsValid(webhook), $"a webhook is given by its name; {known}");
-            Require(options.Webhooks.ContainsKey(webhook!), $"there is no webhook '{webhook}'; {known}");
+            Require(options.Webhooks.ContainsKey(webhook), $"there is no webhook '{webhook}'; {known}");
         }
     }
 

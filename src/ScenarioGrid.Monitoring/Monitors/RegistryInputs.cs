@@ -5,8 +5,36 @@ using ScenarioGrid.Monitoring.Registry;
 namespace ScenarioGrid.Monitoring.Monitors;
 
 /// <summary>The inputs of monitors, read from the registry on behalf of their owners.</summary>
-internal sealed class RegistryInputs(RegistryService registry, IGrainFactory grains) : IMonitorInputs
+internal sealed class RegistryInputs(RegistryService registry, IGrainFactory grains, TimeProvider time) : IMonitorInputs
 {
+    /// <summary>A refresh is overdue after this many intervals and <see cref="ImportAllowance"/> without a success.
+    /// </summary>
+    private const int MaxMissedIntervals = 3;
+
+    private static readonly TimeSpan ImportAllowance = TimeSpan.FromMinutes(15);
+
+    /// <summary>Returns the reason why the refreshes of an instance make its data stale, or null.</summary>
+    /// <param name="input">The newest snapshot. Its time counts until a refresh has succeeded.</param>
+    /// <param name="refresh">The state of the refreshes, or null if there is no schedule.</param>
+    /// <param name="now">The present time.</param>
+    public static string? DescribeRefreshProblem(MonitorInput input, RefreshStatus? refresh, DateTimeOffset now)
+    {
+        if (refresh is null)
+        {
+            return null;
+        }
+
+        if (refresh.Error is { } cause)
+        {
+            return MonitorRules.Shorten($"the latest refresh of {input.Instance} failed: {cause}");
+        }
+
+        var maxWait = TimeSpan.FromSeconds(MaxMissedIntervals * refresh.Schedule.IntervalSeconds) + ImportAllowance;
+        return now - (refresh.LastSuccess ?? input.DataTime) > maxWait
+            ? $"the refresh of {input.Instance} is overdue, as none has succeeded for {MonitorRules.Format(maxWait)}"
+            : null;
+    }
+
     /// <summary>Describes a snapshot as the input of a monitor.</summary>
     public static MonitorInput ToInput(string instance, SnapshotSummary snapshot, bool isFixed) =>
         new(instance, snapshot.Version, snapshot.ConfirmedBlock?.Number, snapshot.ConfirmedTime, isFixed);
@@ -59,9 +87,7 @@ internal sealed class RegistryInputs(RegistryService registry, IGrainFactory gra
             return new Observation([known]);
         }
 
-        var error = status.Refresh?.Error is { } cause
-            ? MonitorRules.Shorten($"the latest refresh of {known.Instance} failed: {cause}")
-            : null;
-        return new Observation([ToInput(known.Instance, latest, isFixed: false)], error);
+        var input = ToInput(known.Instance, latest, isFixed: false);
+        return new Observation([input], DescribeRefreshProblem(input, status.Refresh, time.GetUtcNow()));
     }
 }

@@ -45,7 +45,7 @@ internal static class RunSummaries
             return recommendation?.Reason switch
             {
                 null => "there is no recommendation, because the sweep varies circumstances and not decisions",
-                DecisionReason.NonePasses => "no configuration of the sweep is shown to meet every limit",
+                DecisionReason.NonePasses => "no configuration of the sweep passes every limit",
                 DecisionReason.CurrentUndecided => "no change is recommended, as the current result is undecided",
                 DecisionReason.Untested => "no change is recommended, as an attack cannot take effect in the scenario",
                 DecisionReason.CurrentNotEvaluated => "the current configuration has no result",
@@ -116,7 +116,7 @@ internal static class RunSummaries
     private static string Describe(LimitReading limit)
     {
         var place = limit.Case is null ? "" : $" with {limit.Case}";
-        var outcome = limit.Verdict == Verdict.Fail ? "which breaches" : "which is not shown to meet";
+        var outcome = limit.Verdict == Verdict.Fail ? "which breaches" : "which is too uncertain to pass";
         return $"{limit.Measure} is {limit.ValueText}{place}, {outcome} the limit {limit.Comparison} {limit.LimitText}";
     }
 

@@ -12,6 +12,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Monitors;
 using ScenarioGrid.Monitoring.Settings;
+using ScenarioGrid.Monitoring.Tests.Registry;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;
 
@@ -129,13 +130,62 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_snapshot_with_which_the_campaign_is_invalid_is_an_error()
+    public async Task A_setting_that_a_later_snapshot_supplies_is_an_error()
     {
         await StartAsync();
-        await AddAsync(Scenario + Limits + "current: {bridge.threshold: 11}\n");
+        var content = new SnapshotContent("{kind: multisig-bridge, signers: 19}", _cluster.Clock.GetUtcNow());
+        await _cluster.Registry.PushSnapshotAsync("main-bridge", content, Ann);
+        await AddAsync(Scenario + Limits + "current: {bridge.threshold: 9}\n");
         await WaitForAsync(status => status.State == MonitorState.Pass);
-        await PushAsync(threshold: 5, signers: 7);
-        Assert.Equal(MonitorState.Error, (await ReceiveAsync()).Data.Entry.State);
+        await PushAsync(threshold: 19);
+        var entry = (await ReceiveAsync()).Data.Entry;
+        Assert.Equal(MonitorState.Error, entry.State);
+        Assert.Contains("sets bridge.threshold", entry.Reason);
+    }
+
+    [Fact]
+    public async Task The_terms_of_a_followed_book_may_be_cut_but_not_replaced()
+    {
+        const string Lending = """
+            version: 1
+            campaign: lending
+            paths: 64
+            scenario:
+              horizon: 1h
+              tick: 5m
+              instances:
+                eth: {kind: gbm-market, spot: 2000 USD}
+                ethereum: {kind: proof-of-stake-chain, market: eth}
+                pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 80M USD}
+                feed: {kind: push-feed, chain: ethereum, market: eth}
+                lending: {from: lender, chain: ethereum, oracles: {ETH: feed}, routers: {ETH: pool}}
+            limits: [lending.badDebt.mean < 1M USD]
+
+            """;
+        await StartAsync();
+        await SnapshotTransfer.PushAsync(_cluster.Registry, "lender", TestSnapshots.Lender(10), Ann);
+        string[] settings = ["liquidationThreshold: 70 %", "liquidationBonus: 6 %", "ltv: 60 %", "supplyCap: 1M USD"];
+        foreach (var setting in settings)
+        {
+            var text = Lending + $"current: {{lending.assets.WETH.{setting}}}";
+            var error = await Assert.ThrowsAsync<GridException>(() => AddAsync(text));
+            Assert.Contains("a followed snapshot supplies", error.Message);
+        }
+
+        await AddAsync(Lending + "current: {lending.assets.WETH.thresholdCut: 0 %}");
+    }
+
+    [Fact]
+    public async Task Another_campaign_with_the_id_of_the_next_run_is_not_adopted()
+    {
+        await StartAsync();
+        await AddAsync(Scenario + Limits);
+        var run = (await WaitForAsync(status => status.State == MonitorState.Pass)).LastEvaluation!.Run!;
+        var passing = await _cluster.Campaigns.GetSubmissionAsync(run, Ann);
+        await _cluster.Campaigns.SubmitAsync(passing with { Id = run[..^1] + "2" }, Ann);
+        await PushAsync(threshold: 19);
+        Assert.StartsWith("another campaign has taken the id", (await ReceiveAsync()).Data.Entry.Reason);
+        Assert.Equal(MonitorState.Fail, (await ReceiveAsync()).Data.Entry.State);
     }
 
     [Fact]
@@ -146,6 +196,9 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         [
             Scenario, Scenario + Limits + Sweep, Campaign.Replace("main-bridge", "other"),
             Campaign.Replace("main-bridge", "main-bridge, version: 1"), "{",
+            Scenario + Limits + Sweep + "current: {bridge.threshold: 11}",
+            Scenario + Limits + "sweep: {bridge.threshold: [11]}",
+            Campaign.Replace("main-bridge", "main-bridge, threshold: 11"),
         ];
         foreach (var text in invalid)
         {
@@ -272,9 +325,9 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await PushAsync(threshold: 9);
     }
 
-    private Task<PushResponse> PushAsync(int threshold, int signers = 19)
+    private Task<PushResponse> PushAsync(int threshold)
     {
-        var definition = $"kind: multisig-bridge\nsigners: {signers}\nthreshold: {threshold}\navailability: 92 %\n";
+        var definition = $"kind: multisig-bridge\nsigners: 19\nthreshold: {threshold}\navailability: 92 %\n";
         var content = new SnapshotContent(definition, _cluster.Clock.GetUtcNow());
         return _cluster.Registry.PushSnapshotAsync("main-bridge", content, Ann);
     }

@@ -83,9 +83,46 @@ public class MonitorProcessTests
     public async Task Data_that_expired_while_no_silo_ran_is_recorded_as_stale()
     {
         var monitor = await CreatePassingAsync();
+        var expiry = monitor.Latest.DataTime + TimeSpan.FromHours(2);
         monitor.Latest = monitor.Latest with { DataTime = monitor.Now + TimeSpan.FromDays(7) };
         await monitor.RunAfterAsync(TimeSpan.FromDays(7));
         Assert.Equal([MonitorState.Stale, MonitorState.Pass], monitor.AlertedStates);
+        Assert.Equal(expiry, (await monitor.ReadHistoryAsync())[1].Time, TimeSpan.FromSeconds(1));
+    }
+
+    [Theory]
+    [InlineData(45, true, false)]
+    [InlineData(46, true, true)]
+    [InlineData(46, false, true)]
+    public void A_refresh_is_overdue_after_three_intervals_and_15_minutes(int minutes, bool hasRun, bool isOverdue)
+    {
+        var start = DateTimeOffset.UnixEpoch;
+        var input = new MonitorInput("aave", 1, 100, start, IsFixed: false);
+        var schedule = new RefreshSchedule("node", "aave-v3", "0x", IntervalSeconds: 600);
+        var refresh = new RefreshStatus(schedule, IsPending: true, null, hasRun ? start : null, null, 0);
+        var problem = RegistryInputs.DescribeRefreshProblem(input, refresh, start.AddMinutes(minutes));
+        Assert.Equal(isOverdue, problem is not null);
+    }
+
+    [Fact]
+    public async Task A_pass_withdraws_the_recommendation_of_an_earlier_sweep()
+    {
+        var monitor = await CreatePassingAsync();
+        await monitor.PushAndRunAsync(RunStatus.Fail);
+        Assert.NotNull(monitor.Stored.Value!.LastSweep);
+        await monitor.PushAndRunAsync(RunStatus.Pass);
+        Assert.Null((await monitor.Process.GetStatusAsync(monitor.Stored.Value!)).LastSweep);
+    }
+
+    [Fact]
+    public async Task The_gauge_shows_no_pass_while_a_newer_snapshot_is_being_evaluated()
+    {
+        var monitor = await CreatePassingAsync();
+        monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
+        await monitor.PushAndRunAsync(RunStatus.Fail);
+        using var gauges = new MonitorGauges(monitor.Services);
+        gauges.Publish(monitor.Stored.Value!, isInDoubt: false, monitor.Now);
+        Assert.Equal((int)MonitorState.Pending, ReadGauges(gauges)["state"]);
     }
 
     [Fact]
@@ -147,7 +184,7 @@ public class MonitorProcessTests
         monitor.Outcome = _ => monitor.Submitted.Count == 1 ? new RunProgress.Orphaned() : null;
         await monitor.RunAsync();
         Assert.Equal(MonitorState.Pass, await monitor.GetStateAsync());
-        Assert.Equal(monitor.Submitted.Keys.Take(1), monitor.Discarded);
+        Assert.Equal(monitor.Submitted.Keys.First(), Assert.Single(monitor.Discarded));
         Assert.Empty(monitor.Received);
     }
 
