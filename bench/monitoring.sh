@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures what idle registered instances and monitors cost on Redis and three silos with default settings, and how
-# they are spread over the silos. It needs Linux, redis-server, curl and jq, and takes about eight minutes.
+# they are spread over the silos. It needs Linux, redis-server, curl and jq, and takes about ten minutes.
 # usage: [INSTANCES=1000] [MONITORS=100] [SETTLE=60] [WINDOW=120] [SILO=ScenarioGrid.Silo.dll] bench/monitoring.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -107,6 +107,11 @@ YAML
   done
 }
 
+remove_all() {
+  for n in $(seq "$monitors"); do api "monitors/monitor-$n" -X DELETE; done
+  for n in $(seq "$instances"); do api "instances/pool-$n" -X DELETE; done
+}
+
 wait_until_all_pass() {
   for _ in $(seq 300); do
     api monitors
@@ -133,7 +138,6 @@ silo=${SILO:-src/ScenarioGrid.Silo/bin/Release/net10.0/ScenarioGrid.Silo.dll}
 redis_port=$((20000 + RANDOM % 10000))
 
 start_cluster
-measure "empty cluster"
 register_instances
 add_monitors
 wait_until_all_pass
@@ -141,3 +145,7 @@ print_spread instances registered-venue
 print_spread monitors scenariogrid.monitor
 measure "$instances instances and $monitors monitors"
 wait_until_all_pass
+
+# The empty cluster is measured last. In its first minutes, a silo spends more time on compiling than on the monitors.
+remove_all
+measure "after their removal"
