@@ -13,7 +13,8 @@ public partial class ReadmeTests
         ["build", "test", "run", "restore", "publish", "format", "pack", "tool"];
 
     /// <summary>Prefixes of the paths that commands create, which are not in the repository.</summary>
-    private static readonly string[] GeneratedPaths = ["runs", "artifacts/", "bin/", "campaign.yaml", "markets.yaml"];
+    private static readonly string[] GeneratedPaths =
+        ["runs", "artifacts/", "bin/", "campaign.yaml", "connections.yaml", "markets.yaml"];
 
     private static readonly string[] Suffixes = [".yaml", ".csproj", ".sln", ".cs", ".md", ".txt", ".sh"];
 

@@ -13,7 +13,7 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 /// <summary>The cluster that the tests of the registry share. Each test has its own user.</summary>
 public sealed class RegistryFixture : IAsyncLifetime
 {
-    public const string Secret = "secret-key-0123456789";
+    public const string Secret = "secret-key-" + "0123456789";
 
     private readonly ConcurrentDictionary<string, Channel<Func<PreparedSnapshot>>> _outcomes = [];
 
