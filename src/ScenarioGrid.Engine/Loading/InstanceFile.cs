@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="Definition">The text for <see cref="InstanceDefinition"/>.</param>
 /// <param name="Tables">The tables that the definition refers to.</param>
 /// <param name="Description">The description in the file, and the names of any slots that were left out.</param>
-/// <param name="Warnings">The warnings that the file lists.</param>
+/// <param name="Warnings">The warnings that the file lists, and one for a book that is under water.</param>
 /// <param name="FullBook">All borrowers of a book whose table merges them, or null if there are too many.</param>
 public sealed record InstanceFile(
     string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings, Table? FullBook)
@@ -54,7 +54,8 @@ public sealed record InstanceFile(
         Table? fullBook = null;
         foreach (var input in kind.DataInputs)
         {
-            if (instance.TryGet(input.Name, out var value) && Import(input, value, folders, problems) is { } table)
+            var value = instance.TryGet(input.Name, out var written) ? AcceptUnderwater(input, written) : null;
+            if (value is not null && Import(input, value, folders, problems) is { } table)
             {
                 tables.Add(table);
                 changes[input.Name] = new SpecScalar(null, "", value.File, 1, 1, table.Reference, true, 0);
@@ -75,7 +76,23 @@ public sealed record InstanceFile(
             .Select(item => keys.As<SpecScalar>(item, "warnings", "a list of texts")?.Text ?? "");
         var description = (keys.OptionalText(root, "description") + omitted).Trim();
         var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
-        return new InstanceFile(text, set, description, [.. warnings], fullBook);
+        var underwater = problems.Warnings.Where(item => item.Code == "UNDERWATER_BOOK").Select(item => item.Message);
+        return new InstanceFile(text, set, description, [.. warnings, .. underwater], fullBook);
+    }
+
+    /// <summary>Accepts a book that is under water unless the file says otherwise. Rejecting it would leave monitors
+    /// with the data from before a crash.</summary>
+    private static SpecNode AcceptUnderwater(DataInputInfo input, SpecNode value)
+    {
+        const string Key = "acceptUnderwater";
+        var isBook = DataFormats.Find(input) is PositionBookFormat or PerpetualBookFormat;
+        if (!isBook || value is not SpecMap map || map.TryGet(Key, out _))
+        {
+            return value;
+        }
+
+        var accepted = new SpecScalar(null, "", map.File, 1, 1, "true", true, 0);
+        return CampaignOverrides.Copy(map, new Dictionary<string, SpecNode> { [Key] = accepted });
     }
 
     private static Table? Import(DataInputInfo input, SpecNode value, InputFolders folders, DiagnosticBag problems)

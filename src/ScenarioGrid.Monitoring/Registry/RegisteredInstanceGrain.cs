@@ -188,6 +188,9 @@ internal abstract partial class RegisteredInstanceGrain(
     {
         var kind = SnapshotRules.Check(content, context.Catalog, Now).Name;
         CheckKind(state, kind);
+
+        // A time from a clock that is ahead would make the next snapshot seem older than this one.
+        content = content.DataTime > Now ? content with { DataTime = Now } : content;
         var hash = SnapshotRules.ComputeHash(content);
         var repeated = VersionHistory.FindRepeated(state, content, hash, Key.Name);
         state = repeated is null

@@ -12,8 +12,10 @@ internal static class BridgeAnswers
 
     private static readonly string[] s_valueParameters = ["tvl", "value", "liquidity", "liabilities"];
 
+    private static readonly string[] s_theftParameters = ["limit", "detectionTime", "responseTime"];
+
     private static readonly string[] s_parameters =
-        ["signers", "threshold", "limit", "detectionTime", "responseTime", .. s_valueParameters];
+        ["signers", "threshold", .. s_theftParameters, .. s_valueParameters];
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
@@ -21,8 +23,9 @@ internal static class BridgeAnswers
         var signers = Figures.FindValue(instance, "signers");
         var threshold = signers is null ? null : Figures.FindValue(instance, "threshold");
         var value = s_valueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
-        var limit = FindDailyLimit(instance);
-        var theft = FindLargestTheft(instance);
+        var unstated = ListUnstatedLimits(instance);
+        var limit = unstated.Length == 0 ? FindDailyLimit(instance) : null;
+        var theft = unstated.Length == 0 ? FindLargestTheft(instance) : null;
         var atRisk = theft ?? value;
         InstanceFigure?[] figures =
         [
@@ -32,8 +35,15 @@ internal static class BridgeAnswers
             Create("outflowLimit", "the most that can leave in 24 hours", limit, Usd.Info),
             Create("heldValue", "the value held", value, Usd.Info),
         ];
-        string[] notes = [Explain(theft, value), .. Figures.DescribeDefaults(instance, s_parameters)];
-        return new InstanceAnswers(0, [.. figures.OfType<InstanceFigure>()], notes)
+        List<string> notes = [Explain(theft, value)];
+        if (unstated.Length > 0)
+        {
+            notes.Add($"No outflow limit is counted, because the snapshot does not set {string.Join(", ", unstated)}.");
+        }
+
+        var used = unstated.Length == 0 ? s_parameters : [.. s_parameters.Except(s_theftParameters)];
+        notes.AddRange(Figures.DescribeDefaults(instance, used));
+        return new InstanceAnswers(0, [.. figures.OfType<InstanceFigure>()], [.. notes])
         {
             Security = new((int?)signers, (int?)threshold, limit, limit is null ? null : DaySeconds, atRisk),
         };
@@ -64,14 +74,31 @@ internal static class BridgeAnswers
         return component["prize"].Span.ToArray().Max();
     }
 
-    private static double? FindDailyLimit(InstanceSpec instance)
+    private static string? FindLimiter(InstanceSpec instance)
     {
         var index = instance.Kind.IndexOf("limit");
-        var choice = index < 0 ? null : instance.Kind.Parameters[index].Choices?[(int)instance.Values[index]];
+        return index < 0 ? null : instance.Kind.Parameters[index].Choices?[(int)instance.Values[index]];
+    }
+
+    /// <summary>Returns the sizes of the outflow limits that have only their default, and so are no evidence.</summary>
+    private static string[] ListUnstatedLimits(InstanceSpec instance)
+    {
+        string[] sizes = FindLimiter(instance) switch
+        {
+            "token-bucket" => ["bucketCapacity", "bucketRate"],
+            "governor" => ["dailyLimit"],
+            "both" => ["bucketCapacity", "bucketRate", "dailyLimit"],
+            _ => [],
+        };
+        return [.. sizes.Except(instance.WrittenParameters)];
+    }
+
+    private static double? FindDailyLimit(InstanceSpec instance)
+    {
         var daily = Figures.FindValue(instance, "dailyLimit");
         var refill = DaySeconds * Figures.FindValue(instance, "bucketRate");
         var bucket = Figures.FindValue(instance, "bucketCapacity") + refill;
-        return choice switch
+        return FindLimiter(instance) switch
         {
             "token-bucket" => bucket,
             "governor" => daily,

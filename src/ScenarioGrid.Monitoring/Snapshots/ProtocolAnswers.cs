@@ -80,6 +80,13 @@ internal static class ProtocolAnswers
             yield return Figures.Dollars(
                 $"aboveCollateralAfterFall{percent}", $"debt above collateral {fall}", risk.DebtAboveCollateral);
         }
+
+        var afterRise = exposure.PriceMoves[0].At(30 / 100.0);
+        var rise = $"after volatile assets rise {QuantityFormat.Text(0.3, Fraction.Info)}{suffix}";
+        yield return Figures.Dollars(
+            "liquidatableAfterRise30", $"debt liquidatable {rise}", afterRise.LiquidatableDebt);
+        yield return Figures.Dollars(
+            "aboveCollateralAfterRise30", $"debt above collateral {rise}", afterRise.DebtAboveCollateral);
     }
 
     private static IEnumerable<string> ListNotes(InstanceSpec instance, bool isFull)

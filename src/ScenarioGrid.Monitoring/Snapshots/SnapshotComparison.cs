@@ -13,9 +13,8 @@ internal static class SnapshotComparison
     /// <summary>The relative change from which a figure is listed before the changed parameters.</summary>
     private const double LargeChange = 0.05;
 
-    /// <summary>The prefixes of the figures that give one quantity at several health factors or price falls.</summary>
-    private static readonly string[] s_series =
-        ["debtBelowHealth", "liquidatableAfterFall", "aboveCollateralAfterFall"];
+    /// <summary>The prefixes of the figures that give one quantity at several health factors or price moves.</summary>
+    private static readonly string[] s_series = ["debtBelowHealth", "liquidatableAfter", "aboveCollateralAfter"];
 
     public static SnapshotDiff Compare(
         SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second)

@@ -30,6 +30,17 @@ public sealed class AnswerTests(RegistryFixture fixture)
     }
 
     [Fact]
+    public async Task A_book_that_is_under_water_is_accepted_with_a_warning()
+    {
+        var lender = Lender(90);
+        var answers = await PushAsync(lender);
+
+        Assert.Contains(lender.Content.Warnings!, warning => warning.Contains("under water"));
+        Assert.Equal(90e6, answers.Figure("debtBelowHealth105"), 1.0);
+        Assert.Equal(0, answers.Figure("liquidatableAfterRise30"));
+    }
+
+    [Fact]
     public async Task Numbers_without_a_unit_are_compared_in_four_digits()
     {
         string[] values = ["0.0529087931118", "0.402757787741", "0.402761"];
@@ -97,6 +108,7 @@ public sealed class AnswerTests(RegistryFixture fixture)
 
     [Theory]
     [InlineData("kind: council-treasury, value: 30M USD, limit: none", null, 30e6)]
+    [InlineData("kind: multisig-bridge, tvl: 300M USD", null, 300e6)]
     [InlineData("kind: multisig-bridge, tvl: 30M USD, limit: token-bucket, bucketCapacity: 1M USD, "
         + "bucketRate: 1 USD/s, detectionTime: 1h, responseTime: 1h", 1_086_400.0, 1_007_200)]
     public async Task The_value_at_risk_of_a_set_of_signers_is_bounded_by_its_limits(

@@ -72,6 +72,14 @@ public sealed class HistoryTests(RegistryFixture fixture)
         () => PushAsync(Pool(1) with { DataTime = fixture.Cluster.Clock.GetUtcNow().AddDays(1) }));
 
     [Fact]
+    public async Task Data_from_a_clock_that_is_ahead_does_not_block_the_next_push()
+    {
+        await PushAsync(Pool(1) with { DataTime = fixture.Cluster.Clock.GetUtcNow().AddMinutes(10) });
+
+        Assert.True((await PushAsync(Pool(2) with { DataTime = fixture.Cluster.Clock.GetUtcNow() })).IsNewVersion);
+    }
+
+    [Fact]
     public async Task Versions_are_read_from_storage_by_number_and_by_time()
     {
         await PushAsync(Pool(10));
