@@ -183,9 +183,9 @@ public sealed class InstanceReferences
             problems.Add(instance, Code, $"give {VersionKey} or {AsOfKey}, but not both");
         }
 
-        return name is null || problems.Count > errorsBefore
-            ? null
-            : new InstanceReference(name.Text, version > 0 ? version : null, asOf);
+        int? fixedVersion = version > 0 ? version : null;
+        var isValid = name is not null && problems.Count == errorsBefore;
+        return isValid ? new InstanceReference(name!.Text, fixedVersion, asOf) : null;
     }
 
     /// <summary>Reads a time in UTC. A date stands for the end of that day.</summary>
