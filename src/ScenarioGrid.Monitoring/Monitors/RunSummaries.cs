@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -27,7 +28,7 @@ internal static class RunSummaries
         var problems = string.Join("; ", limits.Where(limit => limit.Verdict == decisive).Select(Describe));
         var summary = status switch
         {
-            RunStatus.Pass => "the current configuration meets every limit",
+            RunStatus.Pass => DescribePass(campaign, cell),
             RunStatus.NotTested =>
                 $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
             _ when problems.Length > 0 => problems,
@@ -60,6 +61,21 @@ internal static class RunSummaries
         });
         var caveat = recommendation.IsProvisional ? "; a wider range could contain a better configuration" : "";
         return $"change {string.Join(" and ", changes)}{caveat}";
+    }
+
+    /// <summary>Describes a pass together with the reservations that do not change its status.</summary>
+    private static string DescribePass(Campaign campaign, EvaluatedCell cell)
+    {
+        var text = "the current configuration meets every limit";
+        if (cell.BrokenCases.Count() is > 0 and var failed)
+        {
+            text += FormattableString.Invariant(
+                $" in the base case, but fails {failed} of {cell.StressCases.Count} stress cases");
+        }
+
+        return PassiveBorrowers.FindUncalibrated(campaign, cell.Settings).Count == 0
+            ? text
+            : text + "; this assumes that borrowers defend their positions, which is not calibrated";
     }
 
     /// <summary>Lists the base case, followed by the stress cases and tactics that prevent a pass.</summary>
