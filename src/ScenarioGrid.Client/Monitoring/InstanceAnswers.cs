@@ -3,7 +3,7 @@ namespace ScenarioGrid.Client.Monitoring;
 /// <summary>The risk figures of one version, computed without simulation.</summary>
 /// <param name="Version">The version.</param>
 /// <param name="Figures">The key figures, in reading order.</param>
-/// <param name="Notes">Sentences that say what the figures assume or leave out.</param>
+/// <param name="Notes">Sentences that state the assumptions and omissions of the figures.</param>
 /// <param name="Exposure">The exposure of a protocol that has a book of positions.</param>
 /// <param name="Depth">The depth of a venue.</param>
 /// <param name="Security">The signers and limits of a bridge.</param>

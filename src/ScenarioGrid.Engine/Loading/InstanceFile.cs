@@ -80,7 +80,7 @@ public sealed record InstanceFile(
         return new InstanceFile(text, set, description, [.. warnings, .. underwater], fullBook);
     }
 
-    /// <summary>Accepts a book that is under water unless the file says otherwise. Rejecting it would leave monitors
+    /// <summary>Accepts a book that is underwater unless the file forbids that. Rejecting it would leave monitors
     /// with the data from before a crash.</summary>
     private static SpecNode AcceptUnderwater(DataInputInfo input, SpecNode value)
     {

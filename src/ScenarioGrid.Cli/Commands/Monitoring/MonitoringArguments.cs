@@ -42,7 +42,7 @@ internal sealed class MonitoringArguments
         : throw new CommandException(
             ExitCode.Usage, $"{option} takes a name that the operator has configured, never a URL");
 
-    /// <summary>Tells the user if nothing is scheduled or evaluated, because no <c>ui</c> serves the folder.</summary>
+    /// <summary>Warns that schedules and monitors are idle if no <c>ui</c> serves the folder.</summary>
     public static void WarnIfStopped(MonitoringConnection connection)
     {
         if (!connection.IsRunning)
