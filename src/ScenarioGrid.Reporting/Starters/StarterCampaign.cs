@@ -201,7 +201,7 @@ public sealed class StarterCampaign
     {
         var kind = _files.Imported is { } imported
             ? $"# Its rules and its book are in {imported.File}."
-            : "kind: cdp-lending  # the rules of Aave and Compound v2";
+            : "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another version or for Morpho";
         var lender = $"""
 
                 lending:
