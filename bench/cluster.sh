@@ -63,7 +63,7 @@ peak() { awk '/VmHWM/ { printf "%.0f", $2 / 1024 }' "/proc/$1/status"; }
 case $mode in
 scaling)
   # Sample mid-campaign. JIT compilation takes about 20 s to settle, and the last cells leave some workers idle.
-  sed "s/^paths:.*/paths: 2048/" "${CAMPAIGN:-examples/coupled-crisis.yaml}" >"$work/run.yaml"
+  sed "s/^paths:.*/paths: 2048/" "${CAMPAIGN:-examples/whole-systems/coupled-crisis.yaml}" >"$work/run.yaml"
   for round in $(seq "${ROUNDS:-3}"); do
     for n in 1 2; do
       up "$n"
@@ -106,7 +106,7 @@ million)
   ;;
 flood)
   up 2 SCENARIOGRID_SUBMITS_PER_MINUTE=100000 SCENARIOGRID_REQUESTS_PER_SECOND=100000
-  sed "s/^paths:.*/paths: 4096/" examples/coupled-crisis.yaml >"$work/work.yaml"
+  sed "s/^paths:.*/paths: 4096/" examples/whole-systems/coupled-crisis.yaml >"$work/work.yaml"
   id=$(api "campaigns?id=accepted" --data-binary "@$work/work.yaml" | field campaign)
   for n in $(seq 80); do
     sed "s/^seed:.*/seed: $n/" "$work/work.yaml" >"$work/flood.yaml"

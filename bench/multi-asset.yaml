@@ -28,7 +28,7 @@ scenario:
     aave-book:
       kind: cdp-lending
       chain: chain
-      positions: {file: ../examples/data/synthetic-positions.csv, assets: ../examples/data/synthetic-assets.csv, rows: 128}
+      positions: {file: ../examples/lending/data/synthetic-positions.csv, assets: ../examples/lending/data/synthetic-assets.csv, rows: 128}
       oracles: {ETH: eth-feed, STETH: steth-feed, BTC: btc-feed, ALT: link-feed, USDC: usdc-feed}
       routers: {ETH: eth-pool, STETH: steth-pool, BTC: btc-pool, ALT: link-pool, USDC: usdc-pool}
   correlations:

@@ -10,7 +10,7 @@ dotnet build -c Release -v q --nologo src/ScenarioGrid.Cli >&2
 dotnet build -c Release -v q --nologo bench/ScenarioGrid.Bench >&2
 shopt -s nullglob
 folders=()
-for file in examples/*.yaml; do
+for file in examples/*/*.yaml; do
   name=$(sed -n 's/^campaign: *//p' "$file")
   [[ -n "$name" ]] || continue
   found=("$runs/$name"-[0-9][0-9])

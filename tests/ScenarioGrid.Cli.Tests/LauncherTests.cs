@@ -22,7 +22,7 @@ public sealed class LauncherTests : IDisposable
         File.WriteAllText(_root["dotnet"], FakeDotnet);
         File.SetUnixFileMode(_root["dotnet"], UnixFileMode.UserRead | UnixFileMode.UserExecute);
         Write("src/A/A.cs");
-        Write("examples/a.yaml");
+        Write("examples/topic/a.yaml");
     }
 
     public void Dispose() => _root.Dispose();
@@ -33,7 +33,7 @@ public sealed class LauncherTests : IDisposable
     [InlineData("src/A/wwwroot/site.css")]
     [InlineData("src/A/A.csproj")]
     [InlineData("Directory.Packages.props")]
-    [InlineData("examples/a.yaml")]
+    [InlineData("examples/topic/a.yaml")]
     public async Task A_changed_or_deleted_input_causes_a_build(string file)
     {
         Write(file);

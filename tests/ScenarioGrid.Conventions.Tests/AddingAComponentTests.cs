@@ -10,7 +10,7 @@ namespace ScenarioGrid.Conventions.Tests;
 /// <summary>The guide to adding a component shows real code and a campaign that runs.</summary>
 public partial class AddingAComponentTests
 {
-    private const string Page = "docs/adding-a-component.md";
+    private const string Page = "docs/how-to/adding-a-component.md";
 
     [Fact]
     public void The_listings_match_the_files_that_they_name()

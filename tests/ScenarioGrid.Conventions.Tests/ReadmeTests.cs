@@ -33,7 +33,7 @@ public partial class ReadmeTests
     }
 
     [Theory]
-    [InlineData("scenariogrid vanish examples/oracle-window.yaml", "no subcommand 'vanish'")]
+    [InlineData("scenariogrid vanish examples/oracles/oracle-window.yaml", "no subcommand 'vanish'")]
     [InlineData("./scenariogrid run examples/no-such-file.yaml", "no file 'examples/no-such-file.yaml'")]
     [InlineData("scenariogrid list --runes x", "Unrecognized command or argument '--runes'.")]
     [InlineData("dotnet dance", "no dotnet subcommand 'dance'")]

@@ -23,13 +23,7 @@ public class ExampleTests
 {
     private const int Paths = 16;
 
-    private static string Folder => Path.Combine(Corpus.Root, "examples");
-
-    private static readonly string[] Names =
-    [
-        .. Directory.GetFiles(Folder, "*.yaml").Select(f => Path.GetFileNameWithoutExtension(f))
-            .Order(StringComparer.Ordinal),
-    ];
+    private static readonly string[] Names = [.. ExampleFiles.Paths.Keys.Order(StringComparer.Ordinal)];
 
     public static TheoryData<string> Examples { get; } = [.. Names];
 
@@ -125,5 +119,5 @@ public class ExampleTests
     }
 
     private static Campaign Read(string example) =>
-        CampaignLoader.Load(Path.Combine(Folder, example + ".yaml"), BuiltInComponents.Catalog);
+        CampaignLoader.Load(ExampleFiles.Paths[example], BuiltInComponents.Catalog);
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that a run that is killed with SIGKILL and resumed writes the same bytes as an uninterrupted run.
-# usage: tests/faults/resume.sh [EXAMPLE]
+# usage: tests/faults/resume.sh [TOPIC/EXAMPLE]
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
@@ -8,7 +8,7 @@ child=
 cleanup() { [ -n "$child" ] && kill -9 "$child" 2>/dev/null; rm -rf "$work"; }
 trap cleanup EXIT
 cli=src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
-options=("examples/${1:-oracle-window}.yaml" --paths 16 --id same)
+options=("examples/${1:-oracles/oracle-window}.yaml" --paths 16 --id same)
 # Exit codes 98 and 99 report the verdict on the limits, which is irrelevant with so few paths.
 dotnet "$cli" run "${options[@]}" --runs "$work/uninterrupted" >/dev/null 2>&1 || [[ $? =~ ^9[89]$ ]]
 dotnet "$cli" run "${options[@]}" --runs "$work/killed" >/dev/null 2>&1 &

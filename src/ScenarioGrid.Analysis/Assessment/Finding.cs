@@ -15,7 +15,9 @@ public enum FindingSeverity
     Error,
 }
 
-/// <summary>The kind of a finding. <c>docs/verdicts.md</c> lists the subject and the figures of each.</summary>
+/// <summary>
+/// The kind of a finding. <c>docs/reference/verdicts.md</c> lists the subject and the figures of each.
+/// </summary>
 public enum FindingCode
 {
     ResultsDisputed,

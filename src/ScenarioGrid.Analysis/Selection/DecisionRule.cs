@@ -12,7 +12,9 @@ namespace ScenarioGrid.Analysis.Selection;
 /// on the <see cref="Goal"/> within noise, then the one with the fewest and smallest changes. Each change is then
 /// reverted in turn, and is dropped unless it is needed.
 /// </para>
-/// <para>An undecided result never forces a change, and is never called a pass. See docs/decision-rule.md.</para>
+/// <para>
+/// An undecided result never forces a change, and is never called a pass. See docs/method/decision-rule.md.
+/// </para>
 /// </remarks>
 /// <param name="objectives">The objectives, with the primary one first. There may be none.</param>
 /// <param name="axes">The settings that vary, in the order of the cells' settings.</param>

@@ -23,7 +23,7 @@ internal static class AttackChecks
             {
                 problems.Warn(location, "ATTACK_KIND", $"{attack.Name}: the tactics of {attack.Kind.Name} cannot be "
                     + "searched in full, so a pass may hold only for the tactic in the file. In its class, "
-                    + $"{string.Join("; ", missing)} (see docs/adding-a-component.md)");
+                    + $"{string.Join("; ", missing)} (see docs/how-to/adding-a-component.md)");
             }
         }
     }

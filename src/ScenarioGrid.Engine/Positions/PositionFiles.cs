@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Positions;
 namespace ScenarioGrid.Engine.Positions;
 
 /// <summary>The reader of a lender's positions and assets from CSV or Parquet files.</summary>
-/// <remarks>docs/positions.md describes the layouts and the checks.</remarks>
+/// <remarks>docs/reference/positions.md describes the layouts and the checks.</remarks>
 public static class PositionFiles
 {
     /// <summary>The maximum number of assets.</summary>

@@ -7,7 +7,9 @@ using static ScenarioGrid.Reporting.Formats.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>Writes a <see cref="RunAssessment"/> as JSON. <c>docs/verdicts.md</c> describes the fields.</summary>
+/// <summary>
+/// Writes a <see cref="RunAssessment"/> as JSON. <c>docs/reference/verdicts.md</c> describes the fields.
+/// </summary>
 public static class AssessmentJson
 {
     /// <summary>

@@ -7,7 +7,9 @@ using static ScenarioGrid.Reporting.Formats.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>Converts the attacks, assumptions and inputs for report.json. See <c>docs/report-json.md</c>.</summary>
+/// <summary>
+/// Converts the attacks, assumptions and inputs for report.json. See <c>docs/reference/report-json.md</c>.
+/// </summary>
 internal static class EvidenceJson
 {
     public static JsonArray ConvertAttacks(ReportData data) =>

@@ -7,7 +7,9 @@ using static ScenarioGrid.Reporting.Formats.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>Converts the recommendation for report.json. <c>docs/report-json.md</c> describes the fields.</summary>
+/// <summary>
+/// Converts the recommendation for report.json. <c>docs/reference/report-json.md</c> describes the fields.
+/// </summary>
 internal static class RecommendationJson
 {
     /// <summary>Converts the recommendation. A run without one has the same fields and the action "none".</summary>

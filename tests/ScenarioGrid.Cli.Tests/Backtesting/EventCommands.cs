@@ -6,7 +6,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 /// <summary>Runs the commands that read events.</summary>
 internal static class EventCommands
 {
-    public static string Example => Repository.Path("examples", "backtest-maker.yaml");
+    public static string Example => Repository.Path("examples", "lending", "backtest-maker.yaml");
 
     /// <summary>Runs a command that must succeed, and returns its JSON output.</summary>
     public static async Task<JsonElement> RunJsonAsync(params string[] args)

@@ -19,7 +19,7 @@ internal static class CampaignRuns
     public static Campaign Read(string name, params string[] overrides)
     {
         var localFile = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Bands", name + ".yaml");
-        var file = File.Exists(localFile) ? localFile : Path.Combine(Corpus.Root, "examples", name + ".yaml");
+        var file = File.Exists(localFile) ? localFile : ExampleFiles.Paths[name];
         var bytes = File.ReadAllBytes(file);
         var problems = new DiagnosticBag();
         var root = (SpecMap)SpecReader.Read(name, bytes, problems)!;

@@ -1,8 +1,8 @@
 namespace ScenarioGrid.Tests.Bands;
 
 /// <summary>
-/// Tests of the size of a price manipulation (push) in examples/oracle-window.yaml. A five-minute window with a 70 %
-/// liquidation threshold withstands a push to 1.5 times the price, but not a larger push with the same budget. The
+/// Tests of the size of a price manipulation (push) in examples/oracles/oracle-window.yaml. A five-minute window with a
+/// 70 % liquidation threshold withstands a push to 1.5 times the price, but not a larger push with the same budget. The
 /// example must not treat that configuration as safe.
 /// </summary>
 public class PushSizingTests

@@ -4,7 +4,7 @@ using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Tests.Lending;
 
-/// <summary>The rules of docs/lending-rules.md, on both components that implement cdp-lending.</summary>
+/// <summary>The rules of docs/method/lending-rules.md, on both components that implement cdp-lending.</summary>
 /// <remarks>Expected values follow from the contracts' sources. See that page for the formulas.</remarks>
 public abstract class LendingRulesTests(LenderForm form)
 {

@@ -281,7 +281,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     [Fact]
     public void The_example_gives_the_same_bits_at_any_block_size()
     {
-        var path = Path.Combine(Corpus.Root, "examples", "multi-asset-lending.yaml");
+        var path = ExampleFiles.Paths["multi-asset-lending"];
         var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, ["paths=24"])
             with { StressCases = StressCaseSet.None };
         string Run(int blockPaths) =>

@@ -8,7 +8,9 @@ using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.Lending;
 
-/// <summary>The lender against values computed account by account for two real books. See docs/positions.md.</summary>
+/// <summary>
+/// The lender against values computed account by account for two real books. See docs/reference/positions.md.
+/// </summary>
 public class RealBookTests(ITestOutputHelper output)
 {
     private const string Compound = "compound-v2-2023-05-09";
@@ -107,7 +109,8 @@ public class RealBookTests(ITestOutputHelper output)
         var errors = prices.Select(price => Simulate(128, price) / Simulate(10_000, price) - 1).ToList();
         output.WriteLine($"{name} {factor}: {string.Join(", ", errors.Select(error => $"{error:P1}"))}");
 
-        // The largest error is -10.1 %, for the many small tokens of Compound. It is published in docs/positions.md.
+        // The largest error is -10.1 %, for the many small tokens of Compound. It is published in
+        // docs/reference/positions.md.
         Assert.All(errors, error => Assert.InRange(error, factor == "ALT" ? -0.11 : -0.02, 0.02));
     }
 

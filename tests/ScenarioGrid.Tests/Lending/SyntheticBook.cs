@@ -3,7 +3,9 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Tests.Lending;
 
-/// <summary>The generator of the synthetic book in examples/data. No real account is behind any of its rows.</summary>
+/// <summary>
+/// The generator of the synthetic book in examples/lending/data. No real account is behind any of its rows.
+/// </summary>
 /// <remarks>
 /// Its shape follows public books of Aave v3 and Compound v2 in 2023: debts with a Pareto tail, loops of wstETH against
 /// WETH in e-mode, loops of stablecoins, and stablecoin debt against one or two volatile assets.

@@ -14,7 +14,7 @@ public class SyntheticBookTests
 
         static void Verify(string file, string expected)
         {
-            var path = Path.Combine(Corpus.Root, "examples", "data", file);
+            var path = Path.Combine(Corpus.Root, "examples", "lending", "data", file);
             if (!string.IsNullOrEmpty(Environment.GetEnvironmentVariable("SCENARIOGRID_UPDATE_SNAPSHOTS")))
             {
                 File.WriteAllText(path, expected);

@@ -130,7 +130,7 @@ public class SoundnessTests
     [Fact]
     public void The_model_in_the_documentation_gives_the_documented_results()
     {
-        var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "checking.md"));
+        var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "how-to", "model-checking.md"));
         var text = Assert.Single(Regex.Matches(page, "```yaml\n(.*?)```", RegexOptions.Singleline)).Groups[1].Value;
 
         Assert.Equal(RunStatus.Pass, ModelTests.Explore(text).Verdict);

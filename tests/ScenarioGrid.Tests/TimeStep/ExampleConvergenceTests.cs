@@ -35,7 +35,7 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
     [MemberData(nameof(ExampleTests.Examples), MemberType = typeof(ExampleTests))]
     public void The_judged_means_of_an_example_agree_with_a_finer_grid(string example)
     {
-        var file = Path.Combine(Corpus.Root, "examples", example + ".yaml");
+        var file = ExampleFiles.Paths[example];
         var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
 
         var means = FineGrids.IsOneBlock(campaign, campaign.Grid.LongestTick) ? [] : Compare(campaign);
@@ -49,7 +49,7 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
     [Fact]
     public void An_error_that_the_coupling_hides_is_found_on_uncoupled_paths()
     {
-        var file = Path.Combine(Corpus.Root, "examples", "backtest-maker.yaml");
+        var file = ExampleFiles.Paths["backtest-maker"];
         var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
         var plan = new ScenarioPlan(campaign);
         var settings = plan.Cells.Settings(0);

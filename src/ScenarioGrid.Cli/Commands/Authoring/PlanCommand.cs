@@ -27,7 +27,7 @@ internal static class PlanCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
             "Estimate the size, memory and duration of a campaign.\n\n"
-            + "Example: scenariogrid plan examples/oracle-window.yaml");
+            + "Example: scenariogrid plan campaign.yaml");
         input.AddTo(command);
         CommonOptions.AddTo(command, workers, output, noColor);
         command.SetAction(async (parsed, stop) =>

@@ -74,7 +74,7 @@ internal static class ClusterCommand
             var isDefaultFolder = path == ClusterState.DefaultFolder;
             var clusterOption = isDefaultFolder ? "" : $" --cluster {state.Address?.Text}";
             var folderOption = isDefaultFolder ? "" : $" --dir {path}";
-            terminal.WriteMessage($"next: scenariogrid submit examples/coupled-crisis.yaml{clusterOption}, or: "
+            terminal.WriteMessage($"next: scenariogrid submit campaign.yaml{clusterOption}, or: "
                 + $"scenariogrid cluster status{folderOption}");
             return ExitCode.Ok;
         });

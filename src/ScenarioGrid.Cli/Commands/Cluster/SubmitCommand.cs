@@ -42,7 +42,7 @@ internal static class SubmitCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("submit", "Run a campaign on a cluster.\n\n"
             + "Submitting the same file twice gives the same campaign. After Ctrl-C the campaign keeps running.\n\n"
-            + "Example: scenariogrid submit examples/coupled-crisis.yaml --no-wait" + ClusterOption.Help);
+            + "Example: scenariogrid submit campaign.yaml --no-wait" + ClusterOption.Help);
         input.AddTo(command);
         CommonOptions.AddTo(command, cluster, runs, id, block, priority, partitioned, noWait, output, noColor);
         command.SetAction(async (parsed, stop) =>

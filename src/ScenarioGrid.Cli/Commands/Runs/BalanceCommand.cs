@@ -25,7 +25,7 @@ internal static class BalanceCommand
         var command = new Command("balance", "Find the best configuration by adaptive search.\n\n"
             + "Evaluates a coarse sample of the sweep, then refines around the most promising cells. The resulting "
             + "run contains the cells that were evaluated.\n\n"
-            + "Example: scenariogrid balance examples/bridge-design.yaml" + ClusterOption.Help);
+            + "Example: scenariogrid balance campaign.yaml" + ClusterOption.Help);
         command.Aliases.Add("search");
         input.AddTo(command);
         search.AddTo(command);

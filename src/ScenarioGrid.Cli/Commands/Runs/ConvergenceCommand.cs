@@ -65,7 +65,7 @@ internal sealed class ConvergenceCommand
             + "Simulates one configuration in the base case on its own time grid and on a finer one, with the same "
             + "market paths (64 unless --paths is given). Compares the means of the measures that objectives and "
             + "limits use. The exit code is 98 if one differs materially.\n\n"
-            + "Example: scenariogrid convergence examples/liquidation-threshold.yaml --cell 4 --step 12s");
+            + "Example: scenariogrid convergence campaign.yaml --cell 4 --step 12s");
         _input.AddTo(command);
         CommonOptions.AddTo(command, _cell, _step, _all, _workers, _output, _noColor);
         command.SetAction(RunAsync);

@@ -25,7 +25,7 @@ internal static class ReverseStressCommand
         var command = new Command("reverse-stress", "Find the smallest stress that violates a limit.\n\n"
             + "Scales the stresses under 'uncertainties', individually and combined, until a limit is violated. A "
             + "severity of 1 is the stress that the campaign declares.\n\n"
-            + "Example: scenariogrid reverse-stress examples/oracle-window.yaml --cell 17" + ClusterOption.Help);
+            + "Example: scenariogrid reverse-stress campaign.yaml --cell 17" + ClusterOption.Help);
         command.Aliases.Add("break");
         input.AddTo(command);
         search.AddTo(command);

@@ -3,7 +3,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <summary>The longest ticks at which liquidations are accurate, and the time that they take after a shock.</summary>
 /// <remarks>
 /// The number of liquidations in a tick follows its blocks, but all of them see the price at the end of the tick. In a
-/// fast fall, a long tick therefore overstates losses. The figures are measured in docs/time-step.md.
+/// fast fall, a long tick therefore overstates losses. The figures are measured in docs/method/time-step.md.
 /// </remarks>
 internal static class LiquidationTicks
 {

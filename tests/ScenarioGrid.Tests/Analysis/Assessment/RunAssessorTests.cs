@@ -99,7 +99,7 @@ public class RunAssessorTests
     [Fact]
     public void Every_status_and_finding_code_is_documented()
     {
-        var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "verdicts.md"));
+        var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "reference", "verdicts.md"));
         var codes = Enum.GetNames<FindingCode>().Concat(Enum.GetNames<RunStatus>())
             .Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
 

@@ -59,7 +59,7 @@ public class CampaignInputsTests
     [Fact]
     public void A_book_of_positions_supplies_some_inputs_and_replaces_others()
     {
-        var file = Path.Combine(Corpus.Root, "examples", "multi-asset-lending.yaml");
+        var file = ExampleFiles.Paths["multi-asset-lending"];
         var inputs = new CampaignInputs(CampaignLoader.Load(file, BuiltInComponents.Catalog));
         Assert.Equal(InputOrigin.Data, inputs.Find("lending", "debt")!.Origin);
         Assert.Equal(InputOrigin.Data, inputs.Find("lending", "assets.wstETH.liquidationBonus")!.Origin);

@@ -47,7 +47,7 @@ public class RenameTableTests
         var rows = RenameTable.All.Select(r =>
             $"| {r.Scope.ToString().ToLowerInvariant()} | `{r.OldName}` | `{r.NewName}` | "
             + $"{string.Join(", ", r.Owners)} |");
-        var lines = File.ReadAllLines(Path.Combine(Corpus.Root, "docs", "renamed.md"));
+        var lines = File.ReadAllLines(Path.Combine(Corpus.Root, "docs", "reference", "renamed.md"));
         Assert.Equal(rows, lines.Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1));
     }
 
@@ -76,7 +76,7 @@ public class RenameTableTests
     public void A_file_with_old_names_defines_the_same_campaign_as_its_new_version(string example)
     {
         var old = Bind(TestCampaigns.ReadCase($"old-names/{example}"), new DiagnosticBag())!;
-        var current = TestCampaigns.Parse(File.ReadAllText(Path.Combine(Corpus.Root, "examples", $"{example}.yaml")));
+        var current = TestCampaigns.Parse(File.ReadAllText(ExampleFiles.Paths[example]));
         Assert.Contains(old.Warnings, warning => warning.Code == Rename.WarningCode);
         Assert.Equal(current.Instances.SelectMany(i => i.Values), old.Instances.SelectMany(i => i.Values));
         Assert.Equal(current.Measures.Select(m => m.Name), old.Measures.Select(m => m.Name));

@@ -210,7 +210,7 @@ public sealed class SharingTests
     {
         const int Ticks = 32;
         var store = CreateStore();
-        foreach (var file in Directory.GetFiles(Path.Combine(Corpus.Root, "examples"), "*.yaml"))
+        foreach (var file in ExampleFiles.Paths.Values)
         {
             var read = CampaignLoader.Load(file, BuiltInComponents.Catalog);
             var campaign = read with

@@ -1,0 +1,52 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+version: 1
+campaign: challenge-window
+description: >-
+  Is a challenge window of 7 days with two watchers safe, and if not, what is the smallest change that makes it safe? An
+  attacker can bribe block builders to censor challenges, or make a false claim and hope that every watcher is offline.
+  A longer window raises the bribes, but locks capital and delays withdrawals. The defenders have 1M USD for priority
+  fees.
+seed: 20240601
+paths: 512
+scenario:
+  horizon: 30d
+  tick: 30m
+  stressTick: 15m # The attack lasts for days, and shorter ticks give the same means.
+  instances:
+    eth: {kind: merton-jump-market, spot: 2000 USD}
+    ethereum: {kind: proof-of-stake-chain, market: eth}
+    rollup:
+      kind: optimistic-rollup
+      chain: ethereum
+      tvl: 1500M USD
+      airgap: 12h
+      moves: 37
+      stallTime: 10m
+      watchers: 3
+      availability: 75 %
+      detectionTime: 12h
+      censorshipOnset: 0.0005
+      censorshipEnd: 0.002
+      censoredInclusion: 0.02
+      fraudRate: 0.1 /yr
+  stress:
+    - {at: 9d, shock: gas-demand, chain: ethereum, multiple: 3, for: 4d}
+    - {at: 10d, attack: challenge-censorship, target: rollup, budget: 500M USD, claim: 500M USD,
+       defenderBudget: 1M USD}
+uncertainties:
+  challenge-censorship.budget: [1000M USD]
+  challenge-censorship.claim: [800M USD]
+  rollup.detectionTime: [18h]
+sweep:
+  rollup.window: [3d, 5d, 7d]
+  rollup.watchers: [2, 3, 4, 5, 6]
+current: {rollup.window: 7d, rollup.watchers: 2}
+labels:
+  rollup.window: Challenge window
+# Neither objective decides, so the recommendation is the smallest change that passes.
+objectives:
+  cost: {report: rollup.lockedCost.mean}
+  delay: {report: rollup.withdrawalDelay.mean}
+limits:
+  - rollup.fraudAccepted.prob < 2 %
+  - challenge-censorship.victimLoss.mean < 1M USD

@@ -1,0 +1,49 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+version: 1
+campaign: rollup-proof
+description: >-
+  Is a validity rollup with an upgrade key safer than an optimistic rollup with a seven-day challenge window? If the
+  proof system is broken, a security council must freeze the rollup before invalid blocks pay out, and can install a
+  fixed verifier after the upgrade delay. Without a delay, an attacker who steals the council's keys takes everything at
+  once. A long delay postpones the fix. Withdrawal delays have a cost too.
+seed: 20240131
+paths: 256
+scenario:
+  horizon: 31d
+  tick: 2h
+  instances:
+    eth: {kind: merton-jump-market, spot: 2300 USD}
+    ethereum: {kind: proof-of-stake-chain, market: eth}
+    prover: {kind: prover-fleet, chain: ethereum, provers: 1500}
+    council: {kind: security-council}
+    fraud-proofs: {kind: optimistic-rollup, chain: ethereum, council: council, window: 7d, airgap: 0s}
+    proofs-3h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
+    proofs-21h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 21h}
+    proofs-3d: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3d}
+    both-proofs: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, window: 7d, airgap: 0s}
+    pool: {kind: constant-product-venue, chain: vaults.chain, market: eth, liquidity: 50M USD}
+    twap: {kind: twap-oracle, venue: pool}
+    vaults: {kind: cdp-lending, chain: fraud-proofs, oracle: twap, router: pool, debt: 50M USD}
+  stress:
+    - {name: key-thieves, at: 1d, attack: bridge-key-compromise, target: council, for: 29d}
+measures:
+  cost: vaults.chain.expectedLoss + vaults.chain.lockedCost + vaults.chain.fastExitFee
+    + vaults.chain.proofCost
+sweep:
+  vaults.chain: [fraud-proofs, proofs-3h, proofs-21h, proofs-3d, both-proofs]
+  council.upgradeDelay: [0s, 12h, 2d, 7d, 14d]
+current: {vaults.chain: fraud-proofs, council.upgradeDelay: 7d}
+assumptions:
+  pool.refillTime: [5m]
+objectives:
+  cost: minimise cost.mean
+limits:
+  # About a tenth of the cost of insuring the rollup's 2 billion USD at 0.2 % a year.
+  - vaults.chain.expectedLoss.mean < 330k USD
+  - vaults.chain.withdrawalDelay.p95 < 8d
+uncertainties:
+  council.reactionTime: [12h]
+  council.commonCause: [0.03 /yr]
+  prover.breakRate: [0.3 /yr]
+labels:
+  vaults.chain: Rollup design

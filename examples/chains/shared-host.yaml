@@ -1,0 +1,59 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+version: 1
+campaign: shared-host
+description: >-
+  Which services cause losses by sharing a host, and is a second host worth its cost? The price feeds, a bridge's
+  signers and a rollup's sequencer all run in one cloud region. The region fails while prices fall. Later an attacker
+  takes it over, publishes false prices and forges transfers.
+seed: 20251020
+paths: 256
+scenario:
+  horizon: 30d
+  tick: 1h
+  instances:
+    eth: {kind: merton-jump-market, spot: 4000 USD}
+    ethereum: {kind: proof-of-stake-chain, market: eth}
+    east: {kind: shared-host}
+    west: {kind: shared-host}
+    north: {kind: shared-host}
+    rollup: {kind: optimistic-rollup, chain: ethereum, host: east}
+    pool: {kind: constant-product-venue, chain: rollup, market: eth, liquidity: 80M USD}
+    feed: {kind: push-feed, chain: rollup, market: eth, host: east}
+    second-feed: {kind: push-feed, chain: rollup, market: eth, host: east}
+    third-feed: {kind: push-feed, chain: rollup, market: eth, host: north}
+    two-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed], rule: liquity}
+    three-feeds: {kind: composite-oracle, chain: rollup, market: eth, sources: [feed, second-feed, third-feed],
+                  rule: median}
+    vaults: {kind: cdp-lending, chain: rollup, oracle: feed, router: pool, debt: 80M USD}
+    bridge: {kind: multisig-bridge, chain: ethereum, market: eth, host: east, secondHost: east, tvl: 100M USD,
+             limit: token-bucket, bucketCapacity: 20M USD}
+  stress:
+    - {at: 5d, shock: price-jump, market: eth, size: -20 %, fall: 6h, recovery: 0s}
+    - {name: outage, at: 5d, shock: pause, target: east, for: 15h}
+    - {name: takeover, at: 20d, shock: host-takeover, host: east, for: 4h}
+    - {name: thieves, at: 15d, attack: stale-price-borrow, lending: vaults, venue: pool, chain: rollup, budget: 5M USD,
+       speed: 2000 USD/s}
+measures:
+  loss: vaults.badDebt + bridge.stolen + bridge.runningCost
+uncertainties:
+  takeover.for: [12h]
+  price-jump.size: [-30 %]
+  # Liquity's rule accepts a false price that is this close to the last one.
+  east.priceError: [0.5]
+sweep:
+  vaults.oracle: [feed, two-feeds, three-feeds]
+  second-feed.host: [east, west]
+  bridge.secondHost: [east, west]
+current: {vaults.oracle: feed, second-feed.host: east, bridge.secondHost: east}
+assumptions:
+  pool.refillTime: [5m]
+objectives:
+  loss: minimise loss.mean
+  downtime: {report: bridge.downtime.mean}
+limits:
+  - loss.p95 < 8M USD
+labels:
+  vaults.oracle: Lender's oracle
+  east.priceError: Log error of the false prices
+  second-feed.host: Host of the second feed
+  bridge.secondHost: Bridge's second host

@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+version: 1
+campaign: optimistic-oracle
+description: >-
+  How long should the dispute window of an optimistic oracle be before a lender uses its price? With a short window, an
+  attacker can bribe block builders to censor disputes and then borrow against a false price. With a long window, the
+  price is so stale in a crash that liquidations are unprofitable unless the liquidation bonus compensates.
+seed: 20200312
+paths: 256
+scenario:
+  horizon: 3d
+  tick: 3m
+  instances:
+    eth: {kind: merton-jump-market, spot: 194 USD}
+    ethereum: {kind: proof-of-stake-chain, market: eth}
+    pool: {kind: constant-product-venue, chain: ethereum, market: eth, liquidity: 100M USD}
+    oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, lenders: vaults, fraudRate: 50 /yr, detectionTime: 30m,
+             watchers: 2}
+    vaults: {kind: cdp-lending, chain: ethereum, oracle: oracle, router: pool, debt: 50M USD,
+             liquidationThreshold: 75 %}
+  stress:
+    - {name: thieves, at: 0s, attack: stale-price-borrow, lending: vaults, venue: pool, chain: ethereum, for: 3d,
+       budget: 10M USD, speed: 1M USD/s, buyImpact: 50 %}
+    - {name: bribes, at: 12h, attack: challenge-censorship, target: oracle, budget: 40M USD, claim: 100M USD,
+       defenderBudget: 100k USD}
+    - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h, recovery: 0s}
+measures:
+  # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
+  loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost
+sweep:
+  oracle.window: [1h, 2h, 3h, 4h]
+  vaults.liquidationBonus: [5 %, 15 %, 20 %, 25 %, 30 %]
+current: {oracle.window: 2h, vaults.liquidationBonus: 5 %}
+labels:
+  oracle.window: Dispute window
+assumptions:
+  pool.refillTime: [5m]
+objectives:
+  loss: minimise loss.mean
+  lag: {report: oracle.lag.mean}
+limits:
+  # An insurance fund of 5 % of the debt would cover this loss.
+  - vaults.badDebt.mean < 2.5M USD
+  - oracle.falseAccepted.prob < 5 %
+uncertainties:
+  bribes.defenderBudget: [50k USD]
+  crash.size: [-45 %]
