@@ -61,7 +61,7 @@ public static class InstanceDefinition
     internal static ComponentKind? ReadKind(SpecMap map, ComponentCatalog catalog, DiagnosticBag problems)
     {
         var reader = new KindReader(new KeyReader(problems), new ValueReader(problems));
-        var kind = reader.ReadKind(map, "kind", catalog.Components, [.. catalog.Components.Keys]);
+        var kind = reader.ReadKind(map, "kind", catalog, [.. catalog.Components.Keys]);
         if (kind is { IsAttack: true } or { Family: Family.Markets } or { ReadsSeries: true })
         {
             problems.Add(map, "UNKNOWN_KIND",

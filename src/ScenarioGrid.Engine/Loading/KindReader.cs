@@ -11,8 +11,7 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class KindReader(KeyReader keys, ValueReader values)
 {
     /// <summary>Returns the kind that a key names, or null after reporting an error.</summary>
-    public ComponentKind? ReadKind(
-        SpecMap map, string key, IReadOnlyDictionary<string, ComponentKind> kinds, List<string> allowed)
+    public ComponentKind? ReadKind(SpecMap map, string key, ComponentCatalog catalog, List<string> allowed)
     {
         if (keys.Text(map, key) is not { } scalar)
         {
@@ -21,15 +20,30 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
 
         if (allowed.Contains(scalar.Text))
         {
-            return kinds[scalar.Text];
+            return (key == "shock" ? catalog.Shocks : catalog.Components)[scalar.Text];
         }
 
-        var suggestion = Suggestion.Text(scalar.Text, allowed);
+        var suggestion = SuggestKind(scalar.Text, catalog, allowed);
         keys.Problems.Add(scalar, "UNKNOWN_KIND", $"there is no {key} {Diagnostic.Quote(scalar.Text)}"
             + (suggestion.Length > 0
                 ? suggestion
                 : $" (known: {string.Join(", ", allowed.Order(StringComparer.Ordinal))})"));
         return null;
+    }
+
+    /// <summary>Suggests the kinds that model a protocol of this name, or a kind with a similar name.</summary>
+    private static string SuggestKind(string name, ComponentCatalog catalog, List<string> allowed)
+    {
+        string SuggestByProtocol(string protocol)
+        {
+            var kinds = catalog.FindByProtocol(protocol).Select(kind => kind.Name).Where(allowed.Contains).ToList();
+            return kinds.Count > 0 ? $" (did you mean '{string.Join("' or '", kinds)}'?)" : "";
+        }
+
+        // The last word is dropped for names such as "uniswap-v3-pool".
+        var stem = name[..Math.Max(0, name.LastIndexOf('-'))];
+        string[] suggestions = [SuggestByProtocol(name), Suggestion.Text(name, allowed), SuggestByProtocol(stem)];
+        return suggestions.FirstOrDefault(text => text.Length > 0, "");
     }
 
     /// <summary>Reads the parameter values, using the default for each parameter that is omitted.</summary>

@@ -102,7 +102,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         _locations[name] = map;
         _unbound[name] = "";
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
-        if (_kinds.ReadKind(map, "kind", catalog.Components, components) is not { IsAttack: false } declared
+        if (_kinds.ReadKind(map, "kind", catalog, components) is not { IsAttack: false } declared
             || _data.Bind(map, declared) is not { } withData || _factors.Bind(map, withData) is not { } kind)
         {
             return;

@@ -98,7 +98,7 @@ internal sealed class StressBinder(
 
     private string? ReadShock(SpecMap map, string? parent)
     {
-        if (kinds.ReadKind(map, "shock", catalog.Shocks, [.. catalog.Shocks.Keys]) is not { } kind)
+        if (kinds.ReadKind(map, "shock", catalog, [.. catalog.Shocks.Keys]) is not { } kind)
         {
             return null;
         }
@@ -151,8 +151,8 @@ internal sealed class StressBinder(
 
     private string? ReadAttack(SpecMap map, string? parent)
     {
-        var attacks = catalog.Components.Where(c => c.Value.IsAttack).ToDictionary(StringComparer.Ordinal);
-        if (kinds.ReadKind(map, "attack", attacks, [.. attacks.Keys]) is not { } kind)
+        var attacks = catalog.Components.Where(c => c.Value.IsAttack).Select(c => c.Key).ToList();
+        if (kinds.ReadKind(map, "attack", catalog, attacks) is not { } kind)
         {
             return null;
         }

@@ -1,10 +1,11 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>The components, attacks and shocks that a campaign may use, found by attribute in a set of
 /// assemblies.</summary>
-public sealed class ComponentCatalog
+public sealed partial class ComponentCatalog
 {
     private readonly Dictionary<string, ComponentKind> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ComponentKind> _shocks = new(StringComparer.Ordinal);
@@ -54,10 +55,41 @@ public sealed class ComponentCatalog
     /// <summary>The classes that derive from a component or shock but were left out, each with the reason.</summary>
     public IReadOnlyList<string> Skipped => _skipped;
 
+    /// <summary>The protocols that components name in a <see cref="ProtocolAttribute"/>.</summary>
+    /// <remarks>A protocol or venue precedes the oracles and markets that it reads, and a later version precedes an
+    /// earlier one.</remarks>
+    public IReadOnlyList<ProtocolMatch> Protocols => field ??= [.. _components.Values.SelectMany(ReadProtocols)
+        .OrderByDescending(match => match.Kind.Stage).ThenByDescending(match => match.Name, StringComparer.Ordinal)];
+
     /// <summary>Scans assemblies whose kinds are known to be valid. Each kind is read when it is first used.</summary>
     /// <remarks>Reading all built-in kinds takes about a second, and most campaigns use only a few of them.</remarks>
     public static ComponentCatalog FromValidated(params IReadOnlyList<Assembly> assemblies) =>
         new(assemblies, validatesKinds: false);
+
+    /// <summary>Returns the kinds that model a protocol such as "chainlink", the main one first.</summary>
+    public IReadOnlyList<ComponentKind> FindByProtocol(string name) =>
+        [.. MatchProtocol(name).Select(match => match.Kind).Distinct()];
+
+    /// <summary>Returns the entries of <see cref="Protocols"/> for a name, ignoring case and punctuation.</summary>
+    /// <remarks>A name without a version, or with an unknown one, matches all versions.</remarks>
+    public IReadOnlyList<ProtocolMatch> MatchProtocol(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        var exact = Protocols.Where(match => Normalise(match.Name) == Normalise(name)).ToList();
+        return exact.Count > 0 ? exact : [.. Protocols.Where(match => TrimVersion(match.Name) == TrimVersion(name))];
+    }
+
+    private static IEnumerable<ProtocolMatch> ReadProtocols(ComponentKind kind) =>
+        from attribute in kind.Type.GetCustomAttributes<ProtocolAttribute>()
+        from name in attribute.Names
+        select new ProtocolMatch(name, kind, attribute.Scope);
+
+    private static string Normalise(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
+
+    private static string TrimVersion(string name) => VersionSuffix().Replace(Normalise(name), "");
+
+    [GeneratedRegex("v?[0-9]{1,2}$")]
+    private static partial Regex VersionSuffix();
 
     private void Add(Dictionary<string, ComponentKind> kinds, Type type, Type baseType, Func<ComponentKind> read)
     {

@@ -30,7 +30,16 @@ namespace ScenarioGrid.Models.Attacks;
 /// Ronin.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bridge: {kind: multisig-bridge}
+/// stress:
+///   - {at: 1h, attack: bridge-key-compromise, target: bridge, budget: 2M USD,
+///      addedBreachRate: 5 /yr}
+/// </code></example>
 [Component("bridge-key-compromise", Family.Attacks)]
+[MainParameters("budget", "addedBreachRate", "for", "spending", "rational", "maxLoss", "repeat")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class BridgeKeyCompromise(BridgeKeyCompromise.Parameters p) : Attack
 {
     private const double MaxDuration = 315_360_000;

@@ -41,7 +41,18 @@ namespace ScenarioGrid.Models.Attacks;
 /// Censorship Games in Fraud Proofs", arXiv:2502.20334. Inclusion lists: EIP-7805 (committee of 16).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   rollup: {kind: optimistic-rollup, chain: ethereum}
+/// stress:
+///   - {at: 1h, attack: challenge-censorship, target: rollup, budget: 50M USD,
+///      claim: 1B USD}
+/// </code></example>
 [Component("challenge-censorship", Family.Attacks)]
+[MainParameters(
+    "budget", "claim", "defenderBudget", "honestIncluders", "paymentPerBlock", "rational", "maxLoss", "repeat")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Attack
 {
     private const double Waiting = 0;

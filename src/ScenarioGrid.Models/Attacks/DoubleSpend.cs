@@ -30,7 +30,16 @@ namespace ScenarioGrid.Models.Attacks;
 /// spent. The cost and gain formulas are derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bitcoin: {kind: proof-of-work-chain}
+///   deposits: {kind: exchange-deposits, chain: bitcoin}
+/// stress:
+///   - {at: 1h, attack: double-spend, target: deposits, budget: 15M USD}
+/// </code></example>
 [Component("double-spend", Family.Attacks)]
+[MainParameters("budget", "rent", "retainedShare", "otherDeposits", "rational", "maxLoss")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack
 {
     private const int RaceDraw = 0;

@@ -37,8 +37,20 @@ namespace ScenarioGrid.Models.Attacks;
 /// The equations are derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   lending: {kind: cdp-lending, oracle: feed, router: pool}
+/// stress:
+///   - {at: 1h, attack: stale-price-borrow, lending: lending, venue: pool,
+///      budget: 1M USD}
+/// </code></example>
 [Component("stale-price-borrow", Family.Attacks)]
 [RequiresAnySlot("lending")]
+[MainParameters("budget", "margin", "buyImpact", "speed", "for", "rational", "maxLoss")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
 {
     /// <summary>Upper limit on the reported edge.</summary>

@@ -32,7 +32,18 @@ namespace ScenarioGrid.Models.Attacks;
 /// </para>
 /// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bridge: {kind: multisig-bridge}
+///   bridged: {kind: peg-market, bridge: bridge}
+///   bridged-pool: {kind: stableswap-venue, market: bridged}
+/// stress:
+///   - {at: 1h, attack: stolen-funds-sale, target: bridge, market: bridged,
+///      venue: bridged-pool, sellImpact: 2 %}
+/// </code></example>
 [Component("stolen-funds-sale", Family.Attacks)]
+[MainParameters("sellImpact", "pace", "freezeTime", "laundering", "rational", "maxLoss")]
+[MainMeasures("proceeds", "profit", "victimLoss", "frozen")]
 public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 {
     /// <summary>Time from the onset for which ticks stay short.</summary>

@@ -74,7 +74,21 @@ namespace ScenarioGrid.Models.Attacks;
 /// <para>Sources: Bentley (Euler, 2021); Mackinga, Nadahalli and Wattenhofer, "TWAP oracle attacks: easier done than
 /// said?" (2022).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   twap: {kind: twap-oracle, venue: pool}
+///   lender: {kind: cdp-lending, oracle: twap, router: pool}
+/// stress:
+///   - {at: 1h, attack: twap-manipulation, target: twap, lending: lender,
+///      budget: 50M USD}
+/// </code></example>
 [Component("twap-manipulation", Family.Attacks)]
+[MainParameters(
+    "budget", "regime", "proposerShare", "holdTime", "sizing", "targetMultiple", "collateral", "financing", "rational",
+    "maxLoss")]
+[MainMeasures("success", "profit", "victimLoss", "capital", "securityMargin")]
 public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack
 {
     /// <summary>Upper limit on the security margin, also reported when there is nothing to gain.</summary>

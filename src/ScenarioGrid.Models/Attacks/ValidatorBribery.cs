@@ -47,8 +47,19 @@ public enum StakeSource
 /// model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   stake: {kind: validator-stake, market: eth}
+/// stress:
+///   - {at: 1h, attack: validator-bribery, target: stake, budget: 10B USD,
+///      source: bribed}
+/// </code></example>
 [Component("validator-bribery", Family.Attacks)]
 [SameInstance("target/market", "venue/market")]
+[MainParameters(
+    "budget", "source", "margin", "ownStake", "retainedShare", "fall", "dailyVolume", "maxWait", "rational", "maxLoss")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class ValidatorBribery(ValidatorBribery.Parameters p) : Attack
 {
     /// <summary>Lower bound on divisors, which keeps the results finite.</summary>

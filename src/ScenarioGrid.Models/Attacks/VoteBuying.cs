@@ -47,7 +47,20 @@ public enum VoteSource
 /// <para>Sources: Compound, July 2024 (682,191 bought votes for, 633,636 against, the token 6 % lower); Beanstalk,
 /// April 2022 (1bn USD borrowed for a transaction).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   dao: {kind: token-governance}
+///   token: {kind: gbm-market, spot: 50 USD}
+///   token-pool: {kind: constant-product-venue, market: token}
+/// stress:
+///   - {at: 1h, attack: vote-buying, governance: dao, venue: token-pool,
+///      budget: 50M USD, source: bought}
+/// </code></example>
 [Component("vote-buying", Family.Attacks)]
+[MainParameters(
+    "budget", "source", "bribe", "loanFee", "dailyVolume", "volumeShare", "fall", "retainedShare", "maxWait",
+    "rational")]
+[MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class VoteBuying(VoteBuying.Parameters p) : Attack
 {
     public sealed record Parameters

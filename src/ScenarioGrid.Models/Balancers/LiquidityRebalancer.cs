@@ -44,8 +44,18 @@ namespace ScenarioGrid.Models.Balancers;
 /// S) policies" (1960).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   book: {kind: order-book-venue, market: eth}
+///   rebalancer: {kind: liquidity-rebalancer, venues: [pool, book],
+///     target: demand, band: 20 %, delay: 15m}
+/// </code></example>
 [Component("liquidity-rebalancer", Family.Balancers)]
 [MaxCount("venues", MaxVenues)]
+[MainParameters("target", "band", "delay", "cost", "speed", "minShare", "outflowRate", "maxDelay", "demandHalfLife")]
+[MainMeasures("imbalance", "movingCost", "inFlight")]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {
     private const int MaxVenues = 16;

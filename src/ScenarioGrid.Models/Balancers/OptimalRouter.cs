@@ -54,8 +54,20 @@ namespace ScenarioGrid.Models.Balancers;
 /// absolute value of a normal price move over the delay.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   book: {kind: order-book-venue, market: eth}
+///   router: {kind: optimal-router, venues: [pool, book], policy: optimal,
+///     slippageLimit: 5 %}
+/// </code></example>
 [Component("optimal-router", Family.Balancers)]
 [MaxCount("venues", VenueQuotes.MaxVenues)]
+[MainParameters(
+    "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
+    "userPatience")]
+[MainMeasures("slippage", "backlog", "regret", "lateLiquidations")]
 public sealed class OptimalRouter : QuotingComponent
 {
     private const int RetryDraw = VenueQuotes.MaxVenues;

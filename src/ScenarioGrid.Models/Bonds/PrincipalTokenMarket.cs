@@ -36,7 +36,16 @@ namespace ScenarioGrid.Models.Bonds;
 /// calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   pt: {kind: principal-token-market, maturity: 180d, yield: 10 %/yr}
+/// </code></example>
 [Component("principal-token-market", Family.Markets)]
+[Protocol("Pendle", Scope = "Generic model of the price of a principal token.")]
+[MainParameters(
+    "maturity", "yield", "yieldVolatility", "yieldReversion", "jumpIntensity", "jumpMean", "jumpDeviation",
+    "slashIntensity", "slashShare", "spot")]
+[MainMeasures("price", "yield", "drawdown")]
 public sealed class PrincipalTokenMarket(PrincipalTokenMarket.Parameters p) : Market(new(p.Market))
 {
     private const int JumpDraw = 0;

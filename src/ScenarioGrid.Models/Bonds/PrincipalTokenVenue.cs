@@ -31,7 +31,16 @@ namespace ScenarioGrid.Models.Bonds;
 /// </para>
 /// <para>Source: Pendle V2, AMM white paper and MarketMathCore.sol @e8c2cca4.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   pt: {kind: principal-token-market}
+///   pool: {kind: principal-token-venue, market: pt, liquidity: 50M USD,
+///     maxYield: 30 %/yr}
+/// </code></example>
 [Component("principal-token-venue", Family.Venues)]
+[Protocol("Pendle", "Notional", Scope = "Models the pool in which principal tokens trade.")]
+[MainParameters("liquidity", "maxYield", "fee", "reserveShare", "refillTime", "turnover", "arbitrage")]
+[MainMeasures("slippage", "impliedYield", "unfilled", "lpReturn")]
 public sealed class PrincipalTokenVenue : Venue
 {
     private const double YearsPerDay = 86_400 / Tick.SecondsPerYear;

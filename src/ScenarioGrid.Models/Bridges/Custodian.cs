@@ -32,7 +32,17 @@ namespace ScenarioGrid.Models.Bridges;
 /// for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   custodian: {kind: custodian, market: eth, liabilities: 1B USD,
+///     proofInterval: 30d}
+/// </code></example>
 [Component("custodian", Family.Bridges)]
+[MainParameters(
+    "liabilities", "proofInterval", "verifyingShare", "misappropriatedShare", "proofCost", "largestAccount",
+    "leakRate", "lossChasingRate")]
+[MainMeasures("lost", "reserveShortfall", "isDetected", "runningCost")]
 public sealed class Custodian(Custodian.Parameters p) : Component
 {
     private const int ProofDraw = 0;

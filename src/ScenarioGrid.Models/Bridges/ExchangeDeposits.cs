@@ -39,7 +39,17 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <para>Sources: <see cref="BlockRace"/>. Effort is compared with gain in the same way as for key thefts.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bitcoin: {kind: proof-of-work-chain}
+///   deposits: {kind: exchange-deposits, chain: bitcoin,
+///     confirmations: 6 blocks, depositLimit: 10M USD}
+/// </code></example>
 [Component("exchange-deposits", Family.Bridges)]
+[MainParameters(
+    "confirmations", "depositLimit", "inflow", "depositSize", "doubleSpends", "detectionTime", "pauseTime",
+    "capitalCost")]
+[MainMeasures("stolen", "expectedLoss", "delay", "waitingCost")]
 public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 {
     private const int DepositDraw = 0;

@@ -23,7 +23,19 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <para>Sources: ICS-07 (light clients of IBC). The equations are derived for this model.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   stake: {kind: validator-stake, market: eth}
+///   bridge: {kind: light-client-bridge, stake: stake, tvl: 300M USD,
+///     headerInterval: 20m}
+/// </code></example>
 [Component("light-client-bridge", Family.Bridges)]
+[Protocol("IBC", Scope = "Generic model of a bridge that trusts the validators of the source chain.")]
+[MainParameters(
+    "tvl", "headerInterval", "executionDelay", "confirmations", "limit", "dailyLimit", "bucketCapacity", "bucketRate",
+    "outflow", "pauseTime")]
+[MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
 public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
 {
     private const int ForgeryDraw = 0;

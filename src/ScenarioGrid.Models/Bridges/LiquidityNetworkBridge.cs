@@ -28,7 +28,18 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <para>Sources: Across (providers are repaid after two hours). The equations are derived for this model.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   bridge: {kind: liquidity-network-bridge, chain: ethereum,
+///     liquidity: 20M USD, settlementTime: 2h}
+/// </code></example>
 [Component("liquidity-network-bridge", Family.Bridges)]
+[Protocol("Across", Scope = "Generic model of providers who pay first and are repaid later.")]
+[MainParameters(
+    "liquidity", "settlementTime", "outflow", "fee", "confirmations", "burst", "failureRate", "pauseTime",
+    "capitalCost")]
+[MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
 public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) : Component
 {
     private const int DemandDraw = 0;

@@ -26,7 +26,16 @@ namespace ScenarioGrid.Models.Bridges;
 /// for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 19, threshold: 13}
+/// </code></example>
 [Component("multisig-bridge", Family.Bridges)]
+[Protocol("Wormhole", "Ronin", Scope = "Generic model of k of n signers with outflow limits.")]
+[MainParameters(
+    "tvl", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
+    "dailyLimit", "detectionTime")]
+[MainMeasures("stolen", "expectedLoss", "isCompromised", "downtime", "delay")]
 public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
 {
     /// <summary>Parameters that a campaign file can set.</summary>

@@ -22,7 +22,18 @@ namespace ScenarioGrid.Models.Bridges;
 /// </para>
 /// <para>Sources: Nomad and Across (windows of 30 minutes and two hours). See the parts for the rest.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   bridge: {kind: optimistic-bridge, chain: ethereum, tvl: 300M USD,
+///     window: 30m, watchers: 3}
+/// </code></example>
 [Component("optimistic-bridge", Family.Bridges)]
+[Protocol("Nomad", Scope = "Generic model of a challenge window with watchers.")]
+[MainParameters(
+    "tvl", "window", "watchers", "bond", "challengeBond", "availability", "detectionTime", "fraudRate", "limit",
+    "dailyLimit")]
+[MainMeasures("stolen", "expectedLoss", "delay", "runningCost")]
 public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
 {
     private const int ClaimDraw = 0;

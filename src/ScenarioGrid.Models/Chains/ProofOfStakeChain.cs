@@ -70,7 +70,18 @@ public enum BidRule
 /// times 6 at a volatility of 497 % (12-13 March 2020) and times 3.4 at 376 % (19 May 2021) give beta 0.33 and
 /// 0.28.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   ethereum: {kind: proof-of-stake-chain, market: eth, slot: 12s,
+///     gasLimit: 60M gas, referenceBaseFee: 20 gwei}
+/// </code></example>
 [Component("proof-of-stake-chain", Family.Chains)]
+[Protocol("Ethereum", Scope = "Models its slots, EIP-1559 fees, blobs and finality.")]
+[MainParameters(
+    "slot", "gasLimit", "referenceBaseFee", "tipMedian", "volatilityCoupling", "demandDeviation", "elasticity",
+    "feeDenominator", "participation", "finalityEpochs")]
+[MainMeasures("gasPriceMax", "delay", "finalityDelay", "downtime")]
 public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
 {
     private const double MinVotes = 2.0 / 3;

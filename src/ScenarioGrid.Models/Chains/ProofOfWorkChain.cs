@@ -35,7 +35,18 @@ namespace ScenarioGrid.Models.Chains;
 /// <see cref="BlockRace"/>. The response of hash power is derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   btc: {kind: merton-jump-market, spot: 60k USD}
+///   bitcoin: {kind: proof-of-work-chain, market: btc, blockTime: 10m,
+///     subsidy: 3.125 tokens}
+/// </code></example>
 [Component("proof-of-work-chain", Family.Chains)]
+[Protocol("Bitcoin", Scope = "Generic model of mining, fees and reorganisations.")]
+[MainParameters(
+    "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",
+    "hashElasticity", "accidentRate", "accidentDepth")]
+[MainMeasures("finalityDelay", "hashPower", "delay", "gasPriceMax")]
 public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 {
     private const int DemandDraw = 0;

@@ -42,7 +42,16 @@ namespace ScenarioGrid.Models.Chains;
 /// rest is derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   chain: {kind: sharded-chain, shards: 8, assignment: static-hash,
+///     load: 50 %}
+/// </code></example>
 [Component("sharded-chain", Family.Chains)]
+[MainParameters(
+    "shards", "assignment", "load", "apps", "crossAppShare", "zipfExponent", "gasLimit", "slot", "threshold",
+    "migrationDelay")]
+[MainMeasures("throughput", "imbalance", "crossShardDelay", "gasPriceMax")]
 public sealed class ShardedChain(ShardedChain.Parameters p) : Component
 {
     private const int HotDraw = 1;

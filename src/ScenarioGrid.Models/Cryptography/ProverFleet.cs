@@ -32,7 +32,16 @@ namespace ScenarioGrid.Models.Cryptography;
 /// unverified); the catalogue of proof systems. The break rates are assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   provers: {kind: prover-fleet, proofs: groth, provers: 300,
+///     batchInterval: 10m}
+/// </code></example>
 [Component("prover-fleet", Family.Cryptography)]
+[MainParameters(
+    "proofs", "provers", "batchInterval", "secondProof", "proverSpeed", "proverCost", "parallelShare", "breakRate",
+    "breakCorrelation", "repairTime")]
+[MainMeasures("latency", "provingCost", "queue", "breaks")]
 public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 {
     private const int BreakDraw = 0;

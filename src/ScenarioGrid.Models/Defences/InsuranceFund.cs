@@ -31,8 +31,19 @@ namespace ScenarioGrid.Models.Defences;
 /// (2010), chapter IV. Loadings of 20 to 50 % are typical. The rest is derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   lending: {kind: cdp-lending, oracle: feed, router: pool}
+///   fund: {kind: insurance-fund, covered: [lending], capital: 20M USD}
+/// </code></example>
 [Component("insurance-fund", Family.Defences)]
 [RequiresAnySlot("covered")]
+[MainParameters(
+    "capital", "limit", "tokenShare", "capitalCost", "ruinTarget", "claimRate", "meanClaim", "loading", "tokenCost")]
+[MainMeasures("paid", "unpaid", "isRuined", "requiredCapital")]
 public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 {
     private const double UnboundedCapital = 1e15;

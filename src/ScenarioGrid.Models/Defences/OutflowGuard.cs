@@ -38,8 +38,16 @@ namespace ScenarioGrid.Models.Defences;
 /// Analysis" (1985), for L.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bridge: {kind: multisig-bridge}
+///   guard: {kind: outflow-guard, watched: bridge, targets: [bridge],
+///     threshold: 5, reaction: 15m}
+/// </code></example>
 [Component("outflow-guard", Family.Defences)]
 [RequiresAnySlot("targets")]
+[MainParameters("threshold", "reaction", "slack", "sampleInterval", "averagingPeriod", "hold", "pauseCost", "regions")]
+[MainMeasures("pauses", "falsePauses", "guardCost")]
 public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
 {
     /// <summary>

@@ -20,9 +20,20 @@ namespace ScenarioGrid.Models.Defences;
 /// </para>
 /// <para>Source: derived for this model. The defaults are assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   lending: {kind: cdp-lending, oracle: feed, router: pool}
+///   guard: {kind: pause-guard, market: eth, targets: [lending], fall: 20 %,
+///     reaction: 15m}
+/// </code></example>
 [Component("pause-guard", Family.Defences)]
 [RequiresAnySlot("market", "oracle")]
 [RequiresAnySlot("targets")]
+[MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
+[MainMeasures("pauses", "isPaused", "guardCost")]
 public sealed class PauseGuard(PauseGuard.Parameters p) : Component
 {
     public sealed record Parameters

@@ -26,8 +26,20 @@ namespace ScenarioGrid.Models.Defences;
 /// simulations. This model assumes that they respond to market depth alone.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   capped: {kind: cdp-lending, oracle: feed, router: pool,
+///     borrowCap: 150M USD}
+///   steward: {kind: risk-steward, lenders: [capped], venue: pool,
+///     maxStep: 30 %, minimumDelay: 3d}
+/// </code></example>
 [Component("risk-steward", Family.Defences)]
 [RequiresAnySlot("lenders")]
+[MainParameters("maxStep", "minimumDelay", "minShare")]
+[MainMeasures("changes", "share")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component
 {
     /// <summary>Index of the depth that a venue reports for a price move of 10 %.</summary>

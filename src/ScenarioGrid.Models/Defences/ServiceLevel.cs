@@ -29,8 +29,18 @@ namespace ScenarioGrid.Models.Defences;
 /// is specific to this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   resilience: {kind: service-level, parts: [feed, pool], fullService: 95 %,
+///     failure: 50 %}
+/// </code></example>
 [Component("service-level", Family.Defences)]
 [RequiresAnySlot("parts")]
+[MainParameters("fullService", "failure", "hold", "toleratedDelay", "depthNeeded")]
+[MainMeasures("level", "recoveryTime", "degradedTime", "hasFailed")]
 public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 {
     public sealed record Parameters

@@ -22,7 +22,18 @@ namespace ScenarioGrid.Models.Governance;
 /// </para>
 /// <para>Source: derived for this model. Keys, limits and thefts are modelled as for bridges.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   treasury: {kind: council-treasury, value: 100M USD, signers: 7,
+///     threshold: 4}
+/// </code></example>
 [Component("council-treasury", Family.Governance)]
+[Protocol(
+    "Safe", "Gnosis Safe", Scope = "Generic model of k of n signers. Contract bugs and modules are not modelled.")]
+[MainParameters(
+    "value", "signers", "threshold", "keyCompromise", "correlation", "largestOrganisation", "availability", "limit",
+    "dailyLimit", "detectionTime")]
+[MainMeasures("stolen", "expectedLoss", "isCompromised", "unpaid")]
 public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 {
     public sealed record Parameters

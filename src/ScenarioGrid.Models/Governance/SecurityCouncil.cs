@@ -28,7 +28,16 @@ namespace ScenarioGrid.Models.Governance;
 /// 2023). The equations are derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   council: {kind: security-council, signers: 12, threshold: 9,
+///     upgradeDelay: 3d}
+/// </code></example>
 [Component("security-council", Family.Governance)]
+[MainParameters(
+    "signers", "threshold", "upgradeDelay", "reactionTime", "missProbability", "keyCompromise", "correlation",
+    "largestOrganisation", "keyRotation", "commonCause")]
+[MainMeasures("isCompromised", "captures", "stolen", "stops")]
 public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
 {
     private const int KeyDraw = 0;

@@ -40,7 +40,17 @@ namespace ScenarioGrid.Models.Governance;
 /// this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   dao: {kind: token-governance, treasury: 24M USD, quorum: 400k tokens,
+///     timelock: 2d}
+/// </code></example>
 [Component("token-governance", Family.Governance)]
+[Protocol("Governor Bravo", "OpenZeppelin Governor", Scope = "Generic model of a vote, a timelock and a veto.")]
+[MainParameters(
+    "treasury", "quorum", "timelock", "votingDelay", "votingPeriod", "honestVotes", "guardians", "vetoThreshold",
+    "detectionTime", "availability")]
+[MainMeasures("isCaptured", "stolen", "decisionTime", "quorumProbability")]
 public sealed class TokenGovernance(TokenGovernance.Parameters p) : Component
 {
     private const double TenYears = 10 * Tick.SecondsPerYear;

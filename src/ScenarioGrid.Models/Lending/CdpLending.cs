@@ -68,8 +68,28 @@ public enum ToxicRule
 /// borrowers and the loop gain are derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   ethereum: {kind: proof-of-stake-chain}
+///   lending: {kind: cdp-lending, oracle: feed, router: pool, chain: ethereum,
+///     rules: aave-3.6, debt: 100M USD, liquidationThreshold: 83 %,
+///     liquidationBonus: 5 %}
+/// </code></example>
 [Component("cdp-lending", Family.Lending)]
 [MultiAsset(typeof(MultiAssetCdpLending))]
+[Protocol("Aave v3", Scope = "Follows its liquidation rules, with rules: aave-3.6 or aave-3.0.")]
+[Protocol("Morpho", "Morpho Blue", Scope = "Follows one market, with rules: morpho-blue. Vaults are not modelled.")]
+[Protocol("Aave v2", "Spark", "SparkLend", Scope = "Approximation. Use rules: aave-3.0 and the market's own values.")]
+[Protocol(
+    "Compound v2", "Venus",
+    Scope = "Approximation by Aave's rules. The collateral factor is the liquidationThreshold.")]
+[MainParameters(
+    "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
+    "initialInsuranceFund", "keeperCapital")]
+[MainMeasures("badDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
 public sealed class CdpLending : Component, IPositionHolder
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>

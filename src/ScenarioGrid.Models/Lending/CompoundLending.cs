@@ -45,8 +45,23 @@ namespace ScenarioGrid.Models.Lending;
 /// mid-2026. The buyers' behaviour is derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   ethereum: {kind: proof-of-stake-chain}
+///   comet: {kind: compound-lending, oracle: feed, router: pool,
+///     chain: ethereum, debt: 100M USD, liquidationThreshold: 89.5 %,
+///     borrowFactor: 82.5 %}
+/// </code></example>
 [Component("compound-lending", Family.Lending)]
 [MultiAsset(typeof(MultiAssetCompoundLending))]
+[Protocol("Compound v3", "Comet", Scope = "Follows its absorption of accounts and its sale of collateral.")]
+[MainParameters(
+    "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
+    "initialInsuranceFund", "keeperCapital", "responsiveShare")]
+[MainMeasures("badDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
 public sealed class CompoundLending : Component, IPositionHolder
 {
     private readonly Parameters _p;

@@ -56,7 +56,22 @@ namespace ScenarioGrid.Models.Lending;
 /// redeemers are derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   ethereum: {kind: proof-of-stake-chain}
+///   troves: {kind: liquity-lending, oracle: feed, router: pool,
+///     chain: ethereum, debt: 100M USD, minimumRatio: 1.1, poolShare: 60 %}
+/// </code></example>
 [Component("liquity-lending", Family.Lending)]
+[Protocol(
+    "Liquity v1", Scope = "Follows its stability pool, redistribution and recovery mode. Version 2 is not modelled.")]
+[MainParameters(
+    "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
+    "gasCompensation", "responsiveShare", "keeperLatency")]
+[MainMeasures("badDebt", "liquidated", "redistributed", "recoveryMode")]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;

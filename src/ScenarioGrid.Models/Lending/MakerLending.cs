@@ -29,7 +29,21 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>Source: dss, cat.sol and dog.sol.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   ethereum: {kind: proof-of-stake-chain}
+///   vaults: {kind: maker-lending, oracle: feed, router: pool, chain: ethereum,
+///     debt: 100M USD, liquidationRatio: 1.5, penalty: 13 %}
+/// </code></example>
 [Component("maker-lending", Family.Lending)]
+[Protocol("Maker", "MakerDAO", "Sky", Scope = "Follows its vaults and collateral auctions.")]
+[MainParameters(
+    "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
+    "keeperCapital")]
+[MainMeasures("badDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
 public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>

@@ -63,7 +63,20 @@ namespace ScenarioGrid.Models.Margin;
 /// ranking, backstop vault), Derive (funding). Traders' leverage and behaviour are assumed.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   book: {kind: order-book-venue, market: eth}
+///   perps: {kind: perpetual-margin, oracle: feed, router: book,
+///     openInterest: 500M USD, initialMargin: 5 %, maintenanceFraction: 60 %}
+/// </code></example>
 [Component("perpetual-margin", Family.Margin)]
+[Protocol("dYdX v4", "Hyperliquid", Scope = "Generic model that combines mechanisms of both exchanges.")]
+[MainParameters(
+    "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",
+    "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]
+[MainMeasures("badDebt", "insuranceDraw", "adlLoss", "socialisedLoss", "liquidated")]
 public sealed class PerpetualMargin(PerpetualMargin.Parameters p) : Component, IPositionHolder
 {
     private const int KeeperDraw = 0;

@@ -40,8 +40,20 @@ namespace ScenarioGrid.Models.Margin;
 /// fee of 5 to 7 bps); Synthetix. Volume and holding time are assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   perps: {kind: pool-perpetuals, oracle: feed, market: eth, pool: 100M USD,
+///     openInterestCap: 30M USD, tradeFee: 6 bps}
+/// </code></example>
 [Component("pool-perpetuals", Family.Margin)]
 [SameInstance("market", "oracle/market")]
+[Protocol("GMX v2", Scope = "Follows its liquidation condition. Price impact and funding are not modelled.")]
+[MainParameters(
+    "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",
+    "informedVolume", "maxPriceAge")]
+[MainMeasures("providerLoss", "latencyArbitrageLoss", "fees", "liquidated")]
 public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPositionHolder
 {
     private const int DemandDraw = 0;

@@ -35,8 +35,23 @@ namespace ScenarioGrid.Models.Margin;
 /// calls and interest are not modelled.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   book: {kind: order-book-venue, market: eth}
+///   surface: {kind: volatility-surface, market: eth}
+///   exchange: {kind: portfolio-margin, oracle: feed, router: book,
+///     surface: surface, marginModel: derive, openInterest: 400M USD}
+/// </code></example>
 [Component("portfolio-margin", Family.Margin)]
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
+[Protocol("Derive", "Lyra", Scope = "Models its portfolio margin, auctions and socialised losses.")]
+[Protocol("Deribit", Scope = "Approximation. Liquidations are auctions, as at Derive.")]
+[MainParameters(
+    "marginModel", "openInterest", "priceRange", "volatilityShock", "initialInsuranceFund", "optionShare", "buffer",
+    "auctionTime", "discount", "shortfall")]
+[MainMeasures("badDebt", "insuranceDraw", "socialisedLoss", "capitalPerNotional")]
 public sealed class PortfolioMargin : Component, IPositionHolder
 {
     /// <summary>Index of the depth that a venue reports for a price move of 2 %.</summary>

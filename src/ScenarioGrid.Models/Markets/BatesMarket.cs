@@ -24,7 +24,16 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: D. S. Bates, "Jumps and stochastic volatility", Review of Financial Studies 9 (1996), equation 1.
 /// The defaults are for ETH and are assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: bates-market, spot: 2000 USD, varianceMean: 0.7 /yr,
+///     jumpIntensity: 6 /yr}
+/// </code></example>
 [Component("bates-market", Family.Markets)]
+[MainParameters(
+    "spot", "varianceMean", "jumpIntensity", "initialVariance", "meanReversion", "volatilityOfVariance", "leverage",
+    "jumpMean", "jumpVolatility", "drift")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class BatesMarket(BatesMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     public sealed record Parameters

@@ -43,7 +43,13 @@ namespace ScenarioGrid.Models.Markets;
 /// Association 89 (1994); match: E. Carlstein, K.-A. Do, P. Hall, T. Hesterberg and H. R. Kuensch, "Matched-block
 /// bootstrap for dependent data", Bernoulli 4 (1998), here matched on realised volatility.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: bootstrap-market, series: may-2021, spot: 2000 USD, block: 4h}
+/// </code></example>
 [Component("bootstrap-market", Family.Markets)]
+[MainParameters("spot", "block", "scale", "centre", "match", "drift")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class BootstrapMarket(BootstrapMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // All bootstrap markets share these random streams, so they draw the same bars. Each bar of a tick uses two.

@@ -22,7 +22,13 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: L. Bachelier and M. F. M. Osborne; F. Black and M. Scholes, "The pricing of options and corporate
 /// liabilities", Journal of Political Economy 81 (1973), equation 1.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: gbm-market, spot: 2000 USD, volatility: 80 %/yr}
+/// </code></example>
 [Component("gbm-market", Family.Markets)]
+[MainParameters("spot", "volatility", "drift", "dailyVolume", "impact", "feedback", "systemicIntensity")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {
     private readonly ProcessRisk _risk = new(p.Volatility * p.Volatility, p.Volatility * p.Volatility / 2);

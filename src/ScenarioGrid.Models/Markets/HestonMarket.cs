@@ -25,7 +25,16 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: S. L. Heston, "A closed-form solution for options with stochastic volatility", Review of Financial
 /// Studies 6 (1993), equations 1 and 4. The defaults are for ETH and are assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: heston-market, spot: 2000 USD, initialVariance: 0.64 /yr,
+///     varianceMean: 0.7 /yr}
+/// </code></example>
 [Component("heston-market", Family.Markets)]
+[MainParameters(
+    "spot", "initialVariance", "varianceMean", "meanReversion", "volatilityOfVariance", "leverage", "drift",
+    "dailyVolume", "impact", "feedback")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     public sealed record Parameters

@@ -30,7 +30,16 @@ namespace ScenarioGrid.Models.Markets;
 /// 2. The defaults are assumed, not calibrated, but are close to a fit of normal jumps to daily ETH returns,
 /// 2020-2023.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: kou-jump-market, spot: 2000 USD, volatility: 70 %/yr,
+///     jumpIntensity: 15 /yr}
+/// </code></example>
 [Component("kou-jump-market", Family.Markets)]
+[MainParameters(
+    "spot", "volatility", "jumpIntensity", "upShare", "upRate", "downRate", "drift", "dailyVolume", "impact",
+    "feedback")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {
     private const int JumpStreams = 1000;

@@ -27,7 +27,16 @@ namespace ScenarioGrid.Models.Markets;
 /// represents a whole day's reaction to news. For shorter horizons, the fit to hourly closes gives a volatility of
 /// 0.4017, an intensity of 3566, a jump mean of -0.000314 and a jump standard deviation of 0.01314.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market, spot: 2000 USD, volatility: 69 %/yr,
+///     jumpIntensity: 46 /yr}
+/// </code></example>
 [Component("merton-jump-market", Family.Markets)]
+[MainParameters(
+    "spot", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility", "drift", "systemicIntensity", "dailyVolume",
+    "impact", "feedback")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
 {
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);

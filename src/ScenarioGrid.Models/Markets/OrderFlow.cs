@@ -28,7 +28,20 @@ namespace ScenarioGrid.Models.Markets;
 /// </para>
 /// <para>Source: developed for this project. The self-exciting activity follows Hawkes (1971).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   book: {kind: order-book-venue, market: eth}
+///   router: {kind: optimal-router, venues: [pool, book]}
+///   traders: {kind: order-flow, market: eth, router: router, volume: 20M USD/d,
+///     tradeSize: 1000 USD}
+/// </code></example>
 [Component("order-flow", Family.Markets)]
+[MainParameters(
+    "volume", "tradeSize", "sellImbalance", "drawdownSensitivity", "volumeElasticity", "excitation",
+    "intradayAmplitude", "tradeGas")]
+[MainMeasures("cost", "traded", "requestedVolume")]
 public sealed class OrderFlow(OrderFlow.Parameters p) : Component
 {
     public sealed record Parameters

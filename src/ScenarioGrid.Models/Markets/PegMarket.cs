@@ -62,7 +62,19 @@ public enum PegBackingType
 /// runs, deposit insurance, and liquidity", Journal of Political Economy 91 (1983), in flow form. The feedback loop of
 /// minting was derived for this project. The defaults describe USDC in March 2023.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   usdc: {kind: peg-market, backingType: reserve, supply: 40B tokens,
+///     reserveRatio: 100 %}
+/// </code></example>
 [Component("peg-market", Family.Markets)]
+[Protocol(
+    "Lido", "stETH", "USDC", "USDT", "Terra",
+    Scope = "Generic model of the token's price and of a run, not of its contracts.")]
+[MainParameters(
+    "backingType", "supply", "reserveRatio", "spot", "par", "pegVolatility", "pegReversion", "redemptionCapacity",
+    "runThreshold", "runSpeed")]
+[MainMeasures("pegRatio", "depegTime", "drawdown", "redeemed")]
 public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 {
     public sealed record Parameters

@@ -42,7 +42,16 @@ namespace ScenarioGrid.Models.Markets;
 /// (turbulent to calm, -0.007 per hour) set to 0. The jumps, liquidity, demand and stress of each regime are assumed,
 /// not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: regime-market, spot: 2000 USD, calmVolatility: 30 %/yr,
+///     elevatedVolatility: 80 %/yr, turbulentVolatility: 220 %/yr}
+/// </code></example>
 [Component("regime-market", Family.Markets)]
+[MainParameters(
+    "spot", "calmVolatility", "elevatedVolatility", "turbulentVolatility", "calmToElevated", "elevatedToCalm",
+    "elevatedToTurbulent", "turbulentToElevated", "turbulentLiquidity", "turbulentDemand")]
+[MainMeasures("price", "drawdown", "volatility", "isTurbulent")]
 public sealed class RegimeMarket(RegimeMarket.Parameters p) : Market(new(p.Market))
 {
     private const int States = 3;

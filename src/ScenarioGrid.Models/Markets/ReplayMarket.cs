@@ -29,7 +29,13 @@ namespace ScenarioGrid.Models.Markets;
 /// <para>Source: M. Parkinson, "The Extreme Value Method for Estimating the Variance of the Rate of Return", Journal of
 /// Business 53 (1980).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: replay-market, series: may-2021, spot: 3375 USD}
+/// </code></example>
 [Component("replay-market", Family.Markets)]
+[MainParameters("spot", "startAt", "begin", "scale")]
+[MainMeasures("price", "drawdown", "volatility")]
 public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
 {
     // All replay markets share this random stream, so series that cover the same period start at the same bar.

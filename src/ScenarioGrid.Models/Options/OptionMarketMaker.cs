@@ -19,8 +19,18 @@ namespace ScenarioGrid.Models.Options;
 /// contract. The market makers never default. Source: Derive for the fee. The other values are assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   surface: {kind: volatility-surface, market: eth}
+///   desk: {kind: option-market-maker, market: eth, surface: surface,
+///     spread: 1.5 %, quoteSize: 2M USD}
+/// </code></example>
 [Component("option-market-maker", Family.Options)]
 [SameInstance("surface/market", "market")]
+[MainParameters(
+    "spread", "quoteSize", "refillTime", "fee", "tenor", "expiries", "strikes", "strikeSpacing", "rollTime")]
+[MainMeasures("traded")]
 public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingComponent
 {
     private double _refillShare;

@@ -31,8 +31,21 @@ namespace ScenarioGrid.Models.Options;
 /// calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   surface: {kind: volatility-surface, market: eth}
+///   vault: {kind: option-vault, oracle: feed, surface: surface,
+///     capital: 40M USD, sells: both, tenor: 14d}
+/// </code></example>
 [Component("option-vault", Family.Options)]
 [SameInstance("surface/market", "oracle/market")]
+[Protocol("Ribbon", Scope = "Generic model of a vault that sells options at auction.")]
+[MainParameters(
+    "capital", "sells", "tenor", "strikeDistance", "leverage", "rollTime", "spread", "maintenanceMargin",
+    "reservePrice", "gammaLimit")]
+[MainMeasures("netAssetValue", "drawdown", "premium", "isRuined")]
 public sealed class OptionVault(OptionVault.Parameters p) : Component
 {
     private const int AuctionFailureDraw = 0;

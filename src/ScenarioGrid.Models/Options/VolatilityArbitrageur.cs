@@ -30,7 +30,19 @@ namespace ScenarioGrid.Models.Options;
 /// Sources: D. Bates, "Jumps and stochastic volatility" (1996). The trading rule is derived for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   surface: {kind: volatility-surface, market: eth}
+///   trader: {kind: volatility-arbitrageur, market: eth, oracle: feed,
+///     surface: surface, depth: 2M USD/d, fee: 3 bps}
+/// </code></example>
 [Component("volatility-arbitrageur", Family.Options)]
+[MainParameters(
+    "depth", "fee", "interval", "tenor", "varianceMean", "meanReversion", "volatilityOfVariance", "jumpIntensity",
+    "jumpMean", "maxPriceAge")]
+[MainMeasures("profit", "makersLoss", "mispricing", "trades")]
 public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : Component
 {
     private const int Expiries = 2;

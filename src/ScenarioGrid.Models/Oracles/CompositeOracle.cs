@@ -46,7 +46,18 @@ namespace ScenarioGrid.Models.Oracles;
 /// ScenarioGrid.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   twap: {kind: twap-oracle, venue: pool}
+///   oracle: {kind: composite-oracle, sources: [feed, twap], market: eth,
+///     rule: median, minSources: 2}
+/// </code></example>
 [Component("composite-oracle", Family.Oracles)]
+[MainParameters("rule", "minSources", "agreement", "freezeAge", "breakLimit", "gracePeriod", "maxHourlyChange")]
+[MainMeasures("lag", "lagMax", "staleTime", "falseShare", "usesFallback")]
 public sealed class CompositeOracle(CompositeOracle.Parameters p) : Component
 {
     /// <summary>Sentinel that sorts the prices of sources that are not live to the end.</summary>

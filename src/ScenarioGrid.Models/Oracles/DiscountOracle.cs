@@ -29,7 +29,18 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Sources: Pendle, PtOracleLib (mean of ln yield over a window) and PendleSparkLinearDiscountOracle; Aave v3,
 /// PendlePriceCapAdapter (for the cap; unverified).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   pt: {kind: principal-token-market}
+///   usdc: {kind: peg-market}
+///   usdc-feed: {kind: push-feed, market: usdc}
+///   oracle: {kind: discount-oracle, market: pt, feed: usdc-feed,
+///     discount: linear, maxYield: 30 %/yr}
+/// </code></example>
 [Component("discount-oracle", Family.Oracles)]
+[Protocol("Pendle", Scope = "Models the discount oracles with which lenders price principal tokens.")]
+[MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
+[MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component
 {
     private const double MinYears = 1e-6;

@@ -30,7 +30,16 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>Source: Curve, stableswap-ng and tricrypto-ng (price_oracle, ma_time; arithmetic, half-life 600 s,
 /// unverified); Uniswap v4 truncated oracle for the limit.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   ema: {kind: ema-oracle, venue: pool, halfLife: 10m}
+/// </code></example>
 [Component("ema-oracle", Family.Oracles)]
+[Protocol("Curve", Scope = "Models the moving average that a pool reports as its price.")]
+[MainParameters("halfLife", "mean", "touchInterval", "truncation", "deviationLimit", "maxHourlyChange")]
+[MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class EmaOracle(EmaOracle.Parameters p) : Component
 {
     private const double Ln2 = 0.6931471805599453;

@@ -30,7 +30,18 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>Source: BGD Labs, aave-capo, PriceCapAdapterBase.latestAnswer.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   feed: {kind: push-feed, market: eth}
+///   rate: {kind: exchange-rate-oracle, market: steth, underlying: feed,
+///     maxRateGrowth: 9.68 %/yr, snapshotAge: 7d}
+/// </code></example>
 [Component("exchange-rate-oracle", Family.Oracles)]
+[Protocol("CAPO", Scope = "Models Aave's cap on the growth of an exchange rate.")]
+[MainParameters("maxRateGrowth", "snapshotAge", "exchangeRate", "rateGrowth", "snapshotRate", "maxHourlyChange")]
+[MainMeasures("lagMax", "falseShare", "isCapped")]
 public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Component
 {
     /// <summary>Lower bound on the multiplier of shocks, which keeps the price positive.</summary>

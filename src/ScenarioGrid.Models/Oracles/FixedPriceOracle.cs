@@ -14,7 +14,14 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>Source: Aave v3, GhoOracle (GHO at 1 USD); Morpho's USD0++ market until January 2025.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   usdc: {kind: peg-market}
+///   oracle: {kind: fixed-price-oracle, market: usdc, price: 1 USD}
+/// </code></example>
 [Component("fixed-price-oracle", Family.Oracles)]
+[MainParameters("price", "falseLimit")]
+[MainMeasures("lag", "lagMax", "falseShare")]
 public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component
 {
     public sealed record Parameters

@@ -31,7 +31,20 @@ namespace ScenarioGrid.Models.Oracles;
 /// dispute days later, which affects the bonds but not the price.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   eth: {kind: merton-jump-market}
+///   oracle: {kind: optimistic-oracle, chain: ethereum, market: eth, window: 2h,
+///     bond: 50k USD}
+/// </code></example>
 [Component("optimistic-oracle", Family.Oracles)]
+[Protocol(
+    "UMA", Scope = "Generic model of bonded assertions. The vote on a dispute is reduced to an error probability.")]
+[MainParameters(
+    "window", "bond", "challengeBond", "watchers", "availability", "detectionTime", "fraudRate", "falseMultiple",
+    "disputeErrorProbability", "griefBudget")]
+[MainMeasures("falseAccepted", "stolen", "lag", "staleTime")]
 public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 {
     private const int TickDraw = 0;

@@ -60,9 +60,25 @@ namespace ScenarioGrid.Models.Oracles;
 /// ScenarioGrid.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   ethereum: {kind: proof-of-stake-chain}
+///   feed: {kind: push-feed, market: eth, chain: ethereum, deviation: 0.5 %,
+///     heartbeat: 1h}
+/// </code></example>
 [Component("push-feed", Family.Oracles)]
 [MaxCount("venues", FeedVenues.MaxCount)]
 [SameInstance("market", "venues/market")]
+[Protocol("Chainlink", Scope = "Models a data feed with its deviation threshold, heartbeat and median of nodes.")]
+[Protocol(
+    "Pyth", "RedStone",
+    Scope = "Approximation by a short heartbeat. Updates on demand and confidence intervals are not modelled.")]
+[Protocol("Maker", "MakerDAO", "Sky", "OSM", Scope = "Models the delay of the Oracle Security Module, with osmDelay.")]
+[MainParameters(
+    "deviation", "heartbeat", "latency", "nodes", "quorum", "osmDelay", "minAnswer", "maxAnswer", "maxGasPrice",
+    "gracePeriod")]
+[MainMeasures("lag", "lagMax", "staleTime", "falseShare", "pushCost")]
 public sealed class PushFeed(PushFeed.Parameters p) : Component
 {
     private const int MaxNodes = 63;

@@ -46,7 +46,19 @@ namespace ScenarioGrid.Models.Oracles;
 /// price ticks per block comes from the truncated oracle (a Uniswap v4 hook). The median is specific to ScenarioGrid.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   twap: {kind: twap-oracle, venue: pool, window: 30m, mean: geometric}
+/// </code></example>
 [Component("twap-oracle", Family.Oracles)]
+[Protocol(
+    "Uniswap v2", "Uniswap v3", Scope = "Follows the pool's oracle. The mean is arithmetic in v2 and geometric in v3.")]
+[MainParameters(
+    "window", "mean", "cardinality", "truncation", "touchInterval", "deviationLimit", "breakLimit", "maxHourlyChange",
+    "cadence", "bufferAge")]
+[MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class TwapOracle(TwapOracle.Parameters p) : Component
 {
     private const int MaxRows = 4096;

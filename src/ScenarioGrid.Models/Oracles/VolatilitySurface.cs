@@ -38,7 +38,15 @@ namespace ScenarioGrid.Models.Oracles;
 /// volatility points (root mean square) and at most 5 points.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   surface: {kind: volatility-surface, market: eth, premium: 10 %,
+///     skew: -0.27}
+/// </code></example>
 [Component("volatility-surface", Family.Oracles)]
+[MainParameters("premium", "skew", "curvature", "decay", "interval", "shockTime", "publicationGas")]
+[MainMeasures("monthVolatility", "gasPaid")]
 public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component
 {
     private const double MonthInYears = 30.0 / 365;

@@ -30,9 +30,21 @@ namespace ScenarioGrid.Models.Portfolios;
 /// portfolio insurance" (1987); band: M. Taksar, M. Klass and D. Assaf, "A diffusion model for optimal portfolio
 /// selection in the presence of brokerage fees" (1988), for small costs.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   fund: {kind: balanced-portfolio, oracle: feed, router: pool,
+///     value: 10M USD, weight: 50 %, rule: band, width: 5 %}
+/// </code></example>
 [Component("balanced-portfolio", Family.Portfolios)]
 [SameInstance("market", "oracle/market")]
 [SameInstance("oracle/market", "router/market")]
+[MainParameters(
+    "value", "weight", "rule", "width", "interval", "targetVolatility", "floor", "multiplier", "leverageLimit",
+    "borrowRate")]
+[MainMeasures("netAssetValue", "drawdown", "tradingCost", "trackingError")]
 public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Component
 {
     public sealed record Parameters

@@ -19,8 +19,20 @@ namespace ScenarioGrid.Models.Portfolios;
 /// analysis of an optimal hedging model for option pricing with transaction costs", Mathematical Finance 7 (1997).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   surface: {kind: volatility-surface, market: eth}
+///   vault: {kind: option-vault, oracle: feed, surface: surface}
+///   pool: {kind: constant-product-venue, market: eth}
+///   hedger: {kind: delta-hedger, book: vault, router: pool, rule: interval,
+///     interval: 1h}
+/// </code></example>
 [Component("delta-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "router/market")]
+[MainParameters("rule", "interval", "width", "riskAversion", "tradeGas")]
+[MainMeasures("profit", "tradingCost", "openShare", "trades")]
 public sealed class DeltaHedger : QuotingComponent
 {
     public DeltaHedger(Parameters p)

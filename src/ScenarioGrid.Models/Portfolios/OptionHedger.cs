@@ -26,8 +26,22 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </para>
 /// <para>Source: J. C. Hull, "Options, Futures, and Other Derivatives", chapter on the Greek letters.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+///   surface: {kind: volatility-surface, market: eth}
+///   vault: {kind: option-vault, oracle: feed, surface: surface}
+///   desk: {kind: option-market-maker, market: eth, surface: surface}
+///   pool: {kind: constant-product-venue, market: eth}
+///   hedger: {kind: option-hedger, book: vault, desk: desk, router: pool,
+///     hedgeRatio: 50 %, optionInterval: 1d}
+/// </code></example>
 [Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
+[MainParameters(
+    "hedgeRatio", "optionInterval", "rule", "interval", "width", "positionLimit", "volatilityStress", "riskAversion")]
+[MainMeasures("profit", "optionCost", "tradingCost", "openGamma")]
 public sealed class OptionHedger : QuotingComponent
 {
     /// <summary>Relative size of the determinant below which two options count as linearly dependent.</summary>

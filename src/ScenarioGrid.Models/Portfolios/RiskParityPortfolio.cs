@@ -31,8 +31,19 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>Sources: S. Maillard, T. Roncalli and J. Teiletche, "The properties of equally weighted risk contribution
 /// portfolios" (2010); covariance: RiskMetrics, "Technical document" (1996).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   btc: {kind: merton-jump-market, spot: 60k USD}
+///   btc-pool: {kind: constant-product-venue, market: btc}
+///   fund: {kind: risk-parity-portfolio, venues: [pool, btc-pool],
+///     value: 10M USD, weights: equal-risk}
+/// </code></example>
 [Component("risk-parity-portfolio", Family.Portfolios)]
 [MaxCount("venues", MaxTokens)]
+[MainParameters("value", "weights", "targetVolatility", "interval", "lookback", "initialCorrelation")]
+[MainMeasures("netAssetValue", "drawdown", "tradingCost", "largestRisk")]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component
 {
     private const int MaxTokens = RiskBudget.MaxTokens;

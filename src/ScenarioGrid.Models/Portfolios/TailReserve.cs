@@ -20,7 +20,15 @@ namespace ScenarioGrid.Models.Portfolios;
 /// <para>The position has the same value at the start of every period. Source: the expected shortfall of a lognormal
 /// price, as in A. McNeil, R. Frey and P. Embrechts, "Quantitative Risk Management" (2005), section 2.2.4.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   reserve: {kind: tail-reserve, market: eth, position: 100M USD,
+///     tailProbability: 1 %, period: 1d}
+/// </code></example>
 [Component("tail-reserve", Family.Portfolios)]
+[MainParameters("position", "tailProbability", "period", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility")]
+[MainMeasures("reserve", "uncovered", "breaches", "tailMultiple")]
 public sealed class TailReserve(TailReserve.Parameters p) : Component
 {
     private readonly double _tailMultiple = new JumpTail(

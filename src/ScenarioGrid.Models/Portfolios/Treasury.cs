@@ -19,7 +19,19 @@ namespace ScenarioGrid.Models.Portfolios;
 /// native tokens, 39M USD in ether and no dollars).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+///   token: {kind: gbm-market, spot: 50 USD}
+///   token-pool: {kind: constant-product-venue, market: token}
+///   treasury: {kind: treasury, router: pool, ownRouter: token-pool,
+///     dollars: 5M USD, ether: 39M USD, ownTokens: 250M USD,
+///     expenses: 17M USD/yr}
+/// </code></example>
 [Component("treasury", Family.Portfolios)]
+[MainParameters("dollars", "ether", "ownTokens", "expenses", "runway", "saleShare", "saleTime")]
+[MainMeasures("isInsolvent", "survivalTime", "netAssetValue", "saleCost")]
 public sealed class Treasury(Treasury.Parameters p) : Component
 {
     private const double Month = Tick.SecondsPerYear / 12;

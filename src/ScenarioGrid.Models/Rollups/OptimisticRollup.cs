@@ -29,7 +29,19 @@ namespace ScenarioGrid.Models.Rollups;
 /// </para>
 /// <para>Source: derived for this model. See the parts for disputes, withdrawals and the sequencer.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 2B USD, window: 7d,
+///     watchers: 5}
+/// </code></example>
 [Component("optimistic-rollup", Family.Rollups)]
+[Protocol(
+    "Arbitrum", "Optimism", "OP Stack", "Base", Scope = "Generic model. Set the chain's own window, bonds and delays.")]
+[MainParameters(
+    "tvl", "window", "watchers", "bond", "challengeBond", "airgap", "availability", "forcedDelay", "sequencerUptime",
+    "sequencerRepair")]
+[MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "lockedCost")]
 public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
 {
     private const int FreezeDraw = 6;

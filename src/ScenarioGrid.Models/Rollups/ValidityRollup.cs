@@ -30,8 +30,21 @@ namespace ScenarioGrid.Models.Rollups;
 /// model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   provers: {kind: prover-fleet}
+///   rollup: {kind: validity-rollup, chain: ethereum, prover: provers,
+///     tvl: 2B USD, executionDelay: 3h}
+/// </code></example>
 [Component("validity-rollup", Family.Rollups)]
 [RequiresAnySlot("prover")]
+[Protocol(
+    "ZKsync", "Starknet", "Scroll", "Linea", Scope = "Generic model. Set the chain's own delays and proof system.")]
+[MainParameters(
+    "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
+    "capacityPerSecond", "demandPerSecond", "exitCapacity")]
+[MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "transactionCost")]
 public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
 {
     private const int TickDraw = 0;

@@ -40,9 +40,20 @@ namespace ScenarioGrid.Models.Routes;
 /// inventory is specific to ScenarioGrid.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   steth-pool: {kind: stableswap-venue, market: steth, quoteMarket: eth}
+///   pool: {kind: constant-product-venue, market: eth}
+///   route: {kind: venue-route, market: steth, first: steth-pool, second: pool,
+///     margin: 5 bps}
+/// </code></example>
 [Component("venue-route", Family.Routes)]
 [SameInstance("market", "first/market")]
 [SameInstance("first/quoteMarket", "second/market")]
+[MainParameters("margin")]
+[MainMeasures("slippage", "hubShare", "solverProfit")]
 public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent
 {
     /// <summary>Dollar value below which the solver does not close an inventory position.</summary>

@@ -28,7 +28,17 @@ namespace ScenarioGrid.Models.Services;
 /// Sources: <see cref="OnChainBlack76"/> for gas costs and pricing errors, and EIP-7825 for the transaction gas limit.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+///   pricer: {kind: on-chain-pricer, chain: ethereum, positions: 40,
+///     scenarios: 33}
+/// </code></example>
 [Component("on-chain-pricer", Family.Services)]
+[MainParameters(
+    "positions", "scenarios", "library", "gasLimit", "makerPositions", "positionGas", "liquidationGas",
+    "positionValue", "keeperLatency")]
+[MainMeasures("accountGas", "fitsGasLimit", "liquidationCost", "priceError")]
 public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
 {
     private readonly double _accountGas =

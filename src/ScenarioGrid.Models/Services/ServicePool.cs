@@ -35,7 +35,16 @@ namespace ScenarioGrid.Models.Services;
 /// marked as such.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   rpc: {kind: service-pool, servers: 8, serviceRate: 100 /s,
+///     baseLoad: 480 /s}
+/// </code></example>
 [Component("service-pool", Family.Services)]
+[MainParameters(
+    "servers", "serviceRate", "baseLoad", "policy", "queueLimit", "timeout", "retries", "autoscale", "regions",
+    "rateLimit")]
+[MainMeasures("availability", "p99", "rejectShare", "serverCost")]
 public sealed class ServicePool : Component
 {
     private const int BurstDraw = 0;

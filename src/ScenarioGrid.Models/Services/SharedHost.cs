@@ -25,7 +25,13 @@ namespace ScenarioGrid.Models.Services;
 /// compromise parameters are assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   cloud: {kind: shared-host, outageRate: 1 /yr, outageTime: 8h}
+/// </code></example>
 [Component("shared-host", Family.Services)]
+[MainParameters("outageRate", "outageTime", "takeoverRate", "detectionTime", "priceError", "fee")]
+[MainMeasures("isUp", "isReportingFalseData")]
 public sealed class SharedHost(SharedHost.Parameters p) : Component
 {
     private const int ClockDraw = 0;

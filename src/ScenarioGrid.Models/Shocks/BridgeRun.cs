@@ -11,7 +11,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// <para>The shock multiplies the requested withdrawals. The bridge determines how much of them is paid.</para>
 /// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bridge: {kind: multisig-bridge}
+/// stress:
+///   - {at: 1h, shock: bridge-run, bridge: bridge, multiple: 10, for: 1d}
+/// </code></example>
 [Shock("bridge-run", "bridge", "outflowMultiple")]
+[MainParameters("multiple", "for")]
 public sealed class BridgeRun(BridgeRun.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log(p.Multiple);

@@ -13,7 +13,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// 2021), about 7 h (January 2022) and 78 m (December 2023).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+/// stress:
+///   - {at: 1h, shock: chain-halt, chain: ethereum, for: 2h}
+/// </code></example>
 [Shock("chain-halt", "chain", "halted")]
+[MainParameters("for")]
 public sealed class ChainHalt(ChainHalt.Parameters p) : Shock
 {
     public sealed record Parameters

@@ -13,7 +13,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// and Ethereum Classic 3,693 blocks in August 2020.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   bitcoin: {kind: proof-of-work-chain}
+/// stress:
+///   - {at: 1h, shock: chain-reorganisation, chain: bitcoin, blocks: 6 blocks}
+/// </code></example>
 [Shock("chain-reorganisation", "chain", "reorg")]
+[MainParameters("blocks")]
 public sealed class ChainReorganisation(ChainReorganisation.Parameters p) : Shock
 {
     public sealed record Parameters

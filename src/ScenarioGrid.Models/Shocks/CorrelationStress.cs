@@ -16,7 +16,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// on BTC's worst 5 % of days. This corresponds to a weight of 0.17.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+/// stress:
+///   - {at: 1h, shock: correlation, market: eth, weight: 50 %, for: 3d}
+/// </code></example>
 [Shock("correlation", "market", "correlationStress")]
+[MainParameters("weight", "for")]
 public sealed class CorrelationStress(CorrelationStress.Parameters p) : Shock
 {
     public sealed record Parameters

@@ -16,7 +16,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   provers: {kind: prover-fleet}
+/// stress:
+///   - {at: 1h, shock: cryptanalysis, prover: provers, bits: 64, for: 1d}
+/// </code></example>
 [Shock("cryptanalysis", "prover", "bitsLost")]
+[MainParameters("bits", "for")]
 public sealed class Cryptanalysis(Cryptanalysis.Parameters p) : Shock
 {
     public sealed record Parameters

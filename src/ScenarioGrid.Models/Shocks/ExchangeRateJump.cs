@@ -16,7 +16,17 @@ namespace ScenarioGrid.Models.Shocks;
 /// to 1.76, which caused bad debt at Venus (unverified).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   steth: {kind: peg-market, underlying: eth, spot: 2000 USD}
+///   feed: {kind: push-feed, market: eth}
+///   rate: {kind: exchange-rate-oracle, market: steth, underlying: feed}
+/// stress:
+///   - {at: 1h, shock: exchange-rate-jump, oracle: rate, size: 20 %}
+/// </code></example>
 [Shock("exchange-rate-jump", "oracle", "rateMultiple")]
+[MainParameters("size")]
 public sealed class ExchangeRateJump(ExchangeRateJump.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log1p(p.Size);

@@ -20,7 +20,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// multiple of about 4 to 7 for three hours.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   ethereum: {kind: proof-of-stake-chain}
+/// stress:
+///   - {at: 1h, shock: gas-demand, chain: ethereum, multiple: 3, for: 6h}
+/// </code></example>
 [Shock("gas-demand", "chain", "demandMultiple")]
+[MainParameters("multiple", "for", "ramp")]
 public sealed class GasDemand(GasDemand.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log(p.Multiple);

@@ -9,7 +9,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// <para>Severity scales the time until the compromise is detected.</para>
 /// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   cloud: {kind: shared-host}
+/// stress:
+///   - {at: 1h, shock: host-takeover, host: cloud, for: 2h}
+/// </code></example>
 [Shock("host-takeover", "host", "compromised")]
+[MainParameters("for")]
 public sealed class HostTakeover(HostTakeover.Parameters p) : Shock
 {
     public sealed record Parameters

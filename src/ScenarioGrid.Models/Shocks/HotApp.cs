@@ -18,7 +18,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// assuming a price elasticity of demand of 1/2.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   shards: {kind: sharded-chain}
+/// stress:
+///   - {at: 1h, shock: hot-app, chain: shards, multiple: 30, for: 3h}
+/// </code></example>
 [Shock("hot-app", "chain", "hotAppMultiple")]
+[MainParameters("multiple", "for", "ramp")]
 public sealed class HotApp(HotApp.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log(p.Multiple);

@@ -17,7 +17,16 @@ namespace ScenarioGrid.Models.Shocks;
 /// At the worst moment of 10 October 2025, depth was 98 % lower.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+/// stress:
+///   - {at: 1h, shock: liquidity-flight, venue: pool, fraction: 50 %,
+///      halfLife: 1h}
+/// </code></example>
 [Shock("liquidity-flight", "venue", "liquidityMultiple")]
+[MainParameters("fraction", "halfLife", "for", "recovery")]
 public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock
 {
     private readonly double _logShareLeft = LaneMath.Log1p(-p.Fraction);

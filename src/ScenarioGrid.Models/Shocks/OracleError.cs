@@ -16,7 +16,15 @@ namespace ScenarioGrid.Models.Shocks;
 /// were liquidated. The duration is assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   feed: {kind: push-feed, market: eth}
+/// stress:
+///   - {at: 1h, shock: oracle-error, oracle: feed, size: 30 %, for: 1h}
+/// </code></example>
 [Shock("oracle-error", "oracle", "priceMultiple")]
+[MainParameters("size", "for")]
 public sealed class OracleError(OracleError.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log1p(p.Size);

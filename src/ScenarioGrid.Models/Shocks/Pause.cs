@@ -11,7 +11,15 @@ namespace ScenarioGrid.Models.Shocks;
 /// <para>Severity scales the duration, because a component cannot be partly paused.</para>
 /// <para>Source: assumed, not calibrated.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth}
+/// stress:
+///   - {at: 1h, shock: pause, target: pool, for: 4h}
+/// </code></example>
 [Shock("pause", "target", "halted")]
+[MainParameters("for")]
 public sealed class Pause(Pause.Parameters p) : Shock
 {
     public sealed record Parameters

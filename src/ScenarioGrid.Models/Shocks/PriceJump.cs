@@ -14,7 +14,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// by 31 % and smaller tokens by 70 to 90 %. The recovery is assumed, not calibrated.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+/// stress:
+///   - {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 40m}
+/// </code></example>
 [Shock("price-jump", "market", "logShift")]
+[MainParameters("size", "fall", "recovery")]
 public sealed class PriceJump(PriceJump.Parameters p) : Shock
 {
     private readonly double _logMove = LaneMath.Log1p(p.Size);

@@ -27,7 +27,15 @@ namespace ScenarioGrid.Models.Shocks;
 /// makers react to its volatility, and the price still follows the historical path.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+/// stress:
+///   - {at: 1h, shock: price-path, market: eth, shape: black-thursday-2020,
+///      asset: eth}
+/// </code></example>
 [Shock("price-path", "market", "logShift")]
+[MainParameters("shape", "asset", "releaseHalfLife")]
 public sealed class PricePath(PricePath.Parameters p) : Shock
 {
     private readonly (double Seconds, double Log)[] _points = CrisisPaths.Points(p.Shape, p.Asset);

@@ -14,7 +14,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// funding rate of perpetual futures, which rose from about 10 % to above 30 % within days in 2024 (unverified).
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   pt: {kind: principal-token-market}
+/// stress:
+///   - {at: 1h, shock: rate-jump, market: pt, rise: 20 %/yr, riseTime: 6h}
+/// </code></example>
 [Shock("rate-jump", "market", "rateShift")]
+[MainParameters("rise", "riseTime", "halfLife")]
 public sealed class RateJump(RateJump.Parameters p) : Shock
 {
     public sealed record Parameters

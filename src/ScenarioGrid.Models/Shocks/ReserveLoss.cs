@@ -13,7 +13,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// at a failed bank. The deposits were guaranteed after about 60 hours.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   usdc: {kind: peg-market}
+/// stress:
+///   - {at: 1h, shock: reserve-loss, market: usdc, fraction: 8 %, for: 2d}
+/// </code></example>
 [Shock("reserve-loss", "market", "reserveLoss")]
+[MainParameters("fraction", "for")]
 public sealed class ReserveLoss(ReserveLoss.Parameters p) : Shock
 {
     public sealed record Parameters

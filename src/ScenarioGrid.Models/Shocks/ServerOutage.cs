@@ -18,7 +18,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// Source: the Arbitrum sequencer was down for 45 minutes on 14 September 2021 and for 78 minutes on 15 December 2023.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   rpc: {kind: service-pool}
+/// stress:
+///   - {at: 1h, shock: server-outage, service: rpc, fraction: 50 %, for: 45m}
+/// </code></example>
 [Shock("server-outage", "service", "serversDown")]
+[MainParameters("fraction", "for")]
 public sealed class ServerOutage(ServerOutage.Parameters p) : Shock
 {
     public sealed record Parameters

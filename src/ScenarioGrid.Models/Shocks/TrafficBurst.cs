@@ -11,7 +11,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// <para>The shock multiplies new requests. Retries add further load.</para>
 /// <para>Source: market crashes multiply the traffic of gateways by 5 to 50 (unverified).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   rpc: {kind: service-pool}
+/// stress:
+///   - {at: 1h, shock: traffic-burst, service: rpc, multiple: 5, for: 10m}
+/// </code></example>
 [Shock("traffic-burst", "service", "loadMultiple")]
+[MainParameters("multiple", "for", "ramp")]
 public sealed class TrafficBurst(TrafficBurst.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log(p.Multiple);

@@ -15,7 +15,15 @@ namespace ScenarioGrid.Models.Shocks;
 /// about an hour.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   stake: {kind: validator-stake, market: eth}
+/// stress:
+///   - {at: 1h, shock: validators-offline, stake: stake, share: 40 %, for: 1h}
+/// </code></example>
 [Shock("validators-offline", "stake", "offline")]
+[MainParameters("share", "for")]
 public sealed class ValidatorsOffline(ValidatorsOffline.Parameters p) : Shock
 {
     public sealed record Parameters

@@ -16,7 +16,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// regime in a three-regime fit to hourly ETH returns.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+/// stress:
+///   - {at: 1h, shock: volatility, market: eth, multiple: 3, for: 1d}
+/// </code></example>
 [Shock("volatility", "market", "volatilityMultiple")]
+[MainParameters("multiple", "for", "halfLife")]
 public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 {
     private readonly double _logMultiple = LaneMath.Log(p.Multiple);

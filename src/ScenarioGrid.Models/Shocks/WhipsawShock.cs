@@ -23,7 +23,14 @@ namespace ScenarioGrid.Models.Shocks;
 /// 2022) and 161 % (5-10 November 2022). The half-life is the same as for the volatility shock.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+/// stress:
+///   - {at: 1h, shock: whipsaw, market: eth, volatility: 400 %/yr, for: 1d}
+/// </code></example>
 [Shock("whipsaw", "market", "whipsaw")]
+[MainParameters("volatility", "for", "halfLife")]
 public sealed class WhipsawShock(WhipsawShock.Parameters p) : Shock
 {
     public sealed record Parameters

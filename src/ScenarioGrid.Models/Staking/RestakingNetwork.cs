@@ -32,7 +32,19 @@ namespace ScenarioGrid.Models.Staking;
 /// </para>
 /// <para>Source: <see cref="RestakingGraph"/>; EigenLayer for the concept. The ring layout is an assumption.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   stake: {kind: validator-stake, market: eth}
+///   restaking: {kind: restaking-network, stake: stake, restakedShare: 10 %,
+///     services: 5, value: 1B USD}
+/// </code></example>
 [Component("restaking-network", Family.Staking)]
+[Protocol("EigenLayer", "Symbiotic", Scope = "Generic model of operators whose stake secures several services.")]
+[MainParameters(
+    "restakedShare", "services", "value", "operators", "operatorsPerService", "threshold", "payment", "attackRate",
+    "operatorFaults")]
+[MainMeasures("stolen", "expectedLoss", "buffer", "reward")]
 public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 {
     private const int FaultDraw = 0;

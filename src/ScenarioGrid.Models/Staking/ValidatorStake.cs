@@ -51,7 +51,17 @@ namespace ScenarioGrid.Models.Staking;
 /// for this model.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   stake: {kind: validator-stake, market: eth, securedValue: 5B USD,
+///     slashedShare: 100 %, unbondingTime: 7d}
+/// </code></example>
 [Component("validator-stake", Family.Staking)]
+[MainParameters(
+    "securedValue", "slashedShare", "unbondingTime", "initialStake", "issuance", "requiredYield", "evidenceTime",
+    "exitLimit", "faultRate", "attackRate")]
+[MainMeasures("staked", "slashed", "isCorrupted", "expectedLoss")]
 public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 {
     /// <summary>Length of an Ethereum epoch, in seconds.</summary>

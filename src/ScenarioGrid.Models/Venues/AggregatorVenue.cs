@@ -38,7 +38,16 @@ namespace ScenarioGrid.Models.Venues;
 /// are fitted to the bids of four Coinbase order books.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   dex: {kind: aggregator-venue, market: eth, depthAt2Percent: 20M USD,
+///     refillHalfLife: 10m}
+/// </code></example>
 [Component("aggregator-venue", Family.Venues)]
+[Protocol("1inch", "CoW Swap", "Binance", "Coinbase", Scope = "Approximation by the quoted depth alone.")]
+[MainParameters("depthAt2Percent", "refillHalfLife", "fee", "depthScale", "depthPower", "tailPower")]
+[MainMeasures("slippage", "depthUsed", "unfilled", "volume")]
 public sealed class AggregatorVenue : Venue
 {
     private const double ReferenceDistance = 0.02;

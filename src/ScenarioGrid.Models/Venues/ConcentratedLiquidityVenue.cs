@@ -47,7 +47,19 @@ namespace ScenarioGrid.Models.Venues;
 /// for falls of 1 to 50 %, and 1.4 to 2.7 times for rises of 1 to 25 %. Other pools can differ by more, so give ticks.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: concentrated-liquidity-venue, market: eth,
+///     liquidity: 100M USD, fee: 5 bps, range: 0.25}
+/// </code></example>
 [Component("concentrated-liquidity-venue", Family.Venues)]
+[Protocol("Uniswap v3", Scope = "Models a pool whose liquidity is grouped into price bins.")]
+[Protocol("Uniswap v4", Scope = "Approximation by a v3 pool. Hooks are not modelled.")]
+[MainParameters(
+    "liquidity", "fee", "range", "shape", "tailShare", "refillTime", "recentreAt", "recentreCost", "turnover",
+    "arbitrage")]
+[MainMeasures("slippage", "fees", "impermanentLoss", "lossVersusRebalancing", "inRange")]
 public sealed class ConcentratedLiquidityVenue : Venue
 {
     /// <summary>

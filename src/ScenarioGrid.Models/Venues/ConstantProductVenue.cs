@@ -17,7 +17,18 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>Source: Uniswap v2-core.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: constant-product-venue, market: eth, liquidity: 100M USD,
+///     fee: 30 bps}
+/// </code></example>
 [Component("constant-product-venue", Family.Venues)]
+[Protocol("Uniswap v2", "SushiSwap", Scope = "Follows the swap formula of a constant-product pool.")]
+[MainParameters(
+    "liquidity", "fee", "refillTime", "arbitrage", "turnover", "tradeSize", "hurdle", "liquiditySpeed",
+    "breakerThreshold", "outflowLimitPerBlock")]
+[MainMeasures("slippage", "fees", "impermanentLoss", "lossVersusRebalancing")]
 public sealed class ConstantProductVenue : Venue
 {
     private readonly double _initialQuote;

@@ -42,7 +42,17 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// <para>Source: see <see cref="OrderBook"/>; loss versus rebalancing: Milionis et al. (2022).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   exchange: {kind: hybrid-venue, market: eth, liquidity: 50M USD,
+///     ammCapital: 20 %}
+/// </code></example>
 [Component("hybrid-venue", Family.Venues)]
+[MainParameters(
+    "liquidity", "ammCapital", "ammFee", "ammQuoting", "concentration", "halfSpread", "takerFee", "makerLatency",
+    "refillHalfLife", "withdrawalByDrawdown")]
+[MainMeasures("slippage", "depth", "ammShare", "ammProfit")]
 public sealed class HybridVenue : Venue
 {
     private readonly Parameters _p;

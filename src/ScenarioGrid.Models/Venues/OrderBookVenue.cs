@@ -22,7 +22,17 @@ namespace ScenarioGrid.Models.Venues;
 /// </para>
 /// <para>Source: see <see cref="OrderBook"/>.</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   book: {kind: order-book-venue, market: eth, liquidity: 50M USD,
+///     halfSpread: 1 bps}
+/// </code></example>
 [Component("order-book-venue", Family.Venues)]
+[MainParameters(
+    "liquidity", "halfSpread", "takerFee", "depthPower", "refillHalfLife", "makerLatency", "withdrawalByDrawdown",
+    "withdrawalByVolatility", "tickSize", "matching")]
+[MainMeasures("slippage", "depth", "quotedHalfSpread", "timeWithoutQuotes")]
 public sealed class OrderBookVenue : Venue
 {
     public OrderBookVenue(Parameters p)

@@ -45,7 +45,18 @@ namespace ScenarioGrid.Models.Venues;
 /// stableswap-ng, but its half-life is unverified.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   usdc: {kind: peg-market}
+///   pool: {kind: stableswap-venue, market: usdc, liquidity: 100M USD,
+///     amplification: 100, fee: 4 bps}
+/// </code></example>
 [Component("stableswap-venue", Family.Venues)]
+[Protocol("Curve", Scope = "Follows the StableSwap invariant. Cryptoswap pools and crvUSD are not modelled.")]
+[MainParameters(
+    "liquidity", "amplification", "fee", "coins", "peg", "refillTime", "emaHalfLife", "turnover", "arbitrage",
+    "liquiditySpeed")]
+[MainMeasures("slippage", "imbalance", "impermanentLoss", "fees")]
 public sealed class StableswapVenue : Venue
 {
     private readonly double _scaledAmplification;

@@ -26,7 +26,18 @@ namespace ScenarioGrid.Models.Venues;
 /// </code>
 /// <para>Source: Martinelli and Mushegian, "Balancer" (2019); Evans (2020).</para>
 /// </remarks>
+/// <example><code>
+/// instances:
+///   eth: {kind: merton-jump-market}
+///   pool: {kind: weighted-venue, market: eth, liquidity: 100M USD,
+///     weightBase: 80 %, fee: 30 bps}
+/// </code></example>
 [Component("weighted-venue", Family.Venues)]
+[Protocol("Balancer", Scope = "Models a weighted pool of two coins.")]
+[MainParameters(
+    "liquidity", "weightBase", "fee", "refillTime", "arbitrage", "turnover", "tradeSize", "hurdle", "liquiditySpeed",
+    "breakerThreshold")]
+[MainMeasures("slippage", "fees", "impermanentLoss", "lossVersusRebalancing")]
 public sealed class WeightedVenue : Venue
 {
     private readonly double _weight;
