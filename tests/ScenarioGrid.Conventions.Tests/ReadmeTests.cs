@@ -10,7 +10,7 @@ namespace ScenarioGrid.Conventions.Tests;
 public partial class ReadmeTests
 {
     private static readonly string[] DotnetSubcommands =
-        ["build", "test", "run", "restore", "publish", "format", "pack", "tool"];
+        ["build", "test", "run", "restore", "publish", "format", "pack", "tool", "nuget"];
 
     /// <summary>Prefixes of the paths that commands create, which are not in the repository.</summary>
     private static readonly string[] GeneratedPaths =
@@ -35,6 +35,8 @@ public partial class ReadmeTests
     [Theory]
     [InlineData("scenariogrid vanish examples/oracles/oracle-window.yaml", "no subcommand 'vanish'")]
     [InlineData("./scenariogrid run examples/no-such-file.yaml", "no file 'examples/no-such-file.yaml'")]
+    [InlineData("scenariogrid run examples/no-such-file.yaml", "no file 'examples/no-such-file.yaml'")]
+    [InlineData("./scenariogrid run fund.yaml", "no file 'fund.yaml'")]
     [InlineData("scenariogrid list --runes x", "Unrecognized command or argument '--runes'.")]
     [InlineData("dotnet dance", "no dotnet subcommand 'dance'")]
     [InlineData("dotnet test tests/No.Such.Tests", "no file 'tests/No.Such.Tests'")]
@@ -44,6 +46,7 @@ public partial class ReadmeTests
     [Theory]
     [InlineData("scenariogrid --help")]
     [InlineData("scenariogrid run --help")]
+    [InlineData("scenariogrid run risk/fund.yaml --set \"fund.capital=2M USD\"")]
     [InlineData("dotnet build ScenarioGrid.sln -c Release")]
     [InlineData("dotnet run --project src/ScenarioGrid.Cli -- validate tests/corpus/bad/B09-unknown-key.yaml")]
     public void A_valid_command_is_accepted(string command) => Assert.Empty(FindErrors(command));
@@ -66,7 +69,8 @@ public partial class ReadmeTests
 
     private static IEnumerable<string> FindErrors(string command)
     {
-        var words = Word().Matches(command).Select(w => w.Value).TakeWhile(w => w[0] != '>' && w != "|").ToArray();
+        var words = Word().Matches(command).Select(w => w.Value).TakeWhile(w => w[0] != '>' && w != "|")
+            .Select(w => w.Trim('"', '\'')).ToArray();
         var separator = Array.IndexOf(words, "--");
         var afterSeparator = separator >= 0 ? words[(separator + 1)..] : [];
         var arguments = words[0] == "dotnet" ? afterSeparator : words[1..];
@@ -91,18 +95,24 @@ public partial class ReadmeTests
             }
         }
 
-        foreach (var file in words[1..].Where(IsFile).Where(f => !Repository.Exists(f)))
+        // The installed tool runs in the reader's folder, so only paths into the repository's folders must exist.
+        var isInstalledTool = words[0] == "scenariogrid";
+        var files = words[1..].Where(IsFile).Where(f => !isInstalledTool || StartsInRepository(f));
+        foreach (var file in files.Where(f => !Repository.Exists(f)))
         {
             yield return $"no file '{file}'";
         }
     }
 
-    /// <summary>Matches one unquoted shell argument.</summary>
-    [GeneratedRegex(@"(?:\\.|[^ ])+")]
+    private static bool StartsInRepository(string path) =>
+        path.Split('/') is [not ("" or "." or "..") and var folder, _, ..] && Repository.Exists(folder);
+
+    /// <summary>Matches one shell argument.</summary>
+    [GeneratedRegex("""(?:"[^"]*"|'[^']*'|\\.|[^ ])+""")]
     private static partial Regex Word();
 
-    /// <summary>Returns true for a path that must exist.</summary>
-    private static bool IsFile(string word) => !word.StartsWith('-')
+    /// <summary>Returns true for a literal path that no command creates.</summary>
+    private static bool IsFile(string word) => !word.StartsWith('-') && !word.StartsWith('$')
         && !GeneratedPaths.Any(prefix => word.StartsWith(prefix, StringComparison.Ordinal))
         && !word.Contains("://", StringComparison.Ordinal)
         && (word.Contains('/', StringComparison.Ordinal)

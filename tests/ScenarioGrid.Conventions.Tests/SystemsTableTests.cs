@@ -11,10 +11,11 @@ namespace ScenarioGrid.Conventions.Tests;
 public partial class SystemsTableTests
 {
     private const string Page = "docs/systems.md";
+    private const string KindsField = "Kinds, keys or commands";
 
     [Fact]
     public void All_thirty_systems_are_listed() =>
-        Assert.Equal(Enumerable.Range(1, 30).Select(i => $"{i}"), Rows().Select(r => r[0]));
+        Assert.Equal(Enumerable.Range(1, 30).Select(i => $"{i}"), ReadSections().Select(s => s.Split('.')[0]));
 
     [Fact]
     public void Every_file_exists()
@@ -31,25 +32,46 @@ public partial class SystemsTableTests
         using var schema = System.Text.Json.JsonDocument.Parse(Repository.Read("examples/scenariogrid.schema.json"));
         string[] keys = [.. schema.RootElement.GetProperty("properties").EnumerateObject().Select(p => p.Name)];
         HashSet<string> known = [.. catalog.Components.Keys, .. catalog.Shocks.Keys, .. keys, "model-check"];
-        var kinds = Rows().SelectMany(r => Quoted().Matches(r[2])).Select(m => m.Groups[1].Value)
+        var kinds = FindNames(KindsField)
             .Where(name => !known.Contains(name) && !name.StartsWith("models/", StringComparison.Ordinal));
         var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Aggregation != Aggregation.None)
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
-        var unknown = Rows().SelectMany(r => Quoted().Matches(r[3])).Select(m => m.Groups[1].Value)
+        var unknown = FindNames("Measures")
             .Where(m => !measures.Contains(m) && !keys.Contains(m) && m != "totalCost");
         Violations.AssertNone(kinds.Concat(unknown));
     }
 
     [Fact]
     public void A_system_without_components_is_marked_as_planned() =>
-        Assert.All(Rows(), r => Assert.Equal(Quoted().IsMatch(r[2]) ? "built" : "planned", r[6].Split(':')[0]));
+        Assert.All(ReadSections(), section => Assert.Equal(
+            Quoted().IsMatch(GetField(section, KindsField)) ? "built" : "planned",
+            GetField(section, "Status").Split(':')[0]));
 
-    private static IEnumerable<string[]> Rows() => Repository.Lines(Page)
-        .Where(l => RowStart().IsMatch(l)).Select(l => l.Trim('|').Split('|').Select(c => c.Trim()).ToArray());
+    [Fact]
+    public void Every_system_has_an_example_that_exists() => Assert.All(ReadSections(), section =>
+    {
+        var examples = LinkFromRoot().Matches(GetField(section, "Examples")).Select(m => m.Groups[1].Value).ToList();
+        Assert.NotEmpty(examples);
+        Violations.AssertNone(examples.Where(example => !Repository.Exists(example)));
+    });
+
+    private static string[] ReadSections() => Repository.Read(Page).Split("\n## ")[1..];
+
+    /// <summary>Returns the text of a labelled list item, or an empty string if the section has none.</summary>
+    private static string GetField(string section, string label) =>
+        section.Split($"- **{label}:**") is [_, var rest] ? rest.Split('\n')[0].Trim() : "";
+
+    private static List<string> FindNames(string label)
+    {
+        var names = ReadSections().SelectMany(section => Quoted().Matches(GetField(section, label)))
+            .Select(m => m.Groups[1].Value).ToList();
+        Assert.NotEmpty(names);
+        return names;
+    }
 
     [GeneratedRegex("`([^`]+)`")]
     private static partial Regex Quoted();
 
-    [GeneratedRegex(@"^\| *\d+ *\|")]
-    private static partial Regex RowStart();
+    [GeneratedRegex(@"\]\(\.\./([^)]+)\)")]
+    private static partial Regex LinkFromRoot();
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows the cluster walkthrough of the README on this machine. Starts three silos, kills one under load, and checks
+# Follows docs/how-to/run-on-a-cluster.md on this machine. Starts three silos, kills one under load, and checks
 # that the result equals that of a single process.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Tests the NuGet packages as a user receives them. Packs the existing Release build, installs the tool, builds both
 # samples against the packages, and runs the sample component in one process, in the web pages and on a cluster.
-# Requires "dotnet build -c Release", curl, jq and redis-server.
+# It also follows the tutorial, two short how-to pages, and any pages given as arguments (paths from the root).
+# Requires "dotnet build -c Release", curl, jq, Node.js and redis-server.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 root=$PWD
@@ -68,6 +69,11 @@ quietly scenariogrid explain ema-oracle
 expect_output "exponential moving average"
 quietly scenariogrid query lending "select 'cells=' || count(distinct cell) from cells"
 expect_output "cells=4"
+
+step "the commands of the documentation work in an empty folder"
+(cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
+  node tests/docs/run-page.mjs --replace "\"$release\"=\"$version\"" \
+  docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in}.md "$@")
 
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")

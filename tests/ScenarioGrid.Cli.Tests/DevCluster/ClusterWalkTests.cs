@@ -4,14 +4,14 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
-/// <summary>The README's cluster walkthrough, with real processes.</summary>
+/// <summary>The steps of docs/how-to/run-on-a-cluster.md, with real processes.</summary>
 [Trait("Length", "Long")]
-public class ReadmeWalkTests
+public class ClusterWalkTests
 {
     private static readonly string[] s_work = ["--paths", "256"];
 
     [SkippableFact]
-    public async Task The_readme_walkthrough_completes_although_a_silo_is_killed()
+    public async Task The_cluster_walkthrough_completes_although_a_silo_is_killed()
     {
         Skip.IfNot(HasRedis, "redis-server is not installed");
         using var folder = new TempFolder();

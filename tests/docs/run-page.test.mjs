@@ -1,0 +1,38 @@
+// Tests that run-page.mjs rejects wrong pages. Node.js stands in for scenariogrid.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+const runner = fileURLToPath(new URL('run-page.mjs', import.meta.url));
+const block = (info, ...lines) => ['```' + info, ...lines, '```', ''].join('\n');
+const commands = (...lines) => block('console', ...lines);
+
+const cases = [
+  ['A page with files, folders, exit codes and output passes', null,
+    block('js file=a/b.js', 'console.log("loss   10 USD"); process.exitCode = 99')
+    + commands('cd a', 'scenariogrid b.js  # exits with 99') + block('text', '...', 'loss 10 USD')],
+  ['An unexpected failure is reported', 'page.md:2:', commands('scenariogrid -e "process.exit(98)"')],
+  ['An unexpected success is reported', 'page.md:2:', commands('scenariogrid -p 1 # exits with 99')],
+  ['Part of a figure does not match', 'page.md:5:', commands('scenariogrid -p 10') + block('text', '0')],
+  ['Shell syntax is rejected', 'page.md:2:', commands('scenariogrid -p 1 > out')],
+  ['A page without commands fails', 'page.md: ', block('sh', 'scenariogrid -p 1')],
+];
+
+for (const [name, errorLocation, page] of cases) {
+  test(name, context => {
+    const folder = mkdtempSync(join(tmpdir(), 'scenariogrid-page-test-'));
+    context.after(() => rmSync(folder, { recursive: true }));
+    symlinkSync(process.execPath, join(folder, 'scenariogrid'));
+    writeFileSync(join(folder, 'page.md'), page);
+
+    const { status, stderr } = spawnSync(process.execPath, [runner, 'page.md'],
+      { cwd: folder, env: { PATH: folder }, encoding: 'utf8' });
+
+    assert.equal(status, errorLocation ? 1 : 0, stderr);
+    if (errorLocation) assert.ok(stderr.startsWith(`FAIL ${errorLocation}`), stderr);
+  });
+}
