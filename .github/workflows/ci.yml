@@ -25,3 +25,35 @@ jobs:
           global-json-file: global.json
       - name: Build and test
         run: .ci/run
+
+  portability:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: pwsh
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@67a3573c9a986a3f9c594539f4ab511d57bb3ce9 # v4.3.1
+        with:
+          global-json-file: global.json
+      - name: Build
+        id: build
+        run: dotnet build -c Release -p:RestoreLockedMode=true
+      - name: Pack, install and use the tool
+        run: ./tests/packages/installed-tool.ps1
+      - name: Test the models
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build tests/ScenarioGrid.Models.Tests
+      - name: Test the engine, storage and reports
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build tests/ScenarioGrid.Tests
+      - name: Test the command line
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build tests/ScenarioGrid.Cli.Tests

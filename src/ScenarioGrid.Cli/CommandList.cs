@@ -1,6 +1,8 @@
 using System.CommandLine;
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Authoring;
 using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Commands.Doctor;
 using ScenarioGrid.Cli.Commands.Importing;
 using ScenarioGrid.Cli.Commands.Monitoring;
 using ScenarioGrid.Cli.Commands.Runs;
@@ -10,6 +12,22 @@ namespace ScenarioGrid.Cli;
 /// <summary>All commands, grouped and ordered as in the help.</summary>
 internal static class CommandList
 {
+    /// <summary>Creates the root command with the options that every command accepts.</summary>
+    public static RootCommand CreateRoot(IEnumerable<CommandGroup> groups)
+    {
+        var root = new RootCommand
+        {
+            HelpName = "scenariogrid",
+            Options = { PluginOption.Create(), ProgressOption.Create() },
+        };
+        foreach (var command in groups.SelectMany(group => group.Commands))
+        {
+            root.Subcommands.Add(command);
+        }
+
+        return root;
+    }
+
     /// <summary>Creates the commands.</summary>
     public static IReadOnlyList<CommandGroup> CreateGroups() =>
     [
@@ -61,7 +79,8 @@ internal static class CommandList
             SiloCommand.Create(),
             TokenCommand.Create(),
         ]),
-        new("Other", [CompletionCommand.Create(), VersionCommand.Create()]),
+        new("Set up and get help",
+            [DoctorCommand.Create(), CompletionCommand.Create(), VersionCommand.Create(), HelpCommand.Create()]),
     ];
 }
 

@@ -6,6 +6,7 @@ using System.Runtime.InteropServices;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Cluster;
+using ScenarioGrid.Cli.Commands.Doctor;
 using ScenarioGrid.Cli.Commands.Importing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
@@ -27,20 +28,21 @@ internal static class ConsoleApp
     /// <summary>Runs one command line.</summary>
     public static async Task<int> RunAsync(string[] args)
     {
+        var groups = CommandList.CreateGroups();
+        var root = CommandList.CreateRoot(groups);
+        args = HelpCommand.Normalise(root, args);
         if (SiloCommand.Matches(args))
         {
             return await SiloCommand.RunAsync(args);
         }
 
-        var plugins = PluginOption.Create();
-        var root = new RootCommand { HelpName = "scenariogrid", Options = { plugins } };
-        var groups = CommandList.CreateGroups();
-        foreach (var command in groups.SelectMany(group => group.Commands))
-        {
-            root.Subcommands.Add(command);
-        }
+        var parsed = root.Parse(args);
+        return await Terminal.RunWithProgressAsync(ProgressOption.GetMode(parsed),
+            () => RunCommandAsync(root, groups, RenamedOptions.Upgrade(parsed.CommandResult.Command.Name, args)));
+    }
 
-        args = RenamedOptions.Upgrade(root.Parse(args).CommandResult.Command.Name, args);
+    private static async Task<int> RunCommandAsync(RootCommand root, IReadOnlyList<CommandGroup> groups, string[] args)
+    {
         var parsed = root.Parse(args);
         if (ImportCommand.HasUrlArgument(parsed, args))
         {
@@ -59,8 +61,10 @@ internal static class ConsoleApp
             return ExitCode.Ok;
         }
 
+        // These commands must work with invalid settings and plug-ins.
+        var needsSettings = parsed.CommandResult.Command.Name is not (DoctorCommand.Name or HelpCommand.Name);
         var sharingMegabytes = Environment.GetEnvironmentVariable(RecordingStore.EnvironmentVariable);
-        if (RecordingStore.Shared.Configure(sharingMegabytes) is { } problem)
+        if (needsSettings && RecordingStore.Shared.Configure(sharingMegabytes) is { } problem)
         {
             Terminal.WriteError(problem);
             return ExitCode.Usage;
@@ -79,7 +83,8 @@ internal static class ConsoleApp
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            var configuration = new CommandContext(PluginOption.LoadCatalog(parsed.GetValue(plugins)))
+            var plugins = needsSettings ? PluginOption.GetPaths(parsed) : [];
+            var configuration = new CommandContext(PluginOption.LoadCatalog(plugins))
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
@@ -141,7 +146,8 @@ internal static class ConsoleApp
         }
         else
         {
-            var known = command.Options.SelectMany(o => o.Aliases.Prepend(o.Name)).Append(PluginOption.Name).ToList();
+            var options = command.Options.Concat(root.Options.Where(o => o.Recursive));
+            var known = options.SelectMany(o => o.Aliases.Prepend(o.Name)).ToList();
             var unknownOption = args.FirstOrDefault(a => a.StartsWith('-') && !known.Contains(a.Split('=')[0]));
             Terminal.WriteError(unknownOption is null
                 ? parsed.Errors[0].Message

@@ -3,10 +3,14 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli;
 
-/// <summary>The output of <c>scenariogrid --help</c>: first steps, one line per command, and the exit codes.</summary>
+/// <summary>The output of <c>scenariogrid --help</c>, which fits one screen, and of <c>help --all</c>.</summary>
 internal static class HelpOverview
 {
     private const int LabelWidth = 18;
+
+    /// <summary>The commands that have their own line in the short help. The others are only named.</summary>
+    private static readonly string[] s_everydayCommands =
+        ["init", "import", "explain", "validate", "run", "reverse-stress", "show", "ui", "compare", "doctor"];
 
     private static readonly (int Code, string Meaning)[] s_exitCodes =
     [
@@ -30,7 +34,7 @@ internal static class HelpOverview
     {
         if (command is RootCommand root)
         {
-            PrintRoot(root, groups, terminal);
+            PrintRoot(root, groups, showsAll: false, terminal);
             return;
         }
 
@@ -39,15 +43,45 @@ internal static class HelpOverview
         PrintGroup(new CommandGroup("Commands", [.. command.Subcommands]), terminal);
     }
 
-    private static void PrintRoot(RootCommand root, IEnumerable<CommandGroup> groups, Terminal terminal)
+    /// <summary>Prints the short or the full list of commands.</summary>
+    public static void PrintRoot(Command root, IEnumerable<CommandGroup> groups, bool showsAll, Terminal terminal)
     {
-        terminal.WriteParagraph("ScenarioGrid stress-tests DeFi protocols by Monte Carlo simulation. A campaign file "
-            + "describes the system, the settings to compare and the risk limits. A run reports which configurations "
-            + "meet the limits and recommends one.");
+        terminal.WriteParagraph("ScenarioGrid stress-tests the risk parameters of DeFi protocols.");
+        Terminal.WriteLine();
+        terminal.WriteItem(StyledText.Bold("First steps".PadRight(LabelWidth)), "scenariogrid init aave-v3");
+        PrintItem("", "scenariogrid run campaign.yaml", terminal);
+        if (showsAll)
+        {
+            PrintAll(root, groups, terminal);
+            return;
+        }
+
+        Terminal.WriteLine();
+        foreach (var group in groups)
+        {
+            PrintShortGroup(group, terminal);
+        }
+
+        Terminal.WriteLine();
+        terminal.WriteItem("scenariogrid COMMAND --help   ", "Options and examples of a command");
+        terminal.WriteItem("scenariogrid help --all       ", "All commands, common options and exit codes");
+    }
+
+    private static void PrintShortGroup(CommandGroup group, Terminal terminal)
+    {
+        terminal.WriteParagraph(StyledText.Bold(group.Title));
+        var everyday = group.Commands.Where(command => s_everydayCommands.Contains(command.Name)).ToList();
+        everyday.ForEach(command => PrintSummary(command, terminal));
+        var others = string.Join(", ", group.Commands.Except(everyday).Select(command => command.Name));
+        terminal.WriteItem(StyledText.Faint(everyday.Count > 0 ? "  also: " : "  "), others);
+    }
+
+    private static void PrintSummary(Command command, Terminal terminal) =>
+        PrintItem(command.Name, command.Description!.Split('\n')[0], terminal);
+
+    private static void PrintAll(Command root, IEnumerable<CommandGroup> groups, Terminal terminal)
+    {
         PrintUsage("scenariogrid", terminal);
-        PrintHeading("First steps", terminal);
-        Terminal.WriteLine("  scenariogrid init");
-        Terminal.WriteLine("  scenariogrid run campaign.yaml");
         foreach (var group in groups)
         {
             PrintGroup(group, terminal);
@@ -79,7 +113,7 @@ internal static class HelpOverview
         PrintHeading(group.Title, terminal);
         foreach (var command in group.Commands)
         {
-            PrintItem(command.Name, command.Description!.Split('\n')[0], terminal);
+            PrintSummary(command, terminal);
         }
     }
 

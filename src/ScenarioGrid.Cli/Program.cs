@@ -1,6 +1,7 @@
 using ScenarioGrid.Cli;
 using ScenarioGrid.Cli.Output;
 
+using var encoding = new ConsoleEncoding();
 var exitCode = await ConsoleApp.RunAsync(args);
 Interruption.ExitIfWorkWasAbandoned(exitCode);
 return exitCode;

@@ -20,7 +20,7 @@ public static class AtomicFile
                 file.Flush(flushToDisk: true);
             }
 
-            File.Move(partial, path, overwrite: true);
+            SharingRetry.Run(() => File.Move(partial, path, overwrite: true));
         }
         catch (ArgumentOutOfRangeException e)
         {

@@ -182,7 +182,7 @@ internal sealed class ResultStore : IDisposable
     {
         if (_runPath is not null && Directory.Exists(ShardFiles.JournalFolder))
         {
-            Directory.Delete(ShardFiles.JournalFolder, recursive: true);
+            SharingRetry.Run(() => Directory.Delete(ShardFiles.JournalFolder, recursive: true));
         }
     }
 

@@ -294,6 +294,11 @@ public sealed class RunFolder : IDisposable
         for (var number = 1; ; number++)
         {
             var name = id ?? SafeName.AppendNumber(campaignName, number);
+            if (OperatingSystem.IsWindows() && SafeName.IsReservedOnWindows(name))
+            {
+                throw new RunFolderException($"Windows allows no folder named '{name}'; choose another name with --id");
+            }
+
             var path = Path.Combine(root, name);
             if (id is null && Directory.Exists(path))
             {

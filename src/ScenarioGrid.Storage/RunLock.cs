@@ -4,13 +4,13 @@ namespace ScenarioGrid.Storage;
 /// <remarks>The operating system releases the lock when the process that holds it ends.</remarks>
 internal sealed class RunLock : IDisposable
 {
-    private readonly FileStream _file;
+    private FileStream? _file;
     private string _runPath;
 
     private RunLock(string runPath)
     {
         _runPath = runPath;
-        _file = new FileStream(GetLockPath(runPath), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        Open();
     }
 
     /// <summary>Locks a run.</summary>
@@ -48,18 +48,56 @@ internal sealed class RunLock : IDisposable
         }
     }
 
-    /// <summary>Moves the run's folder without releasing the lock.</summary>
-    public void MoveFolder(string destination)
+    /// <summary>Moves the run's folder. The lock is held afterwards, even if the move fails.</summary>
+    public void MoveFolder(string destination) => MoveFolder(destination, mustReopen: OperatingSystem.IsWindows());
+
+    /// <summary>Moves the run's folder.</summary>
+    /// <param name="destination">The new path.</param>
+    /// <param name="mustReopen">True to release the lock during the move. Windows cannot move a folder that contains
+    /// an open file.</param>
+    public void MoveFolder(string destination, bool mustReopen)
     {
-        Directory.Move(_runPath, destination);
-        _runPath = destination;
+        if (mustReopen)
+        {
+            Close();
+        }
+
+        try
+        {
+            SharingRetry.Run(() => Directory.Move(_runPath, destination));
+            _runPath = destination;
+        }
+        finally
+        {
+            if (mustReopen)
+            {
+                Open();
+            }
+        }
     }
 
     /// <summary>Deletes the lock file and releases the lock.</summary>
     public void Dispose()
     {
-        File.Delete(GetLockPath(_runPath));
-        _file.Dispose();
+        if (_file is not null)
+        {
+            File.Delete(GetLockPath(_runPath));
+            Close();
+        }
+    }
+
+    private void Open()
+    {
+        // Windows deletes an open file only with FileShare.Delete. On Unix, only FileShare.None is exclusive.
+        var share = OperatingSystem.IsWindows() ? FileShare.Delete : FileShare.None;
+        SharingRetry.Run(
+            () => _file = new FileStream(GetLockPath(_runPath), FileMode.OpenOrCreate, FileAccess.ReadWrite, share));
+    }
+
+    private void Close()
+    {
+        _file?.Dispose();
+        _file = null;
     }
 
     private static string GetLockPath(string runPath) => Path.Combine(runPath, "lock");

@@ -146,6 +146,7 @@ public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKn
 /// <summary>An error in a run folder. The message is one line that can be shown to the user.</summary>
 public sealed class RunFolderException(string message) : Exception(message);
 
-[JsonSourceGenerationOptions(WriteIndented = true, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSourceGenerationOptions(
+    WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(RunManifest))]
 internal sealed partial class ManifestJson : JsonSerializerContext;

@@ -28,7 +28,7 @@ internal sealed class ShardFiles(string runPath, int shards)
     {
         if (File.Exists(GetJournalPath(shard)))
         {
-            File.Delete(GetJournalPath(shard));
+            SharingRetry.Run(() => File.Delete(GetJournalPath(shard)));
         }
     }
 

@@ -40,9 +40,12 @@ internal sealed class CliProcess : IDisposable
         Launch("dotnet", [], ["exec", Dll, .. args], folder);
 
     /// <summary>Runs a shell command in which "$SG" starts the CLI.</summary>
-    public static CliProcess StartShell(string line) =>
-        Launch("bash", new Dictionary<string, string> { ["SG"] = $"dotnet exec {Dll}", ["SG_DLL"] = Dll },
+    public static CliProcess StartShell(string line)
+    {
+        Skip.IfNot(OperatingSystem.IsLinux(), "needs bash and the GNU tools");
+        return Launch("bash", new Dictionary<string, string> { ["SG"] = $"dotnet exec {Dll}", ["SG_DLL"] = Dll },
             ["-c", line]);
+    }
 
     /// <summary>Completes when a line of standard error contains the text.</summary>
     public async Task WaitForMessageAsync(string text)
@@ -65,6 +68,7 @@ internal sealed class CliProcess : IDisposable
     /// <summary>Sends a signal such as INT or KILL.</summary>
     public void Signal(string name)
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix signals");
         using var kill = Process.Start(
             "kill", [$"-{name}", Id.ToString(System.Globalization.CultureInfo.InvariantCulture)])!;
         kill.WaitForExit();
@@ -85,6 +89,7 @@ internal sealed class CliProcess : IDisposable
         if (!_process.HasExited)
         {
             _process.Kill();
+            _process.WaitForExit();
         }
 
         _process.Dispose();

@@ -19,7 +19,8 @@ public class ConsoleAppTests
     }
 
     [Theory]
-    [InlineData]
+    [InlineData("help", "nothing")]
+    [InlineData("list", "--progress", "loud")]
     [InlineData("show")]
     [InlineData("trace", "x")]
     [InlineData("run", "x.yaml", "--paths", "many")]
@@ -73,10 +74,28 @@ public class ConsoleAppTests
             Assert.Distinct(command.Options.SelectMany(option => option.Aliases.Prepend(option.Name))));
     }
 
+    [Theory]
+    [InlineData]
+    [InlineData("help")]
+    [InlineData("--help")]
+    public async Task The_help_fits_one_screen_and_names_every_command(params string[] args)
+    {
+        var help = (await ConsoleRun.RunAsync(args)).Expect(ExitCode.Ok);
+
+        Assert.InRange(help.Out.Count(c => c == '\n'), 1, 30);
+        Assert.All(help.OutLines, line => Assert.True(line.Length <= 80, line));
+        Assert.All(CommandList.CreateGroups().SelectMany(group => group.Commands),
+            command => Assert.Matches($"(\n  |[:,] ){command.Name}[ ,\n]", help.Out));
+    }
+
+    [Fact]
+    public async Task The_help_command_describes_a_subcommand() => Assert.Equal(
+        await ConsoleRun.RunAsync("cluster", "up", "--help"), await ConsoleRun.RunAsync("help", "cluster", "up"));
+
     [Fact]
     public async Task Every_command_summary_fits_a_line_of_80_columns()
     {
-        var help = (await ConsoleRun.RunAsync("--help")).Expect(ExitCode.Ok);
+        var help = (await ConsoleRun.RunAsync("help", "--all")).Expect(ExitCode.Ok);
 
         var commands = help.OutLines.Skip(1).TakeWhile(line => line != "Options");
         Assert.All(commands, line => Assert.True(line.Length <= 80, line));
@@ -85,7 +104,7 @@ public class ConsoleAppTests
     [Fact]
     public async Task Help_goes_to_standard_output_and_names_the_exit_codes()
     {
-        using var child = CliProcess.Start("--help");
+        using var child = CliProcess.Start("--help", "--all");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Ok);
         Assert.Contains("130 interrupted", ended.Out.ReplaceLineEndings(" "), StringComparison.Ordinal);
         Assert.Empty(ended.Error);
@@ -117,7 +136,7 @@ public class ConsoleAppTests
         Assert.DoesNotContain('\r', ended.Out + ended.Error);
     }
 
-    [Theory]
+    [SkippableTheory]
     [InlineData("TERM=xterm", true)]
     [InlineData("TERM=xterm NO_COLOR=1", false)]
     [InlineData("TERM=dumb", false)]
@@ -128,7 +147,7 @@ public class ConsoleAppTests
         Assert.Equal(isColoured, ended.Out.Contains("\u001b[1m", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_full_standard_output_exits_with_74()
     {
         using var child = CliProcess.StartShell("$SG schema > /dev/full");
@@ -136,7 +155,7 @@ public class ConsoleAppTests
         Assert.Single(ended.ErrorLines);
     }
 
-    [Fact]
+    [SkippableFact]
     [Trait("Length", "Long")]
     public async Task A_closed_pipe_is_not_an_error()
     {

@@ -17,7 +17,7 @@ public sealed class InterruptionTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    [SkippableTheory]
     [InlineData("TERM", "query", "select 1")]
     [InlineData("INT", "query", "select 1")]
     [InlineData("TERM", "export")]

@@ -1,9 +1,6 @@
-using System.Runtime.Versioning;
-
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>The <c>scenariogrid</c> script, in a small checkout and with a fake <c>dotnet</c>.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class LauncherTests : IDisposable
 {
     private const string FakeDotnet = """
@@ -20,14 +17,18 @@ public sealed class LauncherTests : IDisposable
     {
         File.Copy(Repository.Path("scenariogrid"), _root["scenariogrid"]);
         File.WriteAllText(_root["dotnet"], FakeDotnet);
-        File.SetUnixFileMode(_root["dotnet"], UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(_root["dotnet"], UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        }
+
         Write("src/A/A.cs");
         Write("examples/topic/a.yaml");
     }
 
     public void Dispose() => _root.Dispose();
 
-    [Theory]
+    [SkippableTheory]
     [InlineData("src/A/A.cs")]
     [InlineData("src/A/Page.razor")]
     [InlineData("src/A/wwwroot/site.css")]
@@ -46,7 +47,7 @@ public sealed class LauncherTests : IDisposable
         Assert.Equal(s_buildAndRun, await LaunchAsync());
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Build_outputs_do_not_cause_a_build()
     {
         await LaunchAsync();
@@ -55,7 +56,7 @@ public sealed class LauncherTests : IDisposable
         Assert.Equal(["exec pgo=default"], await LaunchAsync());
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_failed_build_does_not_run_the_old_program_and_is_repeated()
     {
         await LaunchAsync();

@@ -9,6 +9,7 @@ internal static class NamedPipe
     /// <summary>Creates the pipe and its folder.</summary>
     public static void Create(string path)
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs mkfifo");
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         using var mkfifo = Process.Start("mkfifo", [path]);
         mkfifo.WaitForExit();

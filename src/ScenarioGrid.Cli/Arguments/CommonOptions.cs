@@ -11,6 +11,9 @@ namespace ScenarioGrid.Cli.Arguments;
 /// <summary>Options, arguments and checks that several commands share.</summary>
 internal static class CommonOptions
 {
+    /// <summary>The environment variable that names the folder of runs.</summary>
+    public const string RunsVariable = "SCENARIOGRID_RUNS";
+
     /// <summary>The output formats.</summary>
     public static readonly string[] Outputs = ["table", "json", "jsonl", "csv"];
 
@@ -25,7 +28,7 @@ internal static class CommonOptions
 
     /// <summary>The default folder of runs: SCENARIOGRID_RUNS if it is set, otherwise <c>runs</c>.</summary>
     public static string DefaultRuns =>
-        Environment.GetEnvironmentVariable("SCENARIOGRID_RUNS") is { Length: > 0 } folder ? folder : "runs";
+        Environment.GetEnvironmentVariable(RunsVariable) is { Length: > 0 } folder ? folder : "runs";
 
     public static Option<string> Output(params string[] formats)
     {
@@ -111,7 +114,7 @@ internal static class CommonOptions
     /// <exception cref="CommandException">Several runs match.</exception>
     public static string? FindRunPath(string root, string id)
     {
-        var isPath = id.Contains('/', StringComparison.Ordinal);
+        var isPath = IsPath(id);
         if (id.Length > 0 && !isPath && Directory.Exists(Path.Combine(root, id)))
         {
             return Path.Combine(root, id);
@@ -131,6 +134,9 @@ internal static class CommonOptions
                 ExitCode.NotFound, $"'{id}' is ambiguous; use {string.Join(" or ", found)}"),
         };
     }
+
+    /// <summary>Returns true if an argument is the path of a run rather than its id.</summary>
+    public static bool IsPath(string run) => Path.GetFileName(run) != run;
 
     /// <summary>Parses a date or a time, which is in UTC unless it has an offset.</summary>
     public static DateTimeOffset ParseTime(string text, string option)

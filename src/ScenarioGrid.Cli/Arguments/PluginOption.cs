@@ -20,18 +20,21 @@ internal static class PluginOption
         Recursive = true,
     };
 
-    /// <summary>Loads the plug-ins that the command line names, or else those of the environment.</summary>
+    /// <summary>Returns the plug-ins that the command line names, or else those of the environment.</summary>
+    public static IReadOnlyList<string> GetPaths(ParseResult parsed)
+    {
+        var option = (Option<string[]>)parsed.RootCommandResult.Command.Options.First(option => option.Name == Name);
+        return parsed.GetValue(option) is [_, ..] paths
+            ? paths
+            : PluginLoader.SplitPaths(Environment.GetEnvironmentVariable(PluginLoader.EnvironmentVariable));
+    }
+
+    /// <summary>Loads plug-ins.</summary>
     /// <returns>The catalog. Without plug-ins it is created on first use, because many commands need none.</returns>
     /// <exception cref="PluginException">A plug-in cannot be used.</exception>
-    public static Lazy<ComponentCatalog> LoadCatalog(string[]? optionValues)
-    {
-        var paths = optionValues is [_, ..]
-            ? optionValues
-            : PluginLoader.SplitPaths(Environment.GetEnvironmentVariable(PluginLoader.EnvironmentVariable));
-        return paths.Count == 0
-            ? new Lazy<ComponentCatalog>(() => BuiltInComponents.Catalog)
-            : new Lazy<ComponentCatalog>(PluginLoader.Load(BuiltInComponents.Catalog, paths));
-    }
+    public static Lazy<ComponentCatalog> LoadCatalog(IReadOnlyList<string> paths) => paths.Count == 0
+        ? new Lazy<ComponentCatalog>(() => BuiltInComponents.Catalog)
+        : new Lazy<ComponentCatalog>(PluginLoader.Load(BuiltInComponents.Catalog, paths));
 
     /// <summary>Returns the catalog for a command that shows descriptions, and warns of plug-ins without any.</summary>
     public static ComponentCatalog GetDocumentedCatalog(this ParseResult parsed)

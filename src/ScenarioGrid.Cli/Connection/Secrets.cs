@@ -17,6 +17,12 @@ internal static class Secrets
     /// <summary>The variable that names a file with that URL.</summary>
     public const string RpcUrlFileVariable = RpcUrlVariable + "_FILE";
 
+    /// <summary>The variable that contains the token for the HTTP API.</summary>
+    public const string TokenVariable = "SCENARIOGRID_TOKEN";
+
+    /// <summary>The variable that names a file with that token.</summary>
+    public const string TokenFileVariable = TokenVariable + "_FILE";
+
     /// <summary>Returns the endpoint of the node from which to import.</summary>
     /// <exception cref="CommandException">Neither or both variables are set, or the file cannot be used.</exception>
     /// <exception cref="ImportException">The text is not a URL.</exception>
@@ -30,12 +36,6 @@ internal static class Secrets
                 + $"or {RpcUrlFileVariable} to the path of a file that contains the URL");
         }
 
-        // The message must not repeat the value, which may be the URL or the key itself.
-        if (!string.IsNullOrEmpty(path) && !File.Exists(path))
-        {
-            throw new CommandException(ExitCode.Usage, $"{RpcUrlFileVariable} must be the path of an existing file");
-        }
-
         return GetSecretPath(RpcUrlFileVariable) is { } file
             ? RpcEndpoint.Parse(SecretFile.Read(file)!, file)
             : RpcEndpoint.Parse(url!, RpcUrlVariable);
@@ -45,12 +45,12 @@ internal static class Secrets
     /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>
     public static string? ReadToken()
     {
-        if (GetSecretPath("SCENARIOGRID_TOKEN_FILE") is { } file)
+        if (GetSecretPath(TokenFileVariable) is { } file)
         {
             return SecretFile.Read(file)!.Trim();
         }
 
-        return Environment.GetEnvironmentVariable("SCENARIOGRID_TOKEN") is { Length: > 0 } text ? text.Trim() : null;
+        return Environment.GetEnvironmentVariable(TokenVariable) is { Length: > 0 } text ? text.Trim() : null;
     }
 
     /// <summary>Returns the path of the Redis password file, or null if none is set.</summary>
@@ -60,11 +60,17 @@ internal static class Secrets
     /// <summary>
     /// Returns the path in an environment variable after checking that only the file's owner can read it.
     /// </summary>
-    private static string? GetSecretPath(string variable)
+    public static string? GetSecretPath(string variable)
     {
         if (Environment.GetEnvironmentVariable(variable) is not { Length: > 0 } file)
         {
             return null;
+        }
+
+        // The message must not repeat the value, which may be the secret itself.
+        if (!File.Exists(file))
+        {
+            throw new CommandException(ExitCode.Usage, $"{variable} must be the path of an existing file");
         }
 
         var problem = SecretFile.CheckPrivate(file)

@@ -94,6 +94,7 @@ internal sealed record LocalStore(ProcessStamp Process, int Port, string Program
 /// <param name="Log">The path of its log file.</param>
 internal sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
 
-[JsonSourceGenerationOptions(WriteIndented = true, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSourceGenerationOptions(
+    WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(ClusterState))]
 internal sealed partial class StateJson : JsonSerializerContext;

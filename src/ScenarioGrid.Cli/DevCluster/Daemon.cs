@@ -1,5 +1,5 @@
+using System.ComponentModel;
 using System.Diagnostics;
-using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.DevCluster;
@@ -7,28 +7,21 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>Starts and stops background processes that outlive the CLI and its terminal.</summary>
 internal static class Daemon
 {
-    /// <summary>
-    /// Starts the program in a new session, so that Ctrl-C and closing the terminal do not affect it. <c>exec</c>
-    /// replaces the shell, so the program keeps the shell's process id.
-    /// </summary>
-    private const string Script = """
-        log=$1; shift
-        exec </dev/null >>"$log" 2>&1
-        if command -v setsid >/dev/null; then exec setsid "$@"; else exec nohup "$@"; fi
-        """;
-
-    /// <summary>Starts a program.</summary>
+    /// <summary>Starts a program in a new session, so that Ctrl-C and closing the terminal do not affect it.</summary>
     /// <param name="log">The file that receives its output.</param>
     /// <param name="command">Program and arguments.</param>
     /// <exception cref="CommandException">It cannot be started here.</exception>
     public static ProcessStamp Start(string log, IReadOnlyList<string> command)
     {
-        CommonOptions.Require(!OperatingSystem.IsWindows(), "cluster up needs Linux or macOS; use 'run' or WSL");
-        var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", log, .. command]);
-        using var process = Process.Start(start)
-            ?? throw new CommandException(ExitCode.Failed, $"cannot start {command[0]}");
-        return ProcessStamp.Find(process.Id)
-            ?? throw new CommandException(ExitCode.Failed, $"{command[0]} exited immediately: {ReadLastLines(log)}");
+        try
+        {
+            return ProcessStamp.Find(PosixSpawn.Start(log, command)) ?? throw new CommandException(
+                ExitCode.Failed, $"{command[0]} exited immediately: {ReadLastLines(log)}");
+        }
+        catch (Win32Exception e)
+        {
+            throw new CommandException(ExitCode.Failed, $"cannot start {command[0]}: {e.Message}");
+        }
     }
 
     /// <summary>Returns the last lines of a log, to explain a failed start.</summary>

@@ -32,6 +32,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     /// <exception cref="CommandException">A process failed to start.</exception>
     public async Task<ClusterState> UpAsync(int silos, int? port, CancellationToken stop)
     {
+        CommonOptions.Require(!OperatingSystem.IsWindows(),
+            "cluster up needs Linux or macOS; use 'run', which uses every core, or start the cluster in WSL");
         Directory.CreateDirectory(folder);
         using var folderLock = Lock();
         var before = ClusterState.Read(folder);

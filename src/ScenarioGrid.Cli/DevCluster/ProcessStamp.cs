@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
@@ -67,8 +68,9 @@ internal sealed record ProcessStamp(int Pid, string Started)
             var started = process.StartTime.ToUniversalTime().ToString("s", CultureInfo.InvariantCulture);
             return process.HasExited ? null : new ProcessStamp(pid, started);
         }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException)
+        catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
         {
+            // The start time of a zombie or of another user's process cannot be read.
             return null;
         }
     }

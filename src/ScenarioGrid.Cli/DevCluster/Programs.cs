@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -13,13 +14,9 @@ internal static class Programs
     /// <summary>Returns the command line that starts a .NET program on the current runtime.</summary>
     public static IReadOnlyList<string> GetDotnetCommand(string dll)
     {
-        if (Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet")
-        {
-            return [path, "exec", dll];
-        }
-
-        var host = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH");
-        return [string.IsNullOrEmpty(host) ? "dotnet" : host, "exec", dll];
+        // The runtime is in shared/Microsoft.NETCore.App/VERSION below the host, which need not be on the PATH.
+        var host = Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory());
+        return [File.Exists(host) ? host : "dotnet", "exec", dll];
     }
 
     /// <summary>Returns distinct loopback ports that are currently free.</summary>

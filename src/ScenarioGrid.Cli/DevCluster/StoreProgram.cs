@@ -11,10 +11,20 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// </summary>
 internal static class StoreProgram
 {
+    /// <summary>The environment variable that names the assembly of ScenarioGrid.Store.</summary>
+    public const string Variable = "SCENARIOGRID_STORE";
+
     private const string Redis = "redis-server";
     private const string PasswordFile = "store.password";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>The command that installs Redis on this system.</summary>
+    public static string InstallCommand =>
+        OperatingSystem.IsMacOS() ? "brew install redis" : "apt-get install redis-server";
+
+    /// <summary>Returns the path of the program that <see cref="Start"/> would run, or null if there is none.</summary>
+    public static string? Find() => FindOnPath(Redis) ?? FindBundledStore();
 
     /// <summary>Starts the store on loopback. It reloads any data that an earlier store left in the folder.</summary>
     /// <param name="folder">The folder of the development cluster.</param>
@@ -32,7 +42,7 @@ internal static class StoreProgram
         }
 
         var program = FindBundledStore() ?? throw new CommandException(ExitCode.Usage,
-            "the cluster needs a store: install redis-server (apt-get install redis-server). In a clone of "
+            $"the cluster needs a store: install redis-server ({InstallCommand}). In a clone of "
             + "the repository, you can build a substitute instead: dotnet build -c Release src/ScenarioGrid.Store");
         string[] command = [.. Programs.GetDotnetCommand(program), "--port", Programs.Format(port), "--folder", data];
         return new LocalStore(Daemon.Start(log, command), port, Path.GetFileNameWithoutExtension(program));
@@ -128,7 +138,7 @@ internal static class StoreProgram
         var here = new DirectoryInfo(AppContext.BaseDirectory);
         string?[] places =
         [
-            Environment.GetEnvironmentVariable("SCENARIOGRID_STORE"),
+            Environment.GetEnvironmentVariable(Variable),
             Path.Combine(here.FullName, "store", dll),
 
             // src/ScenarioGrid.Cli/bin/Release/net10.0 -> src/ScenarioGrid.Store/bin/Release/net10.0

@@ -5,18 +5,14 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>
-/// Shows the progress of a campaign on a cluster: as a bar on a terminal, otherwise as a line every 10 %.
-/// </summary>
+/// <summary>Shows the progress of a campaign on a cluster.</summary>
 internal sealed class ClusterProgress(Terminal terminal)
 {
     private static readonly TimeSpan s_rateWindow = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_maxLineInterval = TimeSpan.FromSeconds(30);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Queue<Sample> _samples = new();
     private readonly HashSet<string> _reportedProblems = new(StringComparer.Ordinal);
-    private PrintedLine? _lastLine;
 
     /// <summary>Shows the latest status.</summary>
     /// <param name="status">The status of the campaign.</param>
@@ -31,19 +27,12 @@ internal sealed class ClusterProgress(Terminal terminal)
         }
 
         ReportProblem(status);
-        if (terminal.CanShowProgress)
+        var text = $"cells {FormatProgress(status, silos)}";
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
         {
-            terminal.ShowProgress($"cells {FormatProgress(status, silos)}", GetCompletedFraction(status));
-            return;
-        }
-
-        var tenth = (long)(GetCompletedFraction(status) * 10);
-        if (_lastLine is null || _lastLine.Tenth != tenth || _lastLine.State != status.State
-            || now - _lastLine.At > s_maxLineInterval)
-        {
-            _lastLine = new PrintedLine(tenth, status.State, now);
-            terminal.WriteMessage($"cells {FormatProgress(status, silos)}");
-        }
+            Step = FormatState(status.State),
+            IsLoggedByDefault = true,
+        });
     }
 
     /// <summary>Reports once why a campaign is stalled or, after it has ended, that results are disputed.</summary>
@@ -116,6 +105,4 @@ internal sealed class ClusterProgress(Terminal terminal)
     }
 
     private sealed record Sample(TimeSpan At, long Done, long PathTicks);
-
-    private sealed record PrintedLine(long Tenth, CampaignState State, TimeSpan At);
 }

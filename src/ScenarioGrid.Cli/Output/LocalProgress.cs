@@ -4,32 +4,27 @@ using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Shows the progress of a local run: as a bar on a terminal, otherwise as a line every 10 %.</summary>
+/// <summary>Shows the progress of a local run.</summary>
 /// <param name="terminal">The output.</param>
 /// <param name="initialCells">The number of cells that were complete before this run started.</param>
 /// <param name="ticks">The number of ticks per path.</param>
 internal sealed class LocalProgress(Terminal terminal, long initialCells, int ticks)
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private int _lastPrintedTenth;
 
     /// <summary>Shows the latest progress.</summary>
     public void Show(RunProgress progress)
     {
         var seconds = _clock.Elapsed.TotalSeconds;
         var share = progress.Cells == 0 ? 1 : (double)progress.Done / progress.Cells;
-        if (terminal.CanShowProgress && progress.Done == progress.Cells)
+        var text = $"cells {FormatProgress(progress, share, seconds)}";
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, progress.Done, progress.Cells)
         {
-            terminal.ShowProgress("testing the recommendation");
-        }
-        else if (terminal.CanShowProgress)
+            IsLoggedByDefault = share >= 0.1,
+        });
+        if (progress.Done == progress.Cells)
         {
-            terminal.ShowProgress($"cells {FormatProgress(progress, share, seconds)}", share);
-        }
-        else if ((int)(share * 10) > _lastPrintedTenth)
-        {
-            _lastPrintedTenth = (int)(share * 10);
-            terminal.WriteMessage($"cells {FormatProgress(progress, share, seconds)}");
+            terminal.ShowProgress(ProgressUpdate.Deciding);
         }
     }
 

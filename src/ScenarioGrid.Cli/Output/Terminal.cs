@@ -19,8 +19,10 @@ internal sealed class Terminal
 
     // A process has one standard error, so all instances share one progress bar.
     private static ProgressDisplay? s_progress;
+    private static ProgressWriter s_lines = CreateWriter(ProgressMode.Auto);
 
     private readonly bool _useStyles;
+    private readonly bool _canShowBar;
     private readonly IAnsiConsole? _screen;
 
     /// <summary>Creates the output for the standard streams of this process.</summary>
@@ -30,7 +32,7 @@ internal sealed class Terminal
         var isDumb = Environment.GetEnvironmentVariable("TERM") == "dumb";
         _useStyles = !noColor && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
         _screen = isDumb || Console.IsOutputRedirected ? null : CreateConsole(Console.Out);
-        CanShowProgress = !isDumb && !Console.IsErrorRedirected;
+        _canShowBar = !isDumb && !Console.IsErrorRedirected;
     }
 
     /// <summary>Creates an output that draws paragraphs and tables on the given screen.</summary>
@@ -39,9 +41,6 @@ internal sealed class Terminal
         _useStyles = true;
         _screen = screen;
     }
-
-    /// <summary>Whether standard error is a terminal that can show a progress bar.</summary>
-    public bool CanShowProgress { get; }
 
     /// <summary>The number of characters in a line of the screen. It is unlimited for redirected output.</summary>
     public int Width => _screen?.Profile.Width ?? int.MaxValue;
@@ -56,8 +55,22 @@ internal sealed class Terminal
         lock (s_progressLock)
         {
             CloseProgress();
-            Console.Error.WriteLine(StyledText.Sanitise(text));
+            s_lines.WriteMessage(text);
         }
+    }
+
+    /// <summary>Runs a command with a format for standard error, and returns its exit code.</summary>
+    public static async Task<int> RunWithProgressAsync(ProgressMode mode, Func<Task<int>> command)
+    {
+        s_lines = CreateWriter(mode);
+        var exitCode = await command();
+        lock (s_progressLock)
+        {
+            s_lines.WriteEnd(exitCode);
+            s_lines = CreateWriter(ProgressMode.Auto);
+        }
+
+        return exitCode;
     }
 
     /// <summary>Removes the progress bar, if any, and restores the cursor.</summary>
@@ -103,21 +116,30 @@ internal sealed class Terminal
         }
     }
 
-    /// <summary>Shows or updates the progress bar. Does nothing unless standard error is a terminal.</summary>
-    /// <param name="text">The text next to the bar.</param>
-    /// <param name="fraction">The completed fraction, or null if the total is unknown.</param>
-    public void ShowProgress(string text, double? fraction = null)
+    /// <summary>Reports progress as a bar, a line of text or JSON, depending on <c>--progress</c>.</summary>
+    public void ShowProgress(ProgressUpdate update)
     {
-        if (!CanShowProgress)
-        {
-            return;
-        }
-
         lock (s_progressLock)
         {
-            s_progress ??= new ProgressDisplay(CreateConsole(Console.Error));
-            s_progress.Update(text, fraction);
+            if (_canShowBar && s_lines.Mode == ProgressMode.Auto)
+            {
+                s_progress ??= new ProgressDisplay(CreateConsole(Console.Error));
+                s_progress.Update(update.Text, update.Fraction);
+            }
+            else
+            {
+                s_lines.WriteProgress(update);
+            }
         }
+    }
+
+    /// <summary>Reports a computation of unknown length while it runs, and returns its result.</summary>
+    public T ShowWhile<T>(string text, Func<T> compute)
+    {
+        ShowProgress(new ProgressUpdate(ProgressPhase.Analyse, text) { Step = text });
+        var result = compute();
+        HideProgress();
+        return result;
     }
 
     /// <summary>Removes the progress bar. Call this before writing results.</summary>
@@ -200,6 +222,9 @@ internal sealed class Terminal
         WriteParagraph(StyledText.Bold(table.Caption));
         WriteTable(table.Headings, table.Rows.Select(row => row.Select(text => (StyledText)text).ToArray()));
     }
+
+    private static ProgressWriter CreateWriter(ProgressMode mode) =>
+        new(mode, TimeProvider.System, line => Console.Error.WriteLine(line));
 
     private IAnsiConsole CreateConsole(TextWriter writer) => AnsiConsole.Create(new AnsiConsoleSettings
     {

@@ -238,21 +238,19 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     {
         var progress = new ClusterProgress(terminal);
         var clock = Stopwatch.StartNew();
-        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(current =>
+        Task ShowAsync(CampaignStatus current)
         {
             _hasSeenFaultySilo |= current.Counts.GetValueOrDefault(CounterNames.Conflicts) > 0;
             progress.ReportProblem(current);
-            if (terminal.CanShowProgress)
-            {
-                var seconds = clock.Elapsed.TotalSeconds * (current.Cells - current.Done) / Math.Max(1, current.Done);
-                var eta = current.Done == 0 ? "" : $"  ETA {Terminal.FormatDuration(seconds)}";
-                terminal.ShowProgress(
-                    FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells{eta}"),
-                    (double)current.Done / Math.Max(1, current.Cells));
-            }
-
+            var seconds = clock.Elapsed.TotalSeconds * (current.Cells - current.Done) / Math.Max(1, current.Done);
+            var eta = current.Done == 0 ? "" : $"  ETA {Terminal.FormatDuration(seconds)}";
+            var text = FormattableString.Invariant($"{purpose}: {current.Done} of {current.Cells} cells{eta}");
+            terminal.ShowProgress(
+                new ProgressUpdate(ProgressPhase.Search, text, current.Done, current.Cells) { Step = id });
             return Task.CompletedTask;
-        }, stop);
+        }
+
+        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(ShowAsync, stop);
         terminal.HideProgress();
         if (status.DisputedCells > 0)
         {

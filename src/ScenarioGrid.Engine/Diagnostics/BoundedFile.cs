@@ -14,7 +14,7 @@ public static class BoundedFile
     /// <exception cref="IOException">The file is larger, or cannot be read.</exception>
     public static byte[] ReadAllBytes(string path, int maxBytes = DefaultMaxBytes)
     {
-        using var file = File.OpenRead(path);
+        using var file = OpenShared(path);
         using var content = new MemoryStream();
         Span<byte> buffer = stackalloc byte[16 << 10];
         for (var count = file.Read(buffer); count > 0; count = file.Read(buffer))
@@ -35,7 +35,7 @@ public static class BoundedFile
     /// <exception cref="IOException">The file is a pipe, is larger than an array, or cannot be read.</exception>
     public static byte[] ReadToLength(string path)
     {
-        using var file = File.OpenRead(path);
+        using var file = OpenShared(path);
         if (!file.CanSeek || file.Length > Array.MaxLength)
         {
             throw new IOException($"{path} is not a regular file of less than 2 GiB");
@@ -53,4 +53,8 @@ public static class BoundedFile
         using var reader = new StreamReader(new MemoryStream(ReadAllBytes(path)));
         return reader.ReadToEnd();
     }
+
+    /// <summary>Opens a file that another process may be writing, which Windows refuses by default.</summary>
+    public static FileStream OpenShared(string path) =>
+        new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
 }

@@ -18,6 +18,14 @@ public static class SafeName
         text.Length is > 0 and <= MaxLength && text[0] is not ('.' or '-')
         && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
 
+    /// <summary>Returns true if Windows reads a file name as a device, or removes its last character.</summary>
+    public static bool IsReservedOnWindows(string name)
+    {
+        var stem = name.Split('.')[0].TrimEnd().ToUpperInvariant();
+        var isPort = stem.Length == 4 && stem[..3] is "COM" or "LPT" && char.IsAsciiDigit(stem[3]);
+        return isPort || stem is "CON" or "PRN" or "AUX" or "NUL" || name.EndsWith('.');
+    }
+
     /// <summary>Converts a name to a column name. For example, "vaults.badDebt" becomes vaults_badDebt.</summary>
     public static string ToColumnName(string name) => name.Replace('.', '_').Replace('-', '_');
 

@@ -239,19 +239,20 @@ public static class CampaignOverrides
     {
         if (value is SpecScalar scalar)
         {
-            output.Append(' ').AppendLine(scalar.IsPlain ? scalar.Text : QuoteIfNeeded(scalar.Text, force: true));
+            output.Append(' ').Append(scalar.IsPlain ? scalar.Text : QuoteIfNeeded(scalar.Text, force: true));
+            output.Append('\n');
         }
         else if (value is SpecMap { Entries.Count: 0 })
         {
-            output.AppendLine(" {}");
+            output.Append(" {}\n");
         }
         else if (value is SpecList list && list.Items.All(i => i is SpecScalar { Text.Length: > 0 }))
         {
-            output.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(FormatListItem)).AppendLine("]");
+            output.Append(" [").AppendJoin(", ", list.Items.Cast<SpecScalar>().Select(FormatListItem)).Append("]\n");
         }
         else
         {
-            output.AppendLine();
+            output.Append('\n');
             Write(output, value, indent + 2);
         }
     }

@@ -54,7 +54,9 @@ public sealed class CampaignSource
     public static CampaignSource? Open(string file, byte[] bytes, InputFiles inputs, DiagnosticBag problems)
     {
         ArgumentNullException.ThrowIfNull(inputs);
-        var text = Encoding.UTF8.GetString(bytes);
+
+        // The input hash of a run must not depend on the editor or on the line endings of a checkout.
+        var text = Encoding.UTF8.GetString(bytes).TrimStart('\ufeff').ReplaceLineEndings("\n");
         if (SpecReader.Read(file, bytes, problems) is not { } root)
         {
             return null;

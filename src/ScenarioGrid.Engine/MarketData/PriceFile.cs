@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Diagnostics;
+
 namespace ScenarioGrid.Engine.MarketData;
 
 /// <summary>The reader of CSV and Parquet price files in the layouts that exchanges and data vendors export.</summary>
@@ -49,7 +51,7 @@ public static class PriceFile
         }
 
         return file.Length <= MaxBytes
-            ? file.OpenRead()
+            ? BoundedFile.OpenShared(resolvedPath)
             : throw new PriceFileException($"{name}: it has {file.Length} bytes and the limit is {MaxBytes}; export a "
                 + "smaller part");
     }

@@ -50,7 +50,8 @@ internal static class RealPath
     public static bool IsBelow(string resolvedPath, string folder)
     {
         var prefix = Resolve(folder).TrimEnd(Separators) + Path.DirectorySeparatorChar;
-        return resolvedPath.StartsWith(prefix, StringComparison.Ordinal);
+        var comparison = OperatingSystem.IsWindows() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        return resolvedPath.StartsWith(prefix, comparison);
     }
 
     /// <summary>Pushes the names in a path so that the first is on top. Returns its root, or null if it is relative.

@@ -79,7 +79,7 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         rest = rest[4..];
         foreach (var residual in Residuals.SelectMany(n => n))
         {
-            BinaryPrimitives.WriteSingleLittleEndian(rest, residual);
+            BinaryPrimitives.WriteSingleLittleEndian(rest, float.IsNaN(residual) ? float.NaN : residual);
             rest = rest[4..];
         }
 
@@ -153,16 +153,19 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
 
     private static int GetListByteCount(int estimates) => sizeof(int) + estimates * EstimateBytes;
 
+    /// <summary>Gives every NaN the same bits. The sign of a computed NaN differs between x64 and Arm.</summary>
+    private static double NormaliseNaN(double value) => double.IsNaN(value) ? double.NaN : value;
+
     private static void Write(Estimate[] estimates, ref Span<byte> to)
     {
         BinaryPrimitives.WriteInt32LittleEndian(to, estimates.Length);
         to = to[4..];
         foreach (var estimate in estimates)
         {
-            BinaryPrimitives.WriteDoubleLittleEndian(to, estimate.Value);
-            BinaryPrimitives.WriteDoubleLittleEndian(to[8..], estimate.Low);
-            BinaryPrimitives.WriteDoubleLittleEndian(to[16..], estimate.High);
-            BinaryPrimitives.WriteDoubleLittleEndian(to[24..], estimate.StandardError);
+            BinaryPrimitives.WriteDoubleLittleEndian(to, NormaliseNaN(estimate.Value));
+            BinaryPrimitives.WriteDoubleLittleEndian(to[8..], NormaliseNaN(estimate.Low));
+            BinaryPrimitives.WriteDoubleLittleEndian(to[16..], NormaliseNaN(estimate.High));
+            BinaryPrimitives.WriteDoubleLittleEndian(to[24..], NormaliseNaN(estimate.StandardError));
             BinaryPrimitives.WriteInt32LittleEndian(to[32..], estimate.Paths);
             to = to[EstimateBytes..];
         }

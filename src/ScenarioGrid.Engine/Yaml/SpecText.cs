@@ -34,7 +34,10 @@ public static class SpecText
         if (wellFormed < bytes.Length)
         {
             var (line, column) = GetLocation(text, text.Length);
-            problems.Add(file, line, column, "ENCODING", $"byte 0x{bytes[wellFormed]:X2} is not UTF-8");
+            var message = bytes is [0xff, 0xfe, _, ..] or [0xfe, 0xff, _, ..]
+                ? "the file is UTF-16, which '>' writes in Windows PowerShell; save it as UTF-8"
+                : $"byte 0x{bytes[wellFormed]:X2} is not UTF-8";
+            problems.Add(file, line, column, "ENCODING", message);
             return null;
         }
 

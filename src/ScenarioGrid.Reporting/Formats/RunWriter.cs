@@ -85,7 +85,7 @@ internal static class RunWriter
     /// <summary>Writes a short summary for scripts: the cell counts, the result hash and the errors.</summary>
     private static void WriteChecks(Stream to, RunOutcome outcome, List<string> warnings)
     {
-        using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true });
+        using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         json.WriteStartObject();
         json.WriteNumber("schemaVersion", 1);
         json.WriteNumber("cells", outcome.Grid.Count);

@@ -154,7 +154,7 @@ internal sealed class MemoContext
     public string GetRunCommand(params IEnumerable<string> arguments)
     {
         var file = RunFolder is null ? "campaign.yaml" : Path.Combine(RunFolder, "campaign.yaml");
-        return ShellCommand.Format(["run", file, .. arguments]);
+        return ShellCommand.Format(["run", file.Replace(Path.DirectorySeparatorChar, '/'), .. arguments]);
     }
 
     /// <summary>Returns the verdict. A pass is qualified if tactics were searched only against other cells.</summary>

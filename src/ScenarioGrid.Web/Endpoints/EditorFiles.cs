@@ -148,7 +148,8 @@ internal sealed class EditorFiles : IDisposable
 
     private static bool IsValidName(string name) =>
         Encoding.UTF8.GetByteCount(name) is > 0 and <= MaxNameBytes && name[0] is not ('.' or ' ')
-        && name[^1] is not ('.' or ' ') && name.All(c => char.IsLetterOrDigit(c) || " ._-+,()".Contains(c));
+        && name[^1] is not ('.' or ' ') && name.All(c => char.IsLetterOrDigit(c) || " ._-+,()".Contains(c))
+        && !(OperatingSystem.IsWindows() && SafeName.IsReservedOnWindows(name));
 
     private static GridException CreateUploadError(string word) =>
         new(GridErrorCode.Invalid, $"Add exactly one input file that has '{word}' in its name.");

@@ -132,7 +132,7 @@ public class AuthoringCommandTests(SmallRun run)
         Assert.Contains(completed, (await child.WaitForExitAsync()).Expect(ExitCode.Ok).OutLines);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task The_bash_script_completes_a_command()
     {
         using var child = CliProcess.StartShell(

@@ -20,7 +20,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [SkippableFact]
     public async Task A_killed_run_resumes_to_the_same_files_as_an_uninterrupted_one()
     {
         Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
@@ -34,7 +34,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
         Assert.Equal(ResumeCommandTests.HashFiles(reference.Run), ResumeCommandTests.HashFiles(_folder[Id]));
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Ctrl_C_keeps_the_results_and_prints_how_to_resume()
     {
         var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);

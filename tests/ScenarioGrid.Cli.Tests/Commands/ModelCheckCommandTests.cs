@@ -101,9 +101,12 @@ public class ModelCheckCommandTests
         Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task An_endless_device_is_rejected() =>
+    [SkippableFact]
+    public async Task An_endless_device_is_rejected()
+    {
+        Skip.If(OperatingSystem.IsWindows(), "needs /dev/zero");
         (await ConsoleRun.RunAsync("model-check", "/dev/zero")).Expect(ExitCode.Usage);
+    }
 
     [Fact]
     public async Task A_sweep_shows_the_findings_of_each_combination_and_exits_with_the_worst_verdict()

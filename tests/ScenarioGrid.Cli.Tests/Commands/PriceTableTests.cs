@@ -93,9 +93,10 @@ public sealed class PriceTableTests : IDisposable
         await AssertNotStoredAsync(grid.Service, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_run_folder_with_a_symbolic_link_is_rejected()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         WriteCampaign(500);
         string[] run = ["small", "--runs", _folder["runs"]];
         (await ConsoleRun.RunAsync(["run", Campaign, "--id", .. run])).Expect(ExitCode.Ok);

@@ -21,9 +21,10 @@ public class ReadingCommandTests(SmallRun run)
     public async Task A_folder_path_selects_a_run() =>
         Assert.Equal(run.Result.Out, (await ConsoleRun.RunAsync("show", run.Run)).Expect(ExitCode.Ok).Out);
 
-    [Fact]
+    [SkippableFact]
     public async Task List_shows_runs_and_broken_folders_with_their_reason()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["broken"]);
         Directory.CreateSymbolicLink(folder["done"], run.Run);

@@ -43,7 +43,7 @@ public class RemoteCommandTests(SmallRun run)
         Assert.Single(ended.OutLines);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Ctrl_C_stops_watch_and_prints_how_to_continue()
     {
         var small = await SmallCampaign.ReadAsync(run);
@@ -201,7 +201,7 @@ public class RemoteCommandTests(SmallRun run)
             "small-01,ada,completed,12,12,0,normal,1970-01-01T00:00:01Z,no-limits"], ended.OutLines);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Rm_on_a_cluster_requires_yes_when_the_input_is_not_a_terminal()
     {
         await using var cluster = await StartFinishedAsync();

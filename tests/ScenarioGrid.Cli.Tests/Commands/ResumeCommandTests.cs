@@ -188,7 +188,7 @@ public class ResumeCommandTests(SmallRun run)
         Assert.Contains(message, line, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_full_disk_leaves_no_partial_file_and_the_run_can_be_resumed()
     {
         using var folder = new TempFolder();

@@ -100,7 +100,7 @@ public class SubmitCommandTests(SmallRun run)
         Assert.Contains("small-01 cancelled: 5/12 cells, 0 failed: enough", ended.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Ctrl_C_does_not_cancel_the_campaign()
     {
         await using var cluster = await FakeCluster.StartAsync();
@@ -116,7 +116,7 @@ public class SubmitCommandTests(SmallRun run)
         Assert.DoesNotContain(nameof(ICampaignService.CancelAsync), cluster.Service.Calls);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Show_completes_the_folder_of_a_killed_submit_with_identical_results()
     {
         var small = await SmallCampaign.ReadAsync(run);
@@ -141,7 +141,7 @@ public class SubmitCommandTests(SmallRun run)
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_full_disk_exits_with_74_and_show_completes_the_download_later()
     {
         var small = await SmallCampaign.ReadAsync(run);

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Tests.Commands;
 [Trait("Length", "Long")]
 public class TokenCommandTests
 {
-    [Fact]
+    [SkippableFact]
     public async Task A_new_token_grants_only_the_permissions_of_its_role()
     {
         using var folder = new TempFolder();
@@ -21,7 +21,7 @@ public class TokenCommandTests
         Assert.StartsWith("FORBIDDEN: ", ended.ErrorLines[^1], StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_missing_or_wrong_token_is_rejected()
     {
         using var folder = new TempFolder();
@@ -31,7 +31,7 @@ public class TokenCommandTests
             .Expect(ExitCode.NotAllowed);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_token_file_that_others_can_read_is_rejected()
     {
         using var folder = new TempFolder();
@@ -42,7 +42,7 @@ public class TokenCommandTests
         Assert.Empty(cluster.Service.Calls);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_file_that_receives_a_new_token_is_readable_only_by_its_owner()
     {
         using var folder = new TempFolder();
@@ -63,6 +63,7 @@ public class TokenCommandTests
 
     private static async Task<FakeCluster> StartWithTokenAsync(TempFolder folder)
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix file modes");
         var created =
             (await ConsoleRun.RunAsync("token", "new", "--name", "ada", "--role", "viewer", "--expires", "2d"))
             .Expect(ExitCode.Ok);

@@ -47,13 +47,19 @@ public class ValidateCommandTests
             Assert.Single(ended.ErrorLines));
     }
 
-    [Fact]
-    public async Task An_endless_device_is_rejected() => Assert.Contains("not a regular file",
-        (await ConsoleRun.RunAsync("validate", "/dev/zero")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+    [SkippableFact]
+    public async Task An_endless_device_is_rejected()
+    {
+        Skip.If(OperatingSystem.IsWindows(), "needs /dev/zero");
+        Assert.Contains("not a regular file",
+            (await ConsoleRun.RunAsync("validate", "/dev/zero")).Expect(ExitCode.Usage).Error,
+            StringComparison.Ordinal);
+    }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_pipe_without_a_writer_does_not_block()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs mkfifo");
         using var folder = new TempFolder();
         using var made = Process.Start("mkfifo", [folder["pipe"]]);
         await made.WaitForExitAsync();

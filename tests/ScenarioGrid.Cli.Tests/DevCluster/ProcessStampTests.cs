@@ -5,9 +5,10 @@ namespace ScenarioGrid.Cli.Tests.DevCluster;
 
 public class ProcessStampTests
 {
-    [Fact]
+    [SkippableFact]
     public async Task A_process_with_a_reused_id_is_not_signalled()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix signals");
         using var sleeper = Process.Start("sleep", "60")!;
         try
         {
@@ -26,9 +27,10 @@ public class ProcessStampTests
         }
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_process_is_stopped_through_its_stamp()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix signals");
         using var sleeper = Process.Start("sleep", "60")!;
         var stamp = ProcessStamp.Find(sleeper.Id)!;
         Assert.Empty(await Daemon.StopAsync([stamp], TimeSpan.FromSeconds(30)));
@@ -37,9 +39,10 @@ public class ProcessStampTests
         await sleeper.WaitForExitAsync();
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_process_that_ignores_SIGTERM_is_killed()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix signals");
         using var stubborn = Process.Start(new ProcessStartInfo(
             "bash", ["-c", "trap '' TERM; echo up; while true; do read -t 60 < /dev/zero || true; done"])
         {
@@ -49,6 +52,23 @@ public class ProcessStampTests
         var stamp = ProcessStamp.Find(stubborn.Id)!;
         Assert.Equal([stamp], await Daemon.StopAsync([stamp], TimeSpan.FromMilliseconds(300)));
         await stubborn.WaitForExitAsync();
+    }
+
+    [SkippableFact]
+    public async Task A_daemon_has_its_own_session_and_writes_to_its_log()
+    {
+        Skip.IfNot(OperatingSystem.IsLinux(), "needs /proc");
+        using var folder = new TempFolder();
+        var log = folder["a 'log' é"];
+
+        var daemon = Daemon.Start(log, ["sleep", "600"]);
+        var session = File.ReadAllText($"/proc/{daemon.Pid}/stat").Split(") ")[1].Split(' ')[3];
+        var streams = Enumerable.Range(0, 3)
+            .Select(n => new FileInfo($"/proc/{daemon.Pid}/fd/{n}").LinkTarget).ToList();
+        Assert.Empty(await Daemon.StopAsync([daemon], CliProcess.HangLimit));
+
+        Assert.Equal($"{daemon.Pid}", session);
+        Assert.Equal(["/dev/null", log, log], streams);
     }
 
     [Theory]

@@ -54,7 +54,7 @@ public sealed class LocalMonitoringTests : IDisposable
         Assert.Empty(RunFolder.ListIds(_runs.Path));
     }
 
-    [Fact]
+    [SkippableFact]
     [Trait("Length", "Long")]
     public async Task Ui_runs_a_monitor_that_is_added_later_and_its_results_survive_a_kill()
     {

@@ -51,9 +51,10 @@ public sealed class EditorFilesTests : IDisposable
         Assert.Contains("eth.series: price series from eth (1).csv", result, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task A_campaign_cannot_read_outside_the_allowed_folders()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         var data = Directory.CreateDirectory(_folder["data"]).FullName;
         File.Copy(_folder["assets.csv"], _folder["data/assets.csv"]);
         File.CreateSymbolicLink(_folder["data/link.csv"], _folder["positions.csv"]);

@@ -113,7 +113,7 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         Assert.StartsWith($"port {port} is in use", ended.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task Ctrl_C_stops_the_server()
     {
         using var child = CliProcess.Start("ui", "--port", "0", "--runs", _site.Root);

@@ -77,10 +77,11 @@ public sealed class PluginClusterTests : IDisposable
             .Expect(ExitCode.Ok);
     }
 
-    [Fact]
+    [SkippableFact]
     [Trait("Length", "Long")]
     public async Task A_local_cluster_passes_its_plug_ins_to_its_silos_and_is_not_extended_with_others()
     {
+        Skip.If(OperatingSystem.IsWindows(), "cluster up needs Linux or macOS");
         async Task<CliResult> RunAsync(params string[] arguments)
         {
             using var child = CliProcess.StartIn(_runs.Path, arguments);

@@ -62,9 +62,10 @@ public sealed class RunFolderTests : IDisposable
         Assert.Equal([Path.Combine(_root, "one")], Directory.GetFileSystemEntries(_root));
     }
 
-    [Fact]
+    [SkippableFact]
     public void The_target_of_a_symbolic_link_is_never_written()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         var outside = Path.Combine(_root, "outside");
         var file = Path.Combine(_root, "report.html");
         File.WriteAllText(outside, "mine");

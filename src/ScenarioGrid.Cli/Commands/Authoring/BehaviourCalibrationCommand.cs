@@ -47,7 +47,8 @@ internal sealed class BehaviourCalibrationCommand
         var problems = new DiagnosticBag();
         var events = EventReader.ReadAll(paths, problems);
         Terminal.WriteWarnings(problems.Warnings);
-        var fit = BehaviourFit.Compute(events ?? throw new CommandException(problems), delay, closeFactor);
+        var fit = new Terminal(noColor: true).ShowWhile("fitting borrower behaviour",
+            () => BehaviourFit.Compute(events ?? throw new CommandException(problems), delay, closeFactor));
         CommonOptions.Require(fit.ResponsiveShare.HasData, "NO_DEBT_AT_RISK: no account of the opening books would "
             + "have been liquidated at these prices, so there is no behaviour to fit; add events with larger moves");
         var text = new BehaviourText(fit);

@@ -38,7 +38,9 @@ internal static class CompletionCommand
     private const string Pwsh = """
         Register-ArgumentCompleter -Native -CommandName scenariogrid -ScriptBlock {
           param($word, $ast, $position)
-          scenariogrid "[suggest:$position]" "$ast" 2>$null | Where-Object { $_ -like "$word*" } | ForEach-Object {
+          $position -= $ast.Extent.StartOffset
+          $line = "$ast".PadRight($position)
+          scenariogrid "[suggest:$position]" $line 2>$null | Where-Object { $_ -like "$word*" } | ForEach-Object {
             [System.Management.Automation.CompletionResult]::new($_, $_, 'ParameterValue', $_)
           }
         }
@@ -49,7 +51,8 @@ internal static class CompletionCommand
         var shell = new Argument<string>("shell") { Description = "Your shell" };
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish", "pwsh");
         var command = new Command("completion", "Print a completion script for a shell.\n\n"
-            + "Example: source <(scenariogrid completion bash)")
+            + "Example: source <(scenariogrid completion bash)\n"
+            + "         scenariogrid completion pwsh | Out-String | Invoke-Expression")
         {
             shell,
         };

@@ -50,7 +50,8 @@ internal sealed partial class MarketCalibrationCommand
             var readerWarnings = CheckJoin(join, options);
             var model = parsed.GetValue(_model) is { } name and not Automatic ? name : null;
             var markets = names.Zip(join.Files, (market, bars) => new MarketHistory(market, bars)).ToList();
-            var result = MarketCalibrator.Calibrate(markets, model, parsed.GetCatalog(), stop);
+            var result = new Terminal(noColor: true).ShowWhile(
+                "fitting the markets", () => MarketCalibrator.Calibrate(markets, model, parsed.GetCatalog(), stop));
             result = result with { Warnings = [.. readerWarnings, .. result.Warnings] };
 
             var hashes = files.Distinct().ToDictionary(file => file, ComputeHash);
@@ -127,7 +128,7 @@ internal sealed partial class MarketCalibrationCommand
 
     private static string ComputeHash(string file)
     {
-        using var stream = File.OpenRead(file);
+        using var stream = BoundedFile.OpenShared(file);
         return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 

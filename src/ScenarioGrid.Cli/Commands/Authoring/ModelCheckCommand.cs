@@ -19,7 +19,7 @@ internal static class ModelCheckCommand
     private const string Description = "Check every reachable state of a protocol model.\n\n"
         + "Prints the shortest counterexample to each violated property. The exit code is 99 if a property is "
         + "violated, and 98 if one is not proven or not tested.\n\n"
-        + "Example: scenariogrid model-check models/lending.yaml --set G=1";
+        + "Example: scenariogrid model-check model.yaml --max-states 1000000";
 
     public static Command Create()
     {
@@ -149,13 +149,10 @@ internal static class ModelCheckCommand
 
     private static void ShowProgress(Terminal terminal, ExplorationProgress progress, Stopwatch clock)
     {
-        if (terminal.CanShowProgress)
-        {
-            var statesPerSecond = progress.Distinct / clock.Elapsed.TotalSeconds;
-            terminal.ShowProgress(FormattableString.Invariant(
-                $"{progress.Distinct:N0} states, {statesPerSecond:N0}/s, depth {progress.Depth}, ")
-                + FormattableString.Invariant($"frontier {progress.Frontier:N0}"));
-        }
+        var statesPerSecond = progress.Distinct / clock.Elapsed.TotalSeconds;
+        var text = FormattableString.Invariant($"{progress.Distinct:N0} states, {statesPerSecond:N0}/s, ")
+            + FormattableString.Invariant($"depth {progress.Depth}, frontier {progress.Frontier:N0}");
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Explore, text, progress.Distinct));
     }
 
     private static Dictionary<string, BigInteger> ParseConstants(string[] overrides)

@@ -35,8 +35,9 @@ internal static class PlanCommand
             var campaign = await input.ReadAsync(parsed, stop);
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
-            var cost = RunForecast.Measure(campaign);
-            Print(plan, cost, workerCount, parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
+            var terminal = new Terminal(parsed.GetValue(noColor));
+            var cost = terminal.ShowWhile("timing a sample of cells", () => RunForecast.Measure(campaign));
+            Print(plan, cost, workerCount, parsed.GetValue(output)!, terminal);
             return ExitCode.Ok;
         });
         return command;

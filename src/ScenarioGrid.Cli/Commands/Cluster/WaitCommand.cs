@@ -72,6 +72,7 @@ internal static class WaitCommand
                 if (status.HasEnded)
                 {
                     pending.Remove(id);
+                    terminal.HideProgress();
                     Terminal.WriteLine(ClusterProgress.Summarise(status));
                     statuses.Add(status.Status);
                 }
@@ -82,6 +83,8 @@ internal static class WaitCommand
                 return ExitCode.FromStatuses(statuses);
             }
 
+            var text = $"waiting for {string.Join(", ", pending)}";
+            terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Wait, text, statuses.Count, names.Length));
             await Task.Delay(s_pollInterval, stop);
         }
     }

@@ -57,9 +57,6 @@ internal sealed class ImportSubcommand
         DefaultValueFactory = _ => 60,
     };
 
-    private string _lastStep = "";
-    private int _lastPrintedTenth;
-
     /// <summary>Creates a subcommand.</summary>
     /// <param name="kind">Its name, which is also the default name of the folder.</param>
     /// <param name="description">Its help text.</param>
@@ -174,22 +171,14 @@ internal sealed class ImportSubcommand
         };
     }
 
-    /// <summary>Shows a bar on a terminal, and otherwise a line for every 10 %.</summary>
-    private void ShowProgress(Terminal terminal, string step, double fraction)
+    private static void ShowProgress(Terminal terminal, string step, double fraction)
     {
         var text = string.Create(CultureInfo.InvariantCulture, $"{step}: {fraction:0 %}");
-        terminal.ShowProgress(text, fraction);
-        if (step != _lastStep)
+        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Import, text)
         {
-            _lastStep = step;
-            _lastPrintedTenth = 0;
-        }
-
-        var tenth = (int)(fraction * 10);
-        if (!terminal.CanShowProgress && tenth > _lastPrintedTenth && fraction < 1)
-        {
-            _lastPrintedTenth = tenth;
-            Terminal.WriteError(text);
-        }
+            Step = step,
+            Fraction = double.IsFinite(fraction) ? fraction : null,
+            IsLoggedByDefault = fraction is >= 0.1 and < 1,
+        });
     }
 }

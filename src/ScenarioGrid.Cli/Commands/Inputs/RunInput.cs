@@ -43,7 +43,7 @@ internal sealed class RunInput
         var clusterText = parsed.GetValue(Cluster);
         var localPath = CommonOptions.FindRunPath(root, id);
         var hasLocalCopy = localPath is not null;
-        if (id.Contains('/', StringComparison.Ordinal) || ClusterOption.Find(clusterText) is not { } address)
+        if (CommonOptions.IsPath(id) || ClusterOption.Find(clusterText) is not { } address)
         {
             return await CommonOptions.OpenAsync(root, id, catalog);
         }
@@ -87,9 +87,10 @@ internal sealed class RunInput
 
         var folder = await RemoteRun.FetchAsync(cluster, status, root, StoredRun.WriteReports, cells =>
         {
-            if (terminal.CanShowProgress && cells > 0)
+            if (cells > 0)
             {
-                terminal.ShowProgress(FormattableString.Invariant($"fetching {cells} cells ..."));
+                var text = FormattableString.Invariant($"fetching {cells} cells ...");
+                terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Fetch, text));
             }
         }, stop);
         terminal.HideProgress();

@@ -103,10 +103,12 @@ internal sealed class InstanceRefreshCommand
                     $"the refresh of {name} has not ended; check it with: scenariogrid instance show {name}");
             }
 
+            new Terminal(noColor: true).ShowProgress(new ProgressUpdate(ProgressPhase.Wait, $"refreshing {name}"));
             await Task.Delay(s_pollInterval, stop);
             status = await connection.Registry.GetInstanceAsync(name, connection.Caller);
         }
 
+        Terminal.CloseProgress();
         _shared.Print(parsed, status, terminal => InstancePrinter.PrintStatus(status, terminal));
         if (waits && status.Refresh is not { Error: null })
         {

@@ -60,7 +60,7 @@ internal sealed class BacktestCommand
         var command = new Command("backtest", "Compare a campaign's forecasts with recorded liquidations.\n\n"
             + "Replays each event from its opening book and prices as a run of its own. An event is a folder with "
             + "positions.csv, assets.csv, prices.csv and liquidations.csv.\n\n"
-            + "Example: scenariogrid backtest campaign.yaml events/2021-*" + ClusterOption.Help);
+            + "Example: scenariogrid backtest campaign.yaml events" + ClusterOption.Help);
         backtest._input.AddTo(command);
         command.Arguments.Add(backtest._events);
         CommonOptions.AddTo(command, backtest._lender, backtest._markets, backtest._leaveOneOut, backtest._report);

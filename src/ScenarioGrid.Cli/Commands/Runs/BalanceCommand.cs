@@ -54,7 +54,9 @@ internal static class BalanceCommand
                     found.Campaign.WithOnlyCells(results.Select(r => r.Cell)), parsed.GetValue(search.Block),
                     DateTime.UtcNow, rounds.Origin);
                 folder.Add([.. results.Select((result, index) => result with { Cell = index })]);
+                terminal.ShowProgress(ProgressUpdate.Deciding);
                 await RunCompletion.DecideAsync(folder, parsed.GetValue(search.Workers), stop);
+                terminal.HideProgress();
                 var reverseStress = await rounds.SearchAsync(
                     runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
                 RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);

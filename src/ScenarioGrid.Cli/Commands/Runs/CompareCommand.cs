@@ -97,7 +97,11 @@ internal static class CompareCommand
     private static (string Run, string Cell) Split(string name)
     {
         var colon = name.LastIndexOf(':');
-        return colon < 0 ? (name, "") : (name[..colon], name[(colon + 1)..]);
+
+        // A colon before a separator belongs to the path, like that of a drive letter.
+        return colon < 0 || CommonOptions.IsPath(name[(colon + 1)..])
+            ? (name, "")
+            : (name[..colon], name[(colon + 1)..]);
     }
 
     private static ComparedCell Read(RunFolder folder, string cell)

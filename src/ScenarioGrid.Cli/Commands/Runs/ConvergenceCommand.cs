@@ -90,7 +90,8 @@ internal sealed class ConvergenceCommand
         var grid = SelectGrid(campaign, parsed.GetValue(_step), paths);
         var settings = plan.Cells.Settings(cell);
         var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
-        var runs = await Task.Run(() => CoupledSimulation.Run(campaign, grid, [settings], paths, options), stop);
+        var runs = new Terminal(parsed.GetValue(_noColor)).ShowWhile(
+            "simulating on both time grids", () => CoupledSimulation.Run(campaign, grid, [settings], paths, options));
         var simulated = runs[0];
         if (simulated.Error is { } error)
         {

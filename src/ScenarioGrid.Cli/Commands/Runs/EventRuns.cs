@@ -40,7 +40,8 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
                     await SubmitAsync(campaigns[runs.Count + running.Count], running);
                 }
 
-                terminal.ShowProgress(running.Peek().Id, (double)runs.Count / campaigns.Count);
+                terminal.ShowProgress(
+                    new ProgressUpdate(ProgressPhase.Backtest, running.Peek().Id, runs.Count, campaigns.Count));
                 runs.Add(await CollectAsync(running.Peek(), stop));
                 running.Dequeue().Dispose();
             }

@@ -59,6 +59,7 @@ internal static class ExportCommand
                 OutputFile.Write(file, stream =>
                 {
                     using var text = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
+                    text.NewLine = "\n";
                     WriteRows(final, results, parsed.GetValue(format)!, text);
                 });
             }

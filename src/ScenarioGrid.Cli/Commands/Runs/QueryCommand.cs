@@ -73,10 +73,23 @@ internal static partial class QueryCommand
             }
             finally
             {
-                Directory.Delete(scratch, recursive: true);
+                DeleteScratch(scratch);
             }
         });
         return command;
+    }
+
+    private static void DeleteScratch(string folder)
+    {
+        try
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+        catch (IOException)
+        {
+            // Windows cannot delete the files that an abandoned query still has open.
+            Terminal.WriteError($"warning: the temporary folder {folder} is in use; delete it later");
+        }
     }
 
     /// <summary>

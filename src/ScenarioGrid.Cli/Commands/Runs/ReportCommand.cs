@@ -32,16 +32,17 @@ internal static class ReportCommand
         CommonOptions.AddTo(command, format, to);
         command.SetAction(async (parsed, stop) =>
         {
-            using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
+            var terminal = new Terminal(noColor: true);
+            using var folder = await run.OpenAsync(parsed, terminal, stop);
             CommonOptions.Require(!folder.IsLarge, FormattableString.Invariant(
                 $"{folder.Id} has {folder.Grid.Count} cells, but reports are limited to {RunFolder.MaxCellsInMemory}; ")
                 + $"read the results with: scenariogrid query {folder.Id} \"select ...\"");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await RunCompletion.RunCancellableAsync(
-                () => StoredRun.Analyse(folder, withSeries: true), stop);
+                () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder, withSeries: true)), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
             OutputFile.Write(file, stream => writer.Write(outcome, stream));
-            ShowCommand.WarnIfUnfinished(folder, new Terminal(noColor: true));
+            ShowCommand.WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });
         return command;

@@ -29,7 +29,7 @@ internal static class RunCommand
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
         var command = new Command("run", "Run a campaign on this machine.\n\n"
-            + "Example: scenariogrid run campaign.yaml --paths 128 --cells twap.window=30m");
+            + "Example: scenariogrid run campaign.yaml --paths 1024");
         input.AddTo(command);
         CommonOptions.AddTo(command, runs, id, block, workers, output, noColor);
         command.SetAction(async (parsed, stop) =>

@@ -113,7 +113,8 @@ internal static class VerifyCommand
     }
 
     private static void ShowProgress(Terminal terminal, int done, int cells) =>
-        terminal.ShowProgress(FormattableString.Invariant($"checked {done}/{cells}"), (double)done / cells);
+        terminal.ShowProgress(new ProgressUpdate(
+            ProgressPhase.Verify, FormattableString.Invariant($"checked {done}/{cells}"), done, cells));
 
     private static void Print(
         RunFolder folder, int count, IReadOnlyList<long> different, bool? isDecisionEqual, string output)

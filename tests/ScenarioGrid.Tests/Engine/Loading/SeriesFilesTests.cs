@@ -173,9 +173,10 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Equal("SERIES_JOIN", Assert.Single(problems.Sorted()).Code);
     }
 
-    [Fact]
+    [SkippableFact]
     public void A_campaign_reads_no_file_outside_its_folder_unless_that_is_allowed()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         var secret = Path.Combine(_outside, "secret.csv");
         File.WriteAllText(secret, Prices);
         Directory.CreateSymbolicLink(Path.Combine(_folder, "exit"), Directory.CreateDirectory(_folder + "2").FullName);
@@ -204,9 +205,10 @@ public sealed class SeriesFilesTests : IDisposable
         Assert.Equal(absent, Errors("../probe"));
     }
 
-    [Fact]
+    [SkippableFact]
     public void Links_to_devices_and_link_loops_are_rejected()
     {
+        Skip.If(OperatingSystem.IsWindows(), "needs Unix symbolic links");
         File.CreateSymbolicLink(Path.Combine(_folder, "loop"), "loop");
         var device = File.CreateSymbolicLink(Path.Combine(_folder, "device"), "/dev/zero").FullName;
         Assert.Contains("INPUT_FOLDER", Errors("{file: loop}"), StringComparison.Ordinal);
