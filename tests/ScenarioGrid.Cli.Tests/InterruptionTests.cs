@@ -31,7 +31,7 @@ public sealed class InterruptionTests : IDisposable
         (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted);
     }
 
-    [Fact]
+    [SkippableFact]
     public async Task The_timeout_of_a_query_includes_opening_the_run_and_leaves_no_temporary_files()
     {
         var temporary = Directory.CreateDirectory(_folder["temporary"]);
