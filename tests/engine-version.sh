@@ -8,7 +8,8 @@ trap 'rm -rf "$work"' EXIT
 cli=src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
 engine_version() { dotnet "$1/$cli" version -o json | jq -er .version; }
 
-tar --exclude=bin --exclude=obj -cf - src examples ./*.md ./*.props global.json .editorconfig | tar -xf - -C "$work"
+tar --exclude=bin --exclude=obj -cf - src examples docs/concepts.md ./*.md ./*.props global.json .editorconfig |
+  tar -xf - -C "$work"
 echo 'body { margin: 1px; }' >>"$work/src/ScenarioGrid.Reporting/Html/Assets/report.css"
 for project in Reporting Web; do
   echo "namespace ScenarioGrid.$project; internal sealed class Added;" >"$work/src/ScenarioGrid.$project/Added.cs"

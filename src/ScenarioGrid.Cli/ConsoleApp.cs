@@ -111,10 +111,11 @@ internal static class ConsoleApp
     /// <summary>Returns the exit code and the message for an exception.</summary>
     private static (int Exit, string? Line) DescribeError(Exception error, bool isStopped) => error switch
     {
-        CommandException e => (e.Code, e.Message),
+        CommandException e => (e.Code, e.Problems?.FormatWithSource() ?? e.Message),
+        CampaignException e => (ExitCode.Usage, e.FormatWithSource()),
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
         ImportException e => (ExitCode.FromFailure(e.Failure), e.Message),
-        CampaignException or PluginException or SettingException => (ExitCode.Usage, error.Message),
+        PluginException or SettingException => (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.FromErrorCode(e.Code), $"{e.CodeText}: {e.Message}"),

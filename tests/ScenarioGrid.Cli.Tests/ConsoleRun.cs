@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Cli.Tests;
 
@@ -52,10 +53,15 @@ internal sealed record CliResult(int Exit, string Out, string Error)
     [
         .. OutLines.SkipWhile(line => !line.Contains(" paths, horizon ", StringComparison.Ordinal)).Skip(1)
             .Where(line => !line.Contains(" scenariogrid run ", StringComparison.Ordinal))
+            .Where(line => !line.Contains(" scenariogrid resume ", StringComparison.Ordinal))
             .Where(line => !line.Contains(" scenariogrid show ", StringComparison.Ordinal)),
     ];
 
     public string[] ErrorLines => Error.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>The lines of standard error, without the source line and the caret that follow an error.</summary>
+    public string[] ErrorMessages =>
+        Regex.Replace(Error, @"\n *\d+ \| .*\n +\| +\^", "").Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Asserts the exit code, showing the output on failure, and returns this result.</summary>
     public CliResult Expect(int exit)

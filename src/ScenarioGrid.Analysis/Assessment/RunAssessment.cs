@@ -16,6 +16,9 @@ public sealed record RunAssessment(
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 
+    /// <summary>The <see cref="PathForecast"/> for a status that is undecided for lack of paths, or null.</summary>
+    public int? PathsNeeded { get; init; }
+
     /// <summary>Returns this assessment with the status and findings that follow from a check of the time step.
     /// </summary>
     /// <param name="campaign">The campaign of the run.</param>

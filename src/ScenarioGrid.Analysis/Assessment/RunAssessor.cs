@@ -64,6 +64,13 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
 
         var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
+        if (assessment.Status == RunStatus.Undecided
+            && context.CurrentAndReported.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
+        {
+            var paths = PathForecast.Compute(context.Campaign, open, context.Results[open.Index]);
+            assessment = assessment with { PathsNeeded = paths };
+        }
+
         return assessment with { Findings = [.. assessment.Findings, .. FindingRules.Apply(context)] };
     }
 

@@ -69,6 +69,12 @@ public sealed class ReverseStressTest
         var check = new TimeStepChecker(evaluated, results, Frontier.Recommend(evaluated, grid, results))
             .Run(new ParallelOptions());
         var assessment = Assess(evaluated, results[0]).Given(evaluated with { Current = null }, check);
+        if (assessment.Status == RunStatus.Undecided
+            && Frontier.EvaluateCell(evaluated, grid, results[0]) is { Verdict: Verdict.Undecided } open)
+        {
+            assessment = assessment with { PathsNeeded = PathForecast.Compute(evaluated, open, results[0]) };
+        }
+
         return result with { Assessment = assessment };
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
@@ -56,6 +57,12 @@ internal static class LargeRunPrinter
             $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {summary.ResultHash[..16]}"));
         Terminal.WriteLine(VerdictText.GetHeadline(summary.Assessment, campaign.Limits.Count));
+        if (summary.Assessment.PathsNeeded is { } paths)
+        {
+            var note = MorePathsNote.Create(campaign, paths, "the status", RunCompletion.GetShortPath(folder));
+            Terminal.WriteLine($"{note.Text}\n{note.Command}".TrimEnd());
+        }
+
         var warnings = TimeStepText.GetWarnings(campaign, summary.Assessment);
         foreach (var sentence in warnings.Concat(TimeStepText.GetNotes(campaign, summary.Assessment)))
         {

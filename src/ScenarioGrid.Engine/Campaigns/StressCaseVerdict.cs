@@ -21,6 +21,10 @@ public static class StressCaseVerdict
     public static bool Passes(StressCaseSet stressCases, IEnumerable<LimitVerdict> limits) =>
         limits.All(t => stressCases.IsUserDefined ? t.Verdict == Verdict.Pass : t.Verdict != Verdict.Fail);
 
+    /// <summary>Returns the <see cref="RequiredSampleSize"/> of a limit, or null if no number is enough.</summary>
+    public static int? GetFewestPathsToPass(this LimitSpec limit) =>
+        RequiredSampleSize.Compute(StatisticCatalog.Find(limit.Statistic)!, ParseComparison(limit.Sign), limit.Limit);
+
     /// <summary>Parses a comparison operator of a campaign file.</summary>
     public static Comparison ParseComparison(string sign) => sign switch
     {

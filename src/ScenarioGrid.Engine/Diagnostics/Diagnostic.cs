@@ -34,7 +34,7 @@ public sealed record Diagnostic(string File, int Line, int Column, string Code, 
     /// Escapes every character that could break the line, move the cursor or reorder text in a terminal, so that input
     /// cannot add or hide a line of output.
     /// </summary>
-    private static string Escape(string text)
+    internal static string Escape(string text)
     {
         if (!text.Any(IsUnsafe))
         {

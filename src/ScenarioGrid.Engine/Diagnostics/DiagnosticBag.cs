@@ -10,6 +10,7 @@ public sealed class DiagnosticBag
     private readonly HashSet<Location> _suppressed = [];
 
     private readonly HashSet<Diagnostic> _warnings = [];
+    private readonly Dictionary<string, Func<Diagnostic, SourceExcerpt?>> _sources = [];
 
     /// <summary>Likely mistakes that do not prevent a run, ordered by location.</summary>
     public IReadOnlyList<Diagnostic> Warnings => [.. _warnings.Order(Comparer<Diagnostic>.Create(Compare))];
@@ -76,6 +77,24 @@ public sealed class DiagnosticBag
 
     /// <summary>Formats the result of <see cref="Sorted"/> with one error per line.</summary>
     public override string ToString() => string.Join('\n', Sorted());
+
+    /// <summary>Formats the errors for a terminal, each followed by its source line and a caret.</summary>
+    /// <remarks>The result contains lines of input files, so it must not be sent to other users.</remarks>
+    public string FormatWithSource() => string.Join('\n', Sorted().Select(
+        error => FindExcerpt(error) is { } excerpt ? $"{error}\n{excerpt.Format(error.Line)}" : error.ToString()));
+
+    /// <summary>Allows <see cref="FormatWithSource"/> to show the lines of a file.</summary>
+    internal void AddSource(string file, Func<Diagnostic, SourceExcerpt?> findExcerpt) => _sources[file] = findExcerpt;
+
+    private SourceExcerpt? FindExcerpt(Diagnostic error)
+    {
+        // An error that concerns a whole file is reported at its start.
+        var hasNoLine = error is { Code: "MORE" } or { Line: 1, Column: 1, Code: not "UNKNOWN_KEY" };
+        var excerpt = hasNoLine ? null : _sources.GetValueOrDefault(error.File)?.Invoke(error);
+
+        // A URL can contain an API key.
+        return excerpt is null || excerpt.Text.Contains("://", StringComparison.Ordinal) ? null : excerpt;
+    }
 
     private static int Compare(Diagnostic a, Diagnostic b)
     {

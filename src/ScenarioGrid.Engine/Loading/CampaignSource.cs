@@ -123,6 +123,7 @@ public sealed class CampaignSource
     /// <param name="stored">The tables that the text refers to, or null to read those beside the file.</param>
     public Campaign? Bind(IReadOnlyList<string> overrides, DiagnosticBag problems, TableSet? stored = null)
     {
+        SpecText.AddSource(_file, _text, problems);
         if (Compose(overrides, problems) is not { } root)
         {
             return null;

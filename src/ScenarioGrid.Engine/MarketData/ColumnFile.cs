@@ -210,8 +210,10 @@ public sealed class ColumnFile : IDisposable
 
     private bool ReadHeader(string path, IReadOnlyList<FileColumn> columns, ColumnNames names)
     {
-        _stream = PriceFile.Open(RealPath.Resolve(path), Name);
-        _rows = PriceFile.CreateRowSource(Name, _stream).ReadRows().GetEnumerator();
+        var resolved = RealPath.Resolve(path);
+        _stream = PriceFile.Open(resolved, Name);
+        var source = PriceFile.CreateRowSource(Name, _stream);
+        _rows = source.ReadRows().GetEnumerator();
         if (!_rows.MoveNext())
         {
             var required = string.Join(',', columns.Where(column => !column.IsOptional).Select(column => column.Name));
@@ -223,6 +225,13 @@ public sealed class ColumnFile : IDisposable
         var header = new FileHeader(Name, _row, names, _problems);
         _headers = header.Headers;
         _indices = header.Match(columns) ?? [];
+
+        // A file without the expected columns may be another file that contains secrets.
+        if (source is CsvRows csv && _indices.Count > 0)
+        {
+            _problems.AddSource(Name, error => csv.FindExcerpt(resolved, error));
+        }
+
         return !HasErrors;
     }
 

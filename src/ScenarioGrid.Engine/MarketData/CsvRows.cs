@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.MarketData;
 
@@ -37,6 +38,30 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
             hasBegun = true;
             var cells = Split(line, _delimiter!.Value);
             yield return new SourceRow(number, cells.Count, column => Unquote(line.AsSpan(cells[column])));
+        }
+    }
+
+    /// <summary>Reads the line of an error again. The column of the error is the number of a cell.</summary>
+    /// <remarks>The stream is closed by the time that errors are printed, so this method opens the file.</remarks>
+    public SourceExcerpt? FindExcerpt(string path, Diagnostic error)
+    {
+        try
+        {
+            using var reader = new StreamReader(PriceFile.Open(path, file));
+            var buffer = new char[MaxLineLength];
+            var line = "";
+            for (var number = 1; number <= error.Line && line is not null; number++)
+            {
+                line = ReadLine(reader, buffer, number);
+            }
+
+            return line is not null && _delimiter is { } delimiter
+                ? new SourceExcerpt(line, Split(line, delimiter).ElementAtOrDefault(error.Column - 1).Start.Value)
+                : null;
+        }
+        catch (Exception e) when (e is PriceFileException or IOException or UnauthorizedAccessException)
+        {
+            return null;
         }
     }
 

@@ -1,13 +1,14 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>The decoder of file bytes into text that is safe to display and has LF line endings.</summary>
-public static class SpecText
+public static partial class SpecText
 {
     /// <summary>Maximum file size in bytes.</summary>
     public const int MaxBytes = 256 * 1024;
@@ -31,6 +32,7 @@ public static class SpecText
         bytes = bytes.StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
         var wellFormed = WellFormedLength(bytes);
         var text = NormaliseLineEndings(Encoding.UTF8.GetString(bytes[..wellFormed]));
+        AddSource(file, text, problems);
         if (wellFormed < bytes.Length)
         {
             var (line, column) = GetLocation(text, text.Length);
@@ -61,6 +63,19 @@ public static class SpecText
     /// <summary>Creates the message for the code <c>CONTROL_CHAR</c>.</summary>
     public static string ControlMessage(char control) =>
         string.Create(CultureInfo.InvariantCulture, $"character U+{(int)control:X4} is not allowed");
+
+    /// <summary>Lets errors show the lines of a campaign, an included file, an instance or a model.</summary>
+    /// <remarks>Any other text may contain secrets, and is not shown even if it is given as a campaign.</remarks>
+    internal static void AddSource(string file, string text, DiagnosticBag problems) =>
+        problems.AddSource(file, error =>
+        {
+            var content = NormaliseLineEndings(text).TrimStart('\ufeff');
+            var line = content.Split('\n').ElementAtOrDefault(error.Line - 1);
+            return line is not null && InputKey().IsMatch(content) ? new SourceExcerpt(line, error.Column - 1) : null;
+        });
+
+    [GeneratedRegex("^(campaign:|scenario:|model:|kind: +[a-z])", RegexOptions.Multiline)]
+    private static partial Regex InputKey();
 
     private static string NormaliseLineEndings(string text) =>
         text.Contains('\r') ? text.Replace("\r\n", "\n").Replace('\r', '\n') : text;

@@ -1,7 +1,8 @@
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>
-/// Double-spend attack. The attacker makes a deposit, privately mines a branch that spends the same funds elsewhere,
+/// Double-spend attack on a service that credits deposits after a number of confirmations.
+/// The attacker makes a deposit, privately mines a branch that spends the same funds elsewhere,
 /// and publishes it once the deposit has been credited and withdrawn.
 /// </summary>
 /// <remarks>

@@ -8,7 +8,8 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Attacks;
 
 /// <summary>
-/// TWAP oracle manipulation. The attacker raises or lowers the spot price at the oracle's venue for some blocks (the
+/// Attack that manipulates a TWAP oracle to exploit the protocols that read it.
+/// The attacker raises or lowers the spot price at the oracle's venue for some blocks (the
 /// push), profits from the distorted oracle price, and then unwinds the trade.
 /// </summary>
 /// <remarks>

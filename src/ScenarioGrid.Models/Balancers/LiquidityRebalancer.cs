@@ -48,8 +48,8 @@ namespace ScenarioGrid.Models.Balancers;
 /// instances:
 ///   eth: {kind: merton-jump-market}
 ///   pool: {kind: constant-product-venue, market: eth}
-///   book: {kind: order-book-venue, market: eth}
-///   rebalancer: {kind: liquidity-rebalancer, venues: [pool, book],
+///   thin: {kind: constant-product-venue, market: eth, liquidity: 20M USD}
+///   rebalancer: {kind: liquidity-rebalancer, venues: [pool, thin],
 ///     target: demand, band: 20 %, delay: 15m}
 /// </code></example>
 [Component("liquidity-rebalancer", Family.Balancers)]

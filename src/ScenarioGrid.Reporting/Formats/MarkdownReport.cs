@@ -16,11 +16,13 @@ internal sealed class MarkdownReport : ReportFormat
     {
         var data = new ReportData(outcome);
         var memo = DecisionMemo.Create(data);
+        string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
         List<string> paragraphs =
         [
             $"## {Escape(data.Campaign.Name)}",
             $"**{Escape($"{VerdictText.Label(memo.Status)}: {memo.Title}")}**",
             Escape(string.Join(' ', memo.Verdict)),
+            .. morePaths,
             .. memo.Warnings.Select(warning => $"> **Warning:** {Escape(warning)}"),
             $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
         ];

@@ -37,6 +37,11 @@ public static class XmlDocs
             $"{text.TrimEnd('.')} ({char.ToLowerInvariant(part[0])}{part[1..].TrimEnd('.')}).");
     }
 
+    /// <summary>Returns the code in the example of a type, or null if there is none.</summary>
+    internal static string? Example(Type type) => Find(type, null)?.Element("example") is { } example
+        ? DocParagraph.Parse(example).FirstOrDefault(paragraph => paragraph.IsCode)?.Text
+        : null;
+
     /// <summary>Returns the remarks of a type, which contain its equations, assumptions and sources.</summary>
     public static IReadOnlyList<DocParagraph> Remarks(Type type) => Remarks(Find(type, null));
 

@@ -133,11 +133,13 @@ public sealed class ConsoleMemo
         };
         var status = new TextSpan($"{VerdictText.Label(_memo.Status)}: ", TextEmphasis.Strong, verdict);
         var noLabel = new TextSpan("");
+        var morePaths = _memo.MorePaths is { } note ? LayOut(note, isWarning: false, isSummary: false) : [];
         return
         [
             .. _layout.LayOutParagraph(noLabel, new TextSpan($"{_run}: {_memo.Scope}", TextEmphasis.Faint)),
             .. _layout.LayOutParagraph(status, new TextSpan(_memo.Title, TextEmphasis.Strong)),
             .. _layout.LayOutParagraph(noLabel, new TextSpan(string.Join(' ', _memo.Verdict))),
+            .. morePaths,
         ];
     }
 

@@ -24,6 +24,9 @@ public sealed record DecisionMemo
     /// <summary>The reasons for the title, in at most three sentences.</summary>
     public required IReadOnlyList<string> Verdict { get; init; }
 
+    /// <summary>The paths that would settle the status or the recommendation, or null if none are needed.</summary>
+    public MemoNote? MorePaths { get; init; }
+
     /// <summary>The warnings that qualify the verdict, most important first. They belong directly below it.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
@@ -69,12 +72,20 @@ public sealed record DecisionMemo
     {
         var context = new MemoContext(data, runFolder);
         var verdict = new MemoVerdict(context);
+        var morePaths = MorePathsNote.FindDecisive(context);
+        var reproduction = MethodBlock.CreateReproduction(context);
+        if (morePaths is null && MorePathsNote.FindOther(context) is { } note)
+        {
+            reproduction = reproduction with { Notes = [.. reproduction.Notes, note] };
+        }
+
         return new DecisionMemo
         {
             Status = context.Status,
             Title = verdict.GetTitle(),
             Scope = MethodBlock.GetScope(context),
             Verdict = verdict.GetSentences(),
+            MorePaths = morePaths,
             Warnings = MemoWarnings.GetWarnings(context),
             Parameters = ParametersBlock.Create(context),
             Impact = new ImpactBlock(context).Create(),
@@ -82,7 +93,7 @@ public sealed record DecisionMemo
             Failures = new FailuresBlock(context).Create(),
             Assumptions = AssumptionsBlock.Create(context),
             Method = MethodBlock.Create(context),
-            Reproduction = MethodBlock.CreateReproduction(context),
+            Reproduction = reproduction,
             OtherFindings = MemoWarnings.GetOtherFindings(context),
         };
     }

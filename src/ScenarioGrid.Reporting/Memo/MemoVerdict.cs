@@ -221,7 +221,7 @@ internal sealed class MemoVerdict(MemoContext context)
 
         if (context.Cells[0].Verdict == Verdict.Undecided)
         {
-            return FindObstacle(context.Cells[0]) ?? "Run the campaign with more paths.";
+            return FindObstacle(context.Cells[0]);
         }
 
         var verb = Counts.Passing == 1 ? "passes" : "pass";

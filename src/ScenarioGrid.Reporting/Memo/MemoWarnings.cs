@@ -90,12 +90,17 @@ internal static class MemoWarnings
             + $"to {Figures.Format(rise.After.Value, Second.Info)} in the base case. No limit covers it.");
     }
 
-    /// <summary>Describes an undecided configuration that would be clearly better than the recommended one.</summary>
-    private static IEnumerable<string> DescribeUndecidedOption(MemoContext context)
+    /// <summary>Returns an undecided configuration that would be clearly better than the recommended one.</summary>
+    public static ConfigurationOption? FindBetterUndecidedOption(MemoContext context)
     {
         var options = context.RecommendsChange ? context.Data.Recommendation!.Options : [];
         var option = options.FirstOrDefault(o => o is { Kind: OptionKind.Undecided, Gain.Low: > 0 });
-        if (option is { Gain: { } gain } && option.Cell.Index != context.Current?.Index)
+        return option?.Cell.Index == context.Current?.Index ? null : option;
+    }
+
+    private static IEnumerable<string> DescribeUndecidedOption(MemoContext context)
+    {
+        if (FindBetterUndecidedOption(context) is { Gain: { } gain })
         {
             yield return $"An option with a gain of {Figures.FormatChange(gain.Value, context.Primary!.Unit)} is "
                 + "undecided, and would be recommended if it passed. More paths may decide it.";

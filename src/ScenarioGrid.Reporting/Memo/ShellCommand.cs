@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>The formatting of commands that can be pasted into a POSIX shell, or into PowerShell on Windows.</summary>
-internal static class ShellCommand
+public static class ShellCommand
 {
     /// <summary>Returns a <c>scenariogrid</c> command, with every argument quoted that needs it.</summary>
     public static string Format(IEnumerable<string> arguments) => Format(arguments, OperatingSystem.IsWindows());

@@ -15,6 +15,8 @@ public static class CampaignKeywords
             + "default follows from the size of the sweep, and 0 adds none.", "extraPaths: 20k"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
+        new("include", "YAML files with further instances, parameters and correlations, such as the output of "
+            + "calibrate.", "include: [markets.yaml]"),
         new("scenario", "The simulated system, its stress schedule and its horizon.", "scenario: {horizon: 25h, ...}"),
         new("scenario.horizon", "Total simulated time.", "horizon: 7d"),
         new("scenario.tick", "Length of a time step away from shocks and attacks. The default follows from the "

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
@@ -6,20 +7,23 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
+using static ScenarioGrid.Reporting.Reference.KindPages;
 
 namespace ScenarioGrid.Reporting.Reference;
 
-/// <summary>Looks up the reference page of a kind, a member of a kind, a crisis, a statistic or a unit.</summary>
-public sealed class Glossary(ComponentCatalog catalog)
+/// <summary>Looks up the reference page of a kind, member, crisis, statistic, unit, key, term or protocol.</summary>
+public sealed partial class Glossary(ComponentCatalog catalog)
 {
     private static readonly IReadOnlyList<UnitInfo> Units = [.. typeof(IUnit).Assembly.GetExportedTypes()
         .Where(t => t.IsValueType && typeof(IUnit).IsAssignableFrom(t)).OrderBy(t => t.Name, StringComparer.Ordinal)
         .Select(t => (UnitInfo)t.GetProperty(nameof(IUnit.Info))!.GetValue(null)!)];
 
+    private readonly TopicPages _topics = new(catalog);
+
     /// <summary>All top-level names that have a page.</summary>
     public IEnumerable<string> Names => catalog.Components.Keys.Concat(catalog.Shocks.Keys)
         .Concat(CrisisLibrary.All.Select(c => c.Name)).Concat(StatisticCatalog.Names)
-        .Concat(UnitNames).Distinct().Order(StringComparer.Ordinal);
+        .Concat(UnitNames).Concat(_topics.Names).Distinct().Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> UnitNames =>
         Units.Select(GetName).Concat(Units.SelectMany(u => u.Suffixes.Select(a => a.Suffix)));
@@ -28,19 +32,36 @@ public sealed class Glossary(ComponentCatalog catalog)
     public Explanation? Find(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
+        return FindExact(name) ?? _topics.Find(name) ?? FindByLabel(name) ?? FindExact(ToFileSpelling(name));
+    }
+
+    /// <summary>Converts names such as "TWAP oracle" and "VaR 99" to their spelling in a campaign file.</summary>
+    private static string ToFileSpelling(string name)
+    {
+        var lower = name.ToLowerInvariant().Replace(' ', '-');
+        var tail = TailStatistic().Match(lower);
+        var prefix = tail.Groups[1].Value == "var" ? "p" : "es";
+        return tail.Success ? prefix + tail.Groups[2].Value : lower;
+    }
+
+    [GeneratedRegex("^(var|cvar|es)-?([0-9.]+)-?%?$")]
+    private static partial Regex TailStatistic();
+
+    private Explanation? FindExact(string name)
+    {
         if (FindKind(name) is { } kind)
         {
-            return KindPages.CreateKindPage(kind);
+            return CreateKindPage(kind, catalog);
         }
 
         if (FindOwner(name) is { } owner)
         {
-            return KindPages.CreateMemberPage(owner, name[(owner.Name.Length + 1)..]);
+            return CreateMemberPage(owner, name[(owner.Name.Length + 1)..]);
         }
 
         if (CrisisLibrary.Find(name) is { } crisis)
         {
-            return KindPages.CreateCrisisPage(crisis);
+            return CreateCrisisPage(crisis);
         }
 
         if (StatisticCatalog.Find(name) is { } statistic)
@@ -49,7 +70,7 @@ public sealed class Glossary(ComponentCatalog catalog)
         }
 
         var unit = Units.FirstOrDefault(u => GetName(u) == name || u.Suffixes.Any(a => a.Suffix == name));
-        return unit is null ? FindByLabel(name) : CreatePage(unit);
+        return unit is null ? null : CreatePage(unit);
     }
 
     /// <summary>Returns the error message for an unknown name, with a suggestion if there is a similar one.</summary>
@@ -59,11 +80,11 @@ public sealed class Glossary(ComponentCatalog catalog)
         if (FindOwner(name) is { } owner)
         {
             var member = name[(owner.Name.Length + 1)..];
-            var suggestion = Suggestion.Text(member, KindPages.GetMemberNames(owner));
+            var suggestion = Suggestion.Text(member, GetMemberNames(owner));
             return $"{owner.NameWithArticle} has no '{member}'{suggestion}";
         }
 
-        return $"'{name}' is not a kind, statistic, shock, crisis or unit{Hint(name)}";
+        return $"'{name}' is not a kind, statistic, shock, crisis, unit, key, term or protocol{Hint(name)}";
     }
 
     /// <summary>
@@ -133,7 +154,8 @@ public sealed class Glossary(ComponentCatalog catalog)
             FactTable.FromText("formats", ["name", "file"], formatRows),
             FactTable.FromText("skipped", ["class"], catalog.Skipped.Select(s => new[] { s })),
         ];
-        return new Explanation("scenariogrid", "index of everything that a campaign can use", "", [], [], tables);
+        const string Category = "index of everything that a campaign can use";
+        return new Explanation("scenariogrid", Category, "", [], [], [.. tables, .. _topics.GetTables()]);
     }
 
     private static FactTable CreateKindTable(string title, IEnumerable<ComponentKind> kinds) =>
@@ -141,8 +163,6 @@ public sealed class Glossary(ComponentCatalog catalog)
 
     /// <summary>Returns the name of a unit without its article.</summary>
     private static string GetName(UnitInfo unit) => unit.Name[(unit.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..];
-
-    private static string GetFirstSentence(string text) => text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.');
 
     private static Explanation CreatePage(Statistic statistic) => new(statistic.Name, "statistic", statistic.Definition,
         XmlDocs.Remarks(statistic.GetType()), [Fact.FromText("interval", "95 % confidence")], []);
@@ -183,16 +203,16 @@ public sealed class Glossary(ComponentCatalog catalog)
             return similarLabel;
         }
 
-        if (Suggestion.Text(firstPart, Names) is { Length: > 0 } similarName)
+        var owners = catalog.Components.Values.Concat(catalog.Shocks.Values)
+            .Where(k => GetMemberNames(k).Contains(name)).Select(k => $"{k.Name}.{name}")
+            .Order(StringComparer.Ordinal).Take(5).ToList();
+        if (owners.Count > 0)
         {
-            return similarName;
+            return $" (did you mean {string.Join(" or ", owners)}?)";
         }
 
-        var owners = catalog.Components.Values.Concat(catalog.Shocks.Values)
-            .Where(k => KindPages.GetMemberNames(k).Contains(name)).Select(k => $"{k.Name}.{name}")
-            .Order(StringComparer.Ordinal).Take(5).ToList();
-        return owners.Count > 0
-            ? $" (did you mean {string.Join(" or ", owners)}?)"
+        return Suggestion.Text(firstPart, Names) is { Length: > 0 } similarName
+            ? similarName
             : "; run 'scenariogrid explain' for a list";
     }
 }

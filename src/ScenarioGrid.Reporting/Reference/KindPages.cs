@@ -20,9 +20,16 @@ internal static class KindPages
         ["name", "default", "low", "high", "unit", "origin", "meaning"];
 
     /// <summary>Creates the page of a component, attack or shock.</summary>
-    public static Explanation CreateKindPage(ComponentKind kind) => new(
-        kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind),
-        GetFacts(kind), [.. GetTables(kind), .. GetMultiAssetTables(kind)]);
+    public static Explanation CreateKindPage(ComponentKind kind, ComponentCatalog catalog)
+    {
+        var protocols = TopicPages.CreateTable(catalog.Protocols.Where(match => match.Kind == kind));
+        FactTable[] tables = [.. GetTables(kind), .. GetMultiAssetTables(kind), protocols];
+        return new(kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind), GetFacts(kind), tables)
+        {
+            Example = KindExample.Get(kind, catalog),
+            Overview = KindOverview.Create(kind),
+        };
+    }
 
     /// <summary>Creates the page of a crisis from the library.</summary>
     public static Explanation CreateCrisisPage(Crisis crisis)
@@ -333,7 +340,8 @@ internal static class KindPages
         _ => parameter.Unit!.Symbol.Length > 0 ? parameter.Unit.Symbol : parameter.Unit.Name,
     };
 
-    private static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
+    /// <summary>Formats a value of a parameter.</summary>
+    public static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => Text(choices[(int)value]),
         { IsSwitch: true } => new FormattedValue(value != 0, value != 0 ? "true" : "false"),
@@ -345,7 +353,8 @@ internal static class KindPages
 
     private static string Symbol(UnitInfo unit) => unit.Symbol;
 
-    private static string GetFirstSentence(string text) => JoinLines(text).Split(". ")[0].TrimEnd('.');
+    /// <summary>Returns the first sentence without its full stop.</summary>
+    public static string GetFirstSentence(string text) => JoinLines(text).Split(". ")[0].TrimEnd('.');
 
     private static string JoinLines(string text) => text.ReplaceLineEndings(" ");
 }

@@ -48,8 +48,12 @@ public static class ReverseStressSummary
         {
             yield return TimeStepText.FindReason(assessment) is { } reason
                 ? $"{label}: {reason}."
-                : $"{label}: the paths do not show whether the configuration meets its limits. "
-                    + "Run more paths with --paths.";
+                : $"{label}: the paths do not show whether the configuration meets its limits.";
+        }
+
+        if (assessment.PathsNeeded is { } paths)
+        {
+            yield return VerdictText.DescribePathsNeeded(paths, "the configuration");
         }
 
         foreach (var warning in TimeStepText.GetWarnings(result.Campaign, assessment))

@@ -46,6 +46,11 @@ public static class VerdictText
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
 
+    /// <summary>States a result of <see cref="PathForecast"/> for a subject such as "the status".</summary>
+    internal static string DescribePathsNeeded(int paths, string subject) => paths < PathForecast.MaxPaths
+        ? Invariant($"About {paths} paths should decide {subject}.")
+        : $"Deciding {subject} would take a million paths or more. Assume that there is no headroom.";
+
     /// <summary>Returns every limit with its estimate and verdict in one cell.</summary>
     public static IEnumerable<LimitRow> GetLimitRows(ReportData data, EvaluatedCell cell) =>
         data.Campaign.Limits.Select((limit, i) =>

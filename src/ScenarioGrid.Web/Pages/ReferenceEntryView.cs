@@ -51,6 +51,15 @@ public sealed partial class ReferenceEntryView : IPageView
     public IReadOnlyList<(string Name, IEnumerable<LinkView> Value)> Facts =>
         field ??= [.. _entry.Facts.Select(fact => (fact.Name, LinkKinds(fact.Value.Text)))];
 
+    /// <summary>An example in YAML, or null.</summary>
+    public string? Example => _entry.Example;
+
+    public string? ExampleNote => _entry.Overview is null ? null : "Write this under scenario.";
+
+    /// <summary>Links to the rows of the main parameters.</summary>
+    public IReadOnlyList<LinkView> MainParameters =>
+        LinkAll(_entry.Overview?.Parameters.Rows.Select(row => row[0].Text) ?? [], name => $"#{name}");
+
     /// <summary>The kinds that can use this component, or that this shock can be applied to.</summary>
     public IReadOnlyList<LinkView> RelatedKinds => field ??= LinkAll(FindRelatedKinds(), PageUrls.ForReferenceEntry);
 

@@ -58,12 +58,14 @@ internal sealed class ReferenceIndex
         var parameters = kind.Parameters.Select(parameter => new Member(parameter.Name, parameter.Name));
         var measures = kind.Ports.Where(port => port.Aggregation != Aggregation.None)
             .Select(port => new Member(port.Name, port.DisplayName));
-        return new Entry(name, description) { Members = [.. parameters, .. measures] };
+        var protocols = Catalog.Protocols.Where(match => match.Kind == kind)
+            .Select(match => new Member("protocols", match.Name));
+        return new Entry(name, description) { Members = [.. parameters, .. measures, .. protocols] };
     }
 
     internal sealed record Group(string Name, IReadOnlyList<Entry> Entries);
 
-    /// <summary>A parameter or measure of a kind.</summary>
+    /// <summary>A parameter, measure or protocol of a kind.</summary>
     internal sealed record Member(string Name, string Label)
     {
         public bool Contains(string word) => Name.Contains(word, StringComparison.OrdinalIgnoreCase)

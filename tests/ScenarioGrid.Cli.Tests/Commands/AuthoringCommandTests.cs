@@ -85,8 +85,7 @@ public class AuthoringCommandTests(SmallRun run)
     [InlineData("twap-orcle", "(did you mean 'twap-oracle'?)")]
     [InlineData("twap-oracle.windw", "(did you mean 'window'?)")]
     [InlineData("VaR 99 of bad debts", "(did you mean 'bad debt'?)")]
-    [InlineData("liquidationThreshold",
-        "(did you mean cdp-lending.liquidationThreshold or compound-lending.liquidationThreshold?)")]
+    [InlineData("bookThreshold", "(did you mean cdp-lending.bookThreshold or compound-lending.bookThreshold?)")]
     public async Task An_unknown_name_gets_a_suggestion(string name, string suggestion) =>
         Assert.EndsWith(suggestion, (await ConsoleRun.RunAsync("explain", name)).Expect(ExitCode.NotFound).Error.Trim(),
             StringComparison.Ordinal);

@@ -98,7 +98,7 @@ public class ModelCheckCommandTests
     {
         var ended = (await ConsoleRun.RunAsync("model-check", CasePath(name))).Expect(ExitCode.Usage);
 
-        Assert.Contains(reason, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        Assert.Contains(reason, Assert.Single(ended.ErrorMessages), StringComparison.Ordinal);
     }
 
     [SkippableFact]

@@ -84,6 +84,7 @@ public class RunCommandTests(SmallRun run)
         var ended = (await ConsoleRun.RunAsync("plan", SmallRun.File, "--paths", "64",
             "--set", "limits=[eth.drawdown.prob < 1 %]")).Expect(ExitCode.Ok);
         Assert.Contains("set paths to 368 or more", ended.Error, StringComparison.Ordinal);
+        Assert.Matches(@"scenariogrid run .*small\.yaml.? --set .limits=.* --paths 368\n", ended.Error);
     }
 
     [Fact]

@@ -132,7 +132,7 @@ public sealed class StarterCampaignTests : IDisposable
 
         var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"], "--markets", _folder["m.yaml"]]);
 
-        Assert.Contains(code, Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines), StringComparison.Ordinal);
+        Assert.Contains(code, Assert.Single(ended.Expect(ExitCode.Usage).ErrorMessages), StringComparison.Ordinal);
         Assert.False(Directory.Exists(_folder["new"]));
     }
 

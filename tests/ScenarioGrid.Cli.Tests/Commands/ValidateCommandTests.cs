@@ -33,7 +33,7 @@ public class ValidateCommandTests
 
         Assert.InRange(work, TimeSpan.Zero, s_maxWork);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),
-            ended.ErrorLines);
+            ended.ErrorMessages);
         Assert.Empty(ended.Out);
     }
 

@@ -43,6 +43,7 @@ public sealed class ReferencePageTests : IAsyncLifetime
         Assert.Contains("href=\"/reference/constant-product-venue\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/reference/cdp-lending\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/try?example=oracle-window\"", page, StringComparison.Ordinal);
+        Assert.Contains("twap: {kind: twap-oracle, venue: pool", page, StringComparison.Ordinal);
         Assert.Contains("<tr id=\"window\">", page, StringComparison.Ordinal);
         Assert.Contains("/try?example=oracle-window", await _site.Client.GetStringAsync("/reference/es99"),
             StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
@@ -102,6 +103,18 @@ public sealed class PluginCommandTests : IDisposable
 
         Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines));
         Assert.Empty(ended.Out);
+    }
+
+    [Fact]
+    public async Task A_kind_without_an_example_gets_a_valid_one()
+    {
+        var page = JsonNode.Parse((await WithPluginAsync("explain", "reserve-fund", "-o", "json")).Out)!;
+        var example = page["example"]!.ToString().ReplaceLineEndings("\n  ");
+        await File.WriteAllTextAsync(
+            _runs["c.yaml"], $"version: 1\ncampaign: c\nseed: 1\npaths: 8\nscenario:\n  horizon: 1h\n  {example}");
+
+        (await WithPluginAsync("validate", _runs["c.yaml"])).Expect(ExitCode.Ok);
+        Assert.Contains("reserve", page["mainParameters"]!.AsArray().GetValues<string>());
     }
 
     [Theory]

@@ -12,13 +12,21 @@ internal static class ExplainCommand
 {
     public static Command Create()
     {
-        var name = new Argument<string?>("name")
+        var name = new Argument<string[]>("name")
         {
-            Description = "Kind, kind.parameter, kind.port, statistic, shock, crisis or unit; omit it for a list",
+            Description = "Kind, kind.parameter, protocol, term, key, crisis, statistic or unit; omit it for a list",
             HelpName = "name",
-            Arity = ArgumentArity.ZeroOrOne,
+            Arity = ArgumentArity.ZeroOrMore,
         };
         name.CompletionSources.Add(_ => new Glossary(BuiltInComponents.Catalog).Names);
+        name.Validators.Add(result =>
+        {
+            if (result.Tokens.FirstOrDefault(token => token.Value.StartsWith('-')) is { } option)
+            {
+                result.AddError($"there is no option '{option.Value}'");
+            }
+        });
+        var all = new Option<bool>("--all") { Description = "Also print the equations and all other details" };
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
         var pages = new Option<DirectoryInfo?>("--pages")
@@ -26,34 +34,52 @@ internal static class ExplainCommand
             Description = "Write a Markdown page for every kind to this folder",
             HelpName = "folder",
         };
-        var command = new Command("explain", "Describe a component, parameter, statistic, shock or unit.\n\n"
+        var command = new Command("explain", "Describe a kind, parameter, protocol, term or key.\n\n"
             + "Example: scenariogrid explain twap-oracle\n"
             + "         scenariogrid explain twap-oracle.window\n"
-            + "         scenariogrid explain es99")
+            + "         scenariogrid explain chainlink\n"
+            + "         scenariogrid explain health factor")
         {
-            name, output, noColor, pages,
+            name, all, output, noColor, pages,
         };
         command.SetAction(parsed =>
         {
             if (parsed.GetValue(pages) is { } folder)
             {
-                folder.Create();
-                foreach (var (file, text) in MarkdownPages.RenderAll(parsed.GetDocumentedCatalog()))
-                {
-                    File.WriteAllText(Path.Combine(folder.FullName, file), text);
-                }
-
+                WritePages(parsed, folder);
                 return;
             }
 
             var glossary = new Glossary(parsed.GetDocumentedCatalog());
-            var page = parsed.GetValue(name) is { Length: > 0 } topic
+            var topic = string.Join(' ', parsed.GetValue(name) ?? []);
+            var page = topic.Length > 0
                 ? glossary.Find(GetCurrentName(topic)) ?? throw new CommandException(
                     ExitCode.NotFound, glossary.DescribeUnknownName(topic))
                 : glossary.GetIndex();
-            page.Print(parsed.GetValue(output)!, new Terminal(parsed.GetValue(noColor)));
+            var terminal = new Terminal(parsed.GetValue(noColor));
+            if (parsed.GetValue(output) == "json")
+            {
+                page.PrintJson();
+            }
+            else if (topic.Length == 0 && !parsed.GetValue(all))
+            {
+                page.PrintShortIndex(terminal);
+            }
+            else
+            {
+                page.Print(parsed.GetValue(all), terminal);
+            }
         });
         return command;
+    }
+
+    private static void WritePages(ParseResult parsed, DirectoryInfo folder)
+    {
+        folder.Create();
+        foreach (var (file, text) in MarkdownPages.RenderAll(parsed.GetDocumentedCatalog()))
+        {
+            File.WriteAllText(Path.Combine(folder.FullName, file), text);
+        }
     }
 
     private static string GetCurrentName(string name) => RenameTable.RenameTopic(

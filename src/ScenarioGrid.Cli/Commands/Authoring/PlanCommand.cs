@@ -33,6 +33,7 @@ internal static class PlanCommand
         command.SetAction(async (parsed, stop) =>
         {
             var campaign = await input.ReadAsync(parsed, stop);
+            input.SuggestEnoughPaths(parsed, campaign);
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             var plan = new ScenarioPlan(campaign);
             var terminal = new Terminal(parsed.GetValue(noColor));

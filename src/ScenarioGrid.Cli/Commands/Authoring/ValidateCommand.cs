@@ -29,6 +29,7 @@ internal static class ValidateCommand
             try
             {
                 var campaign = await input.ReadAsync(parsed, stop);
+                input.SuggestEnoughPaths(parsed, campaign);
                 if (isJson)
                 {
                     PrintJson([], campaign.Warnings, campaign);

@@ -143,7 +143,7 @@ internal sealed class ImportSubcommand
         catch (CampaignException e)
         {
             throw new CommandException(ExitCode.Failed,
-                $"the data is complete, but the campaign must be changed before it can run:\n{e.Message}");
+                $"the data is complete, but the campaign must be changed before it can run:\n{e.FormatWithSource()}");
         }
 
         Terminal.WriteError($"next: review the values marked ASSUMED, then: scenariogrid run {campaign}");

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
@@ -8,6 +9,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Memo;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -77,6 +79,28 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
         }
 
         return await SelectCellsAsync(parsed, source, overrides);
+    }
+
+    /// <summary>Returns a command with the arguments of this command line, but another number of paths.</summary>
+    public string FormatCommand(string command, ParseResult parsed, int paths)
+    {
+        var tokens = parsed.Tokens.Where(token => token.Type != TokenType.Command).Select(t => t.Value).ToList();
+        if (tokens.IndexOf(Paths.Name) is >= 0 and var index)
+        {
+            tokens.RemoveRange(index, 2);
+        }
+
+        return ShellCommand.Format([command, .. tokens, Paths.Name, FormattableString.Invariant($"{paths}")]);
+    }
+
+    /// <summary>Prints the command that runs a campaign with enough paths, if it has a warning about them.</summary>
+    public void SuggestEnoughPaths(ParseResult parsed, Campaign campaign)
+    {
+        if (campaign.Warnings.Any(warning => warning.Code == "PATHS")
+            && campaign.Limits.Max(limit => limit.GetFewestPathsToPass()) is { } paths)
+        {
+            Terminal.WriteError($"run it with the fewest paths that can pass: {FormatCommand("run", parsed, paths)}");
+        }
     }
 
     /// <summary>Validates the campaign, and returns a self-contained text that keeps its <c>from:</c> references.

@@ -46,8 +46,11 @@ internal static class ResumeCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(paths) is { } pathCount)
             {
-                using var extended = await CreateExtendedRunAsync(
-                    folder, pathCount, workerCount, parsed.GetValue(runs)!, terminal);
+                // A run that is given by its path is extended in the folder that contains it.
+                var root = parsed.GetResult(runs) is { Implicit: false }
+                    ? parsed.GetValue(runs)!
+                    : Path.GetFullPath(Path.Combine(folder.FullPath, ".."));
+                using var extended = await CreateExtendedRunAsync(folder, pathCount, workerCount, root, terminal);
                 return await RunCommand.ExecuteAsync(
                     extended, workerCount, parsed.GetValue(output)!, terminal, stop, earlier: folder);
             }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
@@ -58,6 +59,11 @@ internal static class ReverseStressCommand
                 else
                 {
                     PrintText(found, sentences, terminal);
+                }
+
+                if (found.Assessment.PathsNeeded is int paths and < PathForecast.MaxPaths)
+                {
+                    terminal.WriteMessage($"next: {input.FormatCommand(command.Name, parsed, paths)}");
                 }
 
                 return ExitCode.FromStatus(found.Status);

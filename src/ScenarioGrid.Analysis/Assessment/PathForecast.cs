@@ -1,0 +1,111 @@
+using System.Numerics;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.Assessment;
+
+/// <summary>The forecast of the number of paths that decides a configuration. It never affects a verdict.</summary>
+/// <remarks>
+/// An interval of half-width h on n paths excludes a limit at the distance d from the estimate on n * (h / d)^2 paths.
+/// The forecast is four times that number, which is still enough if further paths halve the distance.
+/// </remarks>
+public static class PathForecast
+{
+    /// <summary>The largest forecast. It stands for this number of paths or more.</summary>
+    public const int MaxPaths = 1 << 20;
+
+    /// <summary>Returns a value for <c>paths</c>, or null if nothing is open or more paths cannot help.</summary>
+    /// <remarks>The value is a power of two. For a cell that passes, it refers to its open stress cases.</remarks>
+    public static int? Compute(Campaign campaign, EvaluatedCell cell, CellResult result)
+    {
+        if (cell.Verdict == Verdict.Fail || cell.LacksTacticSearch || cell.Limits.Any(limit => !limit.HasData)
+            || cell.AttackCases.Any(attack => attack.Error is not null))
+        {
+            return null;
+        }
+
+        var cases = GetCases(campaign, cell, result).Select(c => Forecast(campaign, c.Criteria, c.Paths));
+        var needsAll = cell.Passes || campaign.StressCases.MaxFailures > 0;
+        if (Combine([.. cases.OfType<Need>()], needsAll) is not { } need)
+        {
+            return null;
+        }
+
+        var paths = (int)BitOperations.RoundUpToPowerOf2((uint)campaign.Paths + 1);
+        while (paths < MaxPaths && (cell.Passes ? campaign.StressCases.GetPathCount(paths) : paths) < need.Paths)
+        {
+            paths *= 2;
+        }
+
+        return Math.Min(paths, MaxPaths);
+    }
+
+    /// <summary>Returns the estimates of the cases that matter, with the paths that each had in the sweep.</summary>
+    private static IEnumerable<(Estimate[] Criteria, int Paths)> GetCases(
+        Campaign campaign, EvaluatedCell cell, CellResult result)
+    {
+        var baseCase = campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count));
+        yield return ([.. baseCase], campaign.Paths);
+        foreach (var attack in cell.AttackCases.Where(a => a is { StressCase: null, Verdict: Verdict.Undecided }))
+        {
+            yield return (attack.Criteria, campaign.Paths);
+        }
+
+        if (cell.Passes || !cell.PassesRequiredCases)
+        {
+            foreach (var (stressCase, criteria) in cell.StressCases.Zip(result.StressCases))
+            {
+                yield return (
+                    stressCase.Attack?.Criteria ?? criteria, campaign.StressCases.GetPathCount(campaign.Paths));
+            }
+        }
+    }
+
+    private static Need? Forecast(Campaign campaign, Estimate[] criteria, int sweptPaths)
+    {
+        var verdicts = criteria.Length == 0 ? [] : StressCaseVerdict.Evaluate(campaign, criteria);
+        if (verdicts.Any(limit => limit.Verdict == Verdict.Fail || !limit.HasData))
+        {
+            return null;
+        }
+
+        // The interval of a case that received extra paths is widened, which already doubles the forecast.
+        var paths = Math.Max(sweptPaths, Estimate.CountPaths(criteria));
+        var safetyFactor = paths > sweptPaths ? 2 : 4;
+        var needs = new List<Need>();
+        foreach (var (index, verdict) in verdicts.Index().Where(limit => limit.Item.Verdict == Verdict.Undecided))
+        {
+            var limit = campaign.Limits[index];
+            var estimate = criteria[campaign.Objectives.Count + index];
+            var isBreach = verdict.Margin < 0;
+
+            // The square root law does not apply below the fewest paths that can pass, or before an event has occurred.
+            var shortfall = isBreach || campaign.RareEvent is not null ? 0 : GetFewestPaths(limit) / estimate.Paths;
+            var growth = shortfall > 1 || estimate.Value == 0
+                ? 2 * shortfall
+                : safetyFactor * GetGrowth(estimate, limit.Limit);
+            needs.Add(new Need(paths * Math.Max(2, growth), isBreach));
+        }
+
+        return Combine(needs, needsAll: false);
+    }
+
+    private static double GetFewestPaths(LimitSpec limit) => limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
+
+    /// <summary>Returns (h / d)^2, or 1 if the interval has no bound.</summary>
+    private static double GetGrowth(Estimate estimate, double limit)
+    {
+        var bound = estimate.Value > limit ? estimate.Low : estimate.High;
+        var distance = limit - estimate.Value;
+        var ratio = distance == 0 ? double.PositiveInfinity : (bound - estimate.Value) / distance;
+        return double.IsFinite(bound) ? ratio * ratio : 1;
+    }
+
+    /// <summary>Returns the need that decides. One confirmed breach is enough, but a pass needs every result.</summary>
+    private static Need? Combine(List<Need> needs, bool needsAll) =>
+        needs.Where(need => need.IsBreach && !needsAll).MinBy(need => need.Paths) ?? needs.MaxBy(need => need.Paths);
+
+    private sealed record Need(double Paths, bool IsBreach);
+}
