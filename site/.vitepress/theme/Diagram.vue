@@ -16,7 +16,7 @@ async function draw() {
   }
 
   const theme = isDark.value ? 'dark' : 'neutral';
-  window.mermaid.initialize({ startOnLoad: false, theme });
+  window.mermaid.initialize({ startOnLoad: false, theme, flowchart: { nodeSpacing: 15, padding: 8 } });
   svg.value = (await window.mermaid.render(`diagram-${id}-${theme}`, props.source)).svg;
 }
 

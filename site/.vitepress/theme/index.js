@@ -1,5 +1,6 @@
 import DefaultTheme from 'vitepress/theme-without-fonts';
 import Diagram from './Diagram.vue';
+import './style.css';
 
 export default {
   extends: DefaultTheme,
