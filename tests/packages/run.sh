@@ -78,7 +78,7 @@ step "the commands of the documentation work in an empty folder"
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")
 campaign=$root/samples/CustomComponent/gap-risk.yaml
-quietly scenariogrid explain cppi-vault "${plugin[@]}"
+quietly scenariogrid explain cppi-vault --all "${plugin[@]}"
 expect_output "Perold"
 quietly scenariogrid run "$campaign" --id alone "${plugin[@]}"
 
