@@ -73,6 +73,7 @@ public enum FindingCode
     NoLiquidityFlight,
     OptimumAtLowestValue,
     OptimumAtHighestValue,
+    Draft,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

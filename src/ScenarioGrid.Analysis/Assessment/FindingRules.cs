@@ -12,6 +12,7 @@ internal static class FindingRules
 {
     private static readonly IFindingRule[] All =
     [
+        new DraftRule(),
         new LimitRule(),
         new StressCaseRule(),
         new AssumptionRule(),

@@ -46,6 +46,9 @@ public sealed record Campaign
     /// <summary>True if configurations that clearly fail are still evaluated in full, without racing.</summary>
     public bool IsExhaustive { get; init; }
 
+    /// <summary>True if the file still has placeholder values. Its reports then start with a warning.</summary>
+    public bool IsDraft { get; init; }
+
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
 

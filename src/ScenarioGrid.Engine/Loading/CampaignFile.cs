@@ -23,7 +23,7 @@ public static class CampaignFile
     [
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "rareEvent", "extraPaths",
-        "exhaustive", AssumptionBinder.Key, IncludedFiles.Key,
+        "exhaustive", "draft", AssumptionBinder.Key, IncludedFiles.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -101,6 +101,7 @@ public static class CampaignFile
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
         var isExhaustive = keys.Switch(map, "exhaustive");
+        var isDraft = keys.Switch(map, "draft");
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var description = keys.OptionalText(map, "description") ?? "";
         var assumptions = new AssumptionBinder(system, keys, values)
@@ -120,6 +121,7 @@ public static class CampaignFile
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
             IsExhaustive = isExhaustive,
+            IsDraft = isDraft,
             InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),

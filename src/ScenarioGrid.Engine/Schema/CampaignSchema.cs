@@ -56,6 +56,7 @@ public sealed partial class CampaignSchema
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
             ("description",
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
+            ("draft", Switch("The file still has placeholder values, so its reports start with a warning.")),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),

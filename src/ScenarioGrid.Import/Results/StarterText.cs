@@ -8,5 +8,6 @@ internal static class StarterText
         # yaml-language-server: $schema=./scenariogrid.schema.json
         # The values from the chain are in {ImportFiles.Instances}. Every other value is ASSUMED, including the limits.
         version: 1
+        draft: true  # Delete this line when you have reviewed those values.
         """;
 }

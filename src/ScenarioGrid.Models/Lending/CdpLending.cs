@@ -43,6 +43,8 @@ public enum ToxicRule
 /// it remains a debt that accrues interest. Under morpho-blue, b is min(1.15, 1 / (0.3 * liquidationThreshold + 0.7)),
 /// loans can reach the threshold, the close factor is 1, and there is no protocol fee, grace period or insurance fund.
 /// Its depositors bear bad debt at once. Aave lends collateral out, so keepers receive at most collateralCash.
+/// The rules compound-v2 are those of aave-3.0, except that loans can reach the threshold, closeFactor applies at every
+/// health factor, and there is no grace period.
 /// </para>
 /// <para>
 /// Keepers act in rounds, at most one per block. Each round has the block space, keepers' capital and as much of the

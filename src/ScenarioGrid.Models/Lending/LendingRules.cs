@@ -21,6 +21,12 @@ public enum LendingRules
     /// bear bad debt at once.
     /// </summary>
     MorphoBlue,
+
+    /// <summary>
+    /// Compound v2. One collateral factor limits loans and triggers liquidation, the close factor applies at every
+    /// health factor, and bad debt stays on the books. These rules have not been compared with the contracts' bytecode.
+    /// </summary>
+    [EnumMember(Value = "compound-v2")] CompoundV2,
 }
 
 /// <summary>The way in which keepers use the close factor.</summary>

@@ -19,6 +19,9 @@ internal static class RuleSets
     private const string MorphoCash = "the rules morpho-blue never lend collateral out";
     private const string MorphoGrace = "the rules morpho-blue have no grace period";
     private const string MorphoLoss = "the rules morpho-blue deduct bad debt from deposits at once, without any fund";
+    private const string CompoundLimit = "the rules compound-v2 lend up to the liquidation threshold";
+    private const string CompoundClose = "the rules compound-v2 apply closeFactor at every health factor";
+    private const string CompoundGrace = "the rules compound-v2 have no grace period";
 
     private static readonly CdpLending.Parameters Defaults = new();
 
@@ -30,6 +33,7 @@ internal static class RuleSets
     {
         LendingRules.Aave30 => p with { PauseGrace = new(0) },
         LendingRules.MorphoBlue => ApplyMorpho(p),
+        LendingRules.CompoundV2 => ApplyCompound(p),
         _ => p,
     };
 
@@ -37,15 +41,16 @@ internal static class RuleSets
     public static AssetTerms Apply(CdpLending.Parameters p, AssetTerms terms)
     {
         var fee = terms.ProtocolFee < Quantity.None ? terms.ProtocolFee : p.ProtocolFee.Value;
+        var ltv = p.Rules == LendingRules.CompoundV2 ? Quantity.None : terms.Ltv;
         return p.Rules == LendingRules.MorphoBlue
             ? terms with { BonusFollowsThreshold = true, Ltv = Quantity.None, Cash = Quantity.None, ProtocolFee = 0 }
-            : terms with { ProtocolFee = fee };
+            : terms with { ProtocolFee = fee, Ltv = ltv };
     }
 
     /// <summary>Returns the treatment of bad debt under the rules.</summary>
     public static BadDebtRule GetBadDebtRule(LendingRules rules) => rules switch
     {
-        LendingRules.Aave30 => BadDebtRule.Retained,
+        LendingRules.Aave30 or LendingRules.CompoundV2 => BadDebtRule.Retained,
         LendingRules.Aave36 => BadDebtRule.Deficit,
         _ => BadDebtRule.Socialised,
     };
@@ -58,6 +63,7 @@ internal static class RuleSets
         {
             LendingRules.Aave30 => [new("pauseGrace", p.PauseGrace, 0, NoPauseGrace)],
             LendingRules.MorphoBlue => [.. GetMorphoTerms(p), .. GetMorphoPool(p), .. GetMorphoAssets(p.Loans)],
+            LendingRules.CompoundV2 => GetCompoundTerms(p),
             _ => [],
         };
         return values.Where(value => !Agrees(value.Value, value.Fixed)).Select(v => (v.Parameter, v.Reason));
@@ -111,7 +117,7 @@ internal static class RuleSets
     /// <summary>Returns a warning if the parameters describe a mechanism that the contracts do not have.</summary>
     public static IEnumerable<(string Parameter, string Message)> GetDepartures(CdpLending.Parameters p)
     {
-        var isAave = p.Rules != LendingRules.MorphoBlue;
+        var isAave = p.Rules is LendingRules.Aave30 or LendingRules.Aave36;
         (string Name, bool Departs)[] candidates =
         [
             ("closeFactor", isAave && p.CloseFactor != Defaults.CloseFactor),
@@ -122,7 +128,7 @@ internal static class RuleSets
         [
             ("maxPriceAge", isAave && !p.Loans.PriceCheck.MaxPriceAge.IsNone),
             ("toxicStop", p.ToxicStop != ToxicRule.Ignore),
-            ("reserveFactor", !isAave && p.ReserveFactor > MaxMorphoFee),
+            ("reserveFactor", p.Rules == LendingRules.MorphoBlue && p.ReserveFactor > MaxMorphoFee),
         ];
         var names = string.Join(", ", candidates.Concat(additions).Where(c => c.Departs).Select(c => c.Name));
         if (names.Length > 0)
@@ -133,6 +139,29 @@ internal static class RuleSets
     }
 
     private static bool Agrees(double value, double other) => value == other || Math.Abs(value - other) <= Tolerance;
+
+    private static CdpLending.Parameters ApplyCompound(CdpLending.Parameters p) => p with
+    {
+        BorrowGap = new(0),
+        CloseFactorFull = p.CloseFactor,
+        SentinelGrace = new(0),
+        PauseGrace = new(0),
+    };
+
+    private static IEnumerable<FixedValue> GetCompoundTerms(CdpLending.Parameters p)
+    {
+        yield return new("borrowGap", p.BorrowGap, 0, CompoundLimit);
+        yield return new("closeFactorFull", p.CloseFactorFull, p.CloseFactor, CompoundClose);
+        yield return new("fullCloseHealth", p.FullCloseHealth, 0, CompoundClose);
+        yield return new("sentinelGrace", p.SentinelGrace, 0, CompoundGrace);
+        yield return new("pauseGrace", p.PauseGrace, 0, CompoundGrace);
+        foreach (var asset in p.Loans.Borrowers.Positions?.Assets ?? [])
+        {
+            var terms = AssetTerms.Read(asset, p.Loans.AssetSettings);
+            var name = AssetTerms.GetName(asset, nameof(terms.Ltv));
+            yield return new(name, terms.Ltv, terms.GetThreshold(null), CompoundLimit);
+        }
+    }
 
     private static CdpLending.Parameters ApplyMorpho(CdpLending.Parameters p)
     {

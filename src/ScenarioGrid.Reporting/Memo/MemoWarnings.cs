@@ -15,15 +15,17 @@ internal static class MemoWarnings
     /// <summary>The share of the horizon by which downtime must rise to deserve a warning (assumed).</summary>
     private const double MaterialDowntimeShare = 0.01;
 
-    /// <summary>The findings that a block of the memo presents in its own form.</summary>
+    /// <summary>The findings that have a place of their own in the memo.</summary>
     private static readonly FindingCode[] CoveredCodes =
     [
-        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour,
+        FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour, FindingCode.Draft,
     ];
 
     /// <summary>Returns the warnings that qualify the verdict, most important first.</summary>
     public static IReadOnlyList<string> GetWarnings(MemoContext context) =>
     [
+        .. FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.Draft)),
+        .. ProposalSummary.GetWarnings(context),
         .. TimeStepText.GetWarnings(
             context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
         .. DescribeWorstCircumstance(context),

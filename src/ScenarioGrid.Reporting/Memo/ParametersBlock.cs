@@ -19,6 +19,8 @@ internal static class ParametersBlock
         var first = context.Cells[0];
         var last = context.Cells[^1];
         var changed = MemoContext.GetDifferences(first, last).ToHashSet();
+        var proposal = ProposalSummary.Find(context);
+        changed.UnionWith(MemoContext.GetDifferences(first, proposal ?? first));
         var axes = context.Data.Axes.Index()
             .Where(axis => axis.Item.IsSwept || changed.Contains(axis.Index) || IsSet(context, axis.Index))
             .Select(axis => axis.Index)
@@ -26,6 +28,11 @@ internal static class ParametersBlock
         var table = new TableBuilder<int>(axes);
         table.AddText("Parameter", context.GetLabel);
         table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
+        if (proposal is not null)
+        {
+            table.AddFigures("Proposal", axis => context.FormatSetting(axis, proposal.Settings[axis]));
+        }
+
         var unchanged = context.RecommendsChange || IsKept(context) ? "keep" : "same";
         string FormatTarget(int axis, double[] settings) =>
             settings[axis] == first.Settings[axis] ? unchanged : context.FormatSetting(axis, settings[axis]);
@@ -44,7 +51,8 @@ internal static class ParametersBlock
 
         var changes = recommendation?.Changes ?? [];
         table.AddText("If reverted", axis => DescribeReversion(context, changes, axis), isOptional: true);
-        return new MemoBlock("parameters", "Parameters", table.Build(), [.. GetNotes(context, recommendation)]);
+        MemoNote[] notes = [.. ProposalSummary.GetNotes(context), .. GetNotes(context, recommendation)];
+        return new MemoBlock("parameters", "Parameters", table.Build(), notes);
     }
 
     private static bool IsKept(MemoContext context) =>

@@ -13,6 +13,7 @@ public static class CampaignKeywords
         new("paths", "Number of Monte Carlo paths per configuration.", "paths: 512"),
         new("extraPaths", "Budget of paths for results that the sweep leaves undecided, over all configurations. The "
             + "default follows from the size of the sweep, and 0 adds none.", "extraPaths: 20k"),
+        new("draft", "The file still has placeholder values, so its reports start with a warning.", "draft: true"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
         new("include", "YAML files with further instances, parameters and correlations, such as the output of "

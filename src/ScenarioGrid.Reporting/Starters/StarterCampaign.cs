@@ -27,26 +27,37 @@ public sealed class StarterCampaign
     /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
     private const double LtvWorthShare = 0.0003;
 
+    /// <summary>The share of seized collateral that Compound v2 keeps (protocolSeizeShareMantissa).</summary>
+    private const double CompoundSeizeShare = 0.028;
+
+    private readonly StarterQuestion _question;
     private readonly PositionBook _book;
     private readonly BookExposure _exposure;
     private readonly StarterFactor[] _factors;
     private readonly StarterFiles _files;
 
-    private StarterCampaign(PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files)
+    private StarterCampaign(
+        PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files, StarterQuestion question)
     {
+        _question = question;
         _book = book;
         _exposure = exposure;
         _factors = factors;
         _files = files;
     }
 
+    private bool IsMaker => _question.Protocol == LendingProtocol.Maker;
+
     /// <summary>Returns the text of the campaign, or null after reporting an error.</summary>
     /// <param name="book">The book, with one row per account.</param>
     /// <param name="files">The names of the input files, relative to the campaign.</param>
     /// <param name="marketsPath">The path from which to read the file of markets, or null if there is none.</param>
     /// <param name="problems">The collector of errors.</param>
+    /// <param name="question">The protocol and the change to assess, if they are known.</param>
     /// <exception cref="IOException">The file of markets cannot be read.</exception>
-    public static string? Create(PositionBook book, StarterFiles files, string? marketsPath, DiagnosticBag problems)
+    public static string? Create(
+        PositionBook book, StarterFiles files, string? marketsPath, DiagnosticBag problems,
+        StarterQuestion? question = null)
     {
         ArgumentNullException.ThrowIfNull(files);
         ArgumentNullException.ThrowIfNull(problems);
@@ -59,7 +70,14 @@ public sealed class StarterCampaign
                 + "can move; in the column 'follows', give a factor of its own to each asset that may lose its peg");
         }
 
-        return problems.HasErrors ? null : new StarterCampaign(book, exposure, factors, files).Format();
+        question ??= new StarterQuestion();
+        if (question.Protocol == LendingProtocol.Maker && factors.Length > 1)
+        {
+            problems.Add(files.Assets, 1, 1, "RANGE", $"the book has {factors.Length} price factors, but a vault type "
+                + "of Maker has one collateral; export one vault type at a time");
+        }
+
+        return problems.HasErrors ? null : new StarterCampaign(book, exposure, factors, files, question).Format();
     }
 
     private static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
@@ -93,6 +111,8 @@ public sealed class StarterCampaign
     private static string Dollars(double value) =>
         $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
 
+    private static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
+
     private string FormatFactor(StarterFactor factor)
     {
         var value = factor.Assets.Sum(total => total.Supplied + total.Borrowed);
@@ -101,11 +121,12 @@ public sealed class StarterCampaign
         var venue = FindVenuePrice(factor) is null
             ? $"{{kind: aggregator-venue, {links}, depthAt2Percent: {depth}}}  # ASSUMED"
             : $"{{{links}, refillTime: 10m}}  # ASSUMED: the refill, and that liquidators use no other pool";
+        var updates = IsMaker ? "osmDelay: 1h" : "heartbeat: 1h, deviation: 0.5 %";
         return $$"""
 
                 # {{Quote(factor.Name)}}: {{Dollars(value)}} of deposits and debt follow this price.
             {{FormatMarket(factor)}}
-                {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, heartbeat: 1h, deviation: 0.5 %}  # ASSUMED
+                {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, {{updates}}}  # ASSUMED
                 {{factor.Prefix}}-venue: {{venue}}
             """;
     }
@@ -141,15 +162,24 @@ public sealed class StarterCampaign
         return $"    - {{{move}}}\n    - {{at: 6h, {flight}, fraction: 50 %, halfLife: 2h}}";
     }
 
-    private static string[] FormatOppositeMoves(IEnumerable<StarterShock> shocks)
+    /// <summary>Returns the alternatives to the scenario's shocks.</summary>
+    /// <remarks>Assumptions are not tried on a proposal, so a campaign that has one uses stress cases.</remarks>
+    private string[] FormatAlternatives(StarterShock[] shocks)
     {
-        string[] lines =
+        var opposite = shocks.Where(shock => shock.OppositeSize is not null)
+            .Select(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]").ToList();
+        if (_question.Proposal is not { } proposal)
+        {
+            const string Heading = "assumptions:  # moves in the other direction, which also cause liquidations";
+            return opposite.Count > 0 ? [Heading, .. opposite] : [];
+        }
+
+        var main = Array.Find(shocks, shock => shock.Factor.Name == proposal.Asset.Factor) ?? shocks[0];
+        return
         [
-            "assumptions:  # moves in the other direction, which also make accounts liquidatable",
-            .. shocks.Where(shock => shock.OppositeSize is not null)
-                .Select(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]"),
+            "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too",
+            $"  {main.Factor.Prefix}-venue.depthScale: [0.5]", $"  {main.Name}.severity: [1.2]", .. opposite,
         ];
-        return lines.Length > 1 ? lines : [];
     }
 
     private string Format()
@@ -159,7 +189,7 @@ public sealed class StarterCampaign
         [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(), .. FormatOptions(),
             .. FormatCorrelations(), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
-            .. FormatOppositeMoves(shocks), FormatQuestion(), "",
+            .. FormatAlternatives(shocks), FormatQuestion(), "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
@@ -168,15 +198,18 @@ public sealed class StarterCampaign
     {
         var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
         var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
+        var question = _question.Proposal is { } proposal
+            ? $"Is it safe to change the liquidation threshold of {proposal.Asset.Name} from "
+                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?"
+            : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
             # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
             # replace depthAt2Percent by, for example, depth: {file: quotes.csv, sell: WETH, buy: USDC}.
             version: 1
             campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
-            description: >-
-              Does the lender get through large price moves, and would a lower liquidation threshold help? This is a
-              first draft, in which the depth of the venues, the oracles, the moves and the limit are ASSUMED.
+            draft: true  # Delete this line when the values are your own.
+            description: {{Quote(question)}}
             {{include}}seed: 1
             paths: 384
             scenario:
@@ -201,22 +234,57 @@ public sealed class StarterCampaign
     {
         var kind = _files.Imported is { } imported
             ? $"# Its rules and its book are in {imported.File}."
-            : "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another version or for Morpho";
+            : FormatRules();
+        var oracles = IsMaker ? $"oracle: {_factors[0].Prefix}-feed" : $"oracles: {FormatSlots("feed")}";
+        var routers = IsMaker ? $"router: {_factors[0].Prefix}-venue" : $"routers: {FormatSlots("venue")}";
         var lender = $"""
 
                 lending:
                   {kind}
                   chain: chain
-                  oracles: {FormatSlots("feed")}
-                  routers: {FormatSlots("venue")}  # where liquidators sell the collateral
+                  {oracles}
+                  {routers}  # where liquidators sell the collateral
                   policy: passive  # ASSUMED: borrowers do not defend their positions
             """;
+        if (_question.Proposal is { } proposal && proposal.Threshold > proposal.Asset.Threshold)
+        {
+            lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
+        }
+
         return _files.Imported is not null ? lender : $"""
             {lender}
                   positions:
                     file: {Quote(_files.Positions)}
                     assets: {Quote(_files.Assets)}
             """;
+    }
+
+    private string FormatRules()
+    {
+        const string Pooled = "kind: cdp-lending\n      rules: ";
+        return _question.Protocol switch
+        {
+            LendingProtocol.AaveV3 => Pooled + "aave-3.6  # ASSUMED: older deployments follow aave-3.0",
+            LendingProtocol.Morpho => Pooled + "morpho-blue",
+            LendingProtocol.Maker => "kind: maker-lending",
+            LendingProtocol.Compound when _exposure.Assets.Count(total => total.Borrowed > 0) == 1 =>
+                "kind: compound-lending  # ASSUMED to be Compound v3, because the accounts owe a single asset",
+            LendingProtocol.Compound => $"{Pooled}compound-v2\n      {FormatCompoundFee()}",
+            _ => "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another protocol or version",
+        };
+    }
+
+    /// <summary>Returns the protocol's share of the bonus, which is the same for all assets in Compound v2.</summary>
+    private string FormatCompoundFee()
+    {
+        if (_book.Assets.Any(asset => asset.ProtocolFee is not null))
+        {
+            return "# The protocol's share of the bonus is in the file of assets.";
+        }
+
+        var bonus = _book.Assets.Max(asset => asset.Bonus);
+        var share = Math.Round(Math.Min(1, CompoundSeizeShare * (1 + bonus) / bonus), 4);
+        return $"protocolFee: {Percent(share)}  # ASSUMED: every market keeps 2.8 % of the seized collateral";
     }
 
     private string FormatSlots(string suffix) =>
@@ -261,12 +329,38 @@ public sealed class StarterCampaign
             .Select(account => _book.Evaluate(account, prices)).Sum(value => Math.Max(value.Debt - value.Pledged, 0));
     }
 
-    private string FormatQuestion()
+    /// <summary>Returns the liquidation ratio, which Maker uses in place of a threshold.</summary>
+    private static string Ratio(double threshold) => (1 / threshold).ToString("G8", CultureInfo.InvariantCulture);
+
+    private string FormatProposal(ThresholdProposal proposal)
+    {
+        string Setting(double threshold) => IsMaker
+            ? $"lending.liquidationRatio: {Ratio(threshold)}"
+            : $"{Quote($"lending.assets.{proposal.Asset.Name}.liquidationThreshold")}: {Percent(threshold)}";
+        return $$"""
+            current: {{{Setting(proposal.Asset.Threshold)}}}
+            presets:
+              proposal: {{{Setting(proposal.Threshold)}}}
+
+            """;
+    }
+
+    private string FormatCuts()
     {
         var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
             .Where(total => total.Supplied > 0).MaxBy(total => total.Supplied);
+        if (IsMaker && collateral?.Asset.Threshold is { } now)
+        {
+            return $$"""
+                sweep:
+                  lending.liquidationRatio: [{{Ratio(now)}}, {{Ratio(now / 1.05)}}, {{Ratio(now / 1.1)}}]
+                current: {lending.liquidationRatio: {{Ratio(now)}}}
+
+                """;
+        }
+
         var cut = collateral is null ? null : Quote($"lending.assets.{collateral.Asset.Name}.thresholdCut");
-        var sweep = cut is null ? "" : $$"""
+        return cut is null ? "" : $$"""
             sweep:  # percentage points off the threshold of the largest volatile collateral
               {{cut}}: [0 %, 2 %, 5 %]
             current: {{{cut}}: 0 %}
@@ -274,6 +368,11 @@ public sealed class StarterCampaign
               {{cut}}: {step: 3 points}  # ASSUMED: the largest cut in one proposal
 
             """;
+    }
+
+    private string FormatQuestion()
+    {
+        var sweep = _question.Proposal is { } proposal ? FormatProposal(proposal) : FormatCuts();
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
         var limit = Dollars(GetExistingDollarShortfall() + LimitShare * _exposure.Debt);
         return $"""

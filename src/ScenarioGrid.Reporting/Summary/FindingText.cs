@@ -65,6 +65,7 @@ internal static class FindingText
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
+            FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.PriceRecovers => DescribeRecovery(findings),
             FindingCode.InstantRefill => DescribeRefill(findings),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace ScenarioGrid.Web.Endpoints;
 
-/// <summary>The example campaigns that are embedded in the program.</summary>
+/// <summary>The examples and templates that are embedded in the program.</summary>
 public static partial class ExampleCampaigns
 {
     private const string Prefix = "ScenarioGrid.Examples.";
@@ -36,13 +36,13 @@ public static partial class ExampleCampaigns
     /// <summary>Returns the names of the examples that use a kind, shock, attack, crisis or statistic.</summary>
     public static IReadOnlyList<string> FindByUsage(string name) => [.. Uses.Value[name]];
 
-    /// <summary>Returns the campaign file of an example.</summary>
+    /// <summary>Returns the campaign file of an example, for use in a folder that contains the schema.</summary>
     public static byte[] Read(string name)
     {
         using var resource = typeof(ExampleCampaigns).Assembly.GetManifestResourceStream(Prefix + name + Suffix)!;
-        var bytes = new byte[resource.Length];
-        resource.ReadExactly(bytes);
-        return bytes;
+        using var reader = new StreamReader(resource);
+        var text = reader.ReadToEnd().Replace("$schema=../", "$schema=./", StringComparison.Ordinal);
+        return Encoding.UTF8.GetBytes(text);
     }
 
     /// <summary>Returns the relative paths of the input files that an example names.</summary>

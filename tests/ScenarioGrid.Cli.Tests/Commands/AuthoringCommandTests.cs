@@ -109,13 +109,13 @@ public class AuthoringCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         var to = folder["new"];
-        var written = (await ConsoleRun.RunAsync("init", "--dir", to)).Expect(ExitCode.Ok).OutLines;
+        var written = (await ConsoleRun.RunAsync("init", "bridge", "--dir", to)).Expect(ExitCode.Ok).OutLines;
         Assert.Equal([Path.Combine(to, "campaign.yaml"), Path.Combine(to, "scenariogrid.schema.json")], written);
         (await ConsoleRun.RunAsync("validate", written[0])).Expect(ExitCode.Ok);
         Assert.Equal((await ConsoleRun.RunAsync("schema")).Out, await File.ReadAllTextAsync(written[1]));
 
         await File.WriteAllTextAsync(written[0], "mine");
-        var again = (await ConsoleRun.RunAsync("init", "--dir", to)).Expect(ExitCode.Usage);
+        var again = (await ConsoleRun.RunAsync("init", "bridge", "--dir", to)).Expect(ExitCode.Usage);
         Assert.Contains("exists and is not overwritten", Assert.Single(again.ErrorLines), StringComparison.Ordinal);
         Assert.Equal("mine", await File.ReadAllTextAsync(written[0]));
     }

@@ -139,6 +139,7 @@ public sealed class StarterCampaignTests : IDisposable
     [Theory]
     [InlineData("--assets a.csv")]
     [InlineData("--markets m.yaml")]
+    [InlineData("aave-v3 --threshold WETH=80%")]
     [InlineData("--accept-underwater")]
     [InlineData("oracle-window --positions p.csv --assets a.csv")]
     public async Task An_option_that_would_have_no_effect_is_rejected(string arguments)

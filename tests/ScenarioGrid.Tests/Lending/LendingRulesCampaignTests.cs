@@ -40,6 +40,9 @@ public sealed class LendingRulesCampaignTests : IDisposable
     [InlineData(Pair + Morpho + ", initialInsuranceFund: 1M USD", "")]
     [InlineData(Pair + Morpho, "sweep: {lender.closeFactor: [50 %, 100 %]}")]
     [InlineData(Pair + Morpho, "uncertainties: {lender.pauseGrace: [1h]}")]
+    [InlineData(Pair + "rules: compound-v2, closeFactorFull: 100 %", "")]
+    [InlineData(Pair + "rules: compound-v2, borrowGap: 2 %", "")]
+    [InlineData(Several + "rules: compound-v2, assets: {WETH: {ltv: 80 %}}", "")]
     [InlineData(Pair + "rules: aave-3.0, pauseGrace: 1h", "")]
     [InlineData(Pair + Files + Morpho + ", assets: {WETH: {liquidationBonus: 6 %}}", "")]
     [InlineData(Several + Morpho + ", assets: {WETH: {ltv: 80 %}}", "")]
@@ -60,6 +63,7 @@ public sealed class LendingRulesCampaignTests : IDisposable
     [InlineData(Pair + Files + Morpho + ", borrowersAdapt: true", "sweep: {lender.liquidationThreshold: [96.5 %]}")]
     [InlineData(Several + Morpho + ", borrowersAdapt: true, assets: {WETH: {liquidationThreshold: 96.5 %}}", "")]
     [InlineData(Pair + "closeFactor: 40 %", "")]
+    [InlineData(Pair + "rules: compound-v2, closeFactor: 40 %", "")]
     public void Values_that_agree_with_the_rules_cause_no_warning(string lender, string sections) =>
         Assert.Empty(GetWarningCodes(Load(lender, sections)));
 

@@ -70,6 +70,21 @@ public abstract class LendingRulesTests(LenderForm form)
         Assert.Equal(10 * 1700, rig["defended"], 1e-3);
     }
 
+    [Theory]
+    [InlineData(LendingRules.Aave30, 1e6, 0.805)]
+    [InlineData(LendingRules.CompoundV2, 500_000, 0.83)]
+    public void Compound_lends_up_to_the_threshold_and_applies_its_close_factor_at_any_health(
+        LendingRules rules, double repaid, double borrowLimit)
+    {
+        var rig = Create(rules);
+
+        // Repaying half raises the health factor to 2 * 0.94 - 0.83 * 1.05 = 1.0085.
+        StepAtHealth(rig, 0.94);
+
+        Assert.Equal(repaid, rig.Repaid, 1e-6);
+        Assert.Equal(borrowLimit, rig["borrowLimit"], 1e-9);
+    }
+
     [Fact]
     public void Morpho_never_lends_collateral_out()
     {

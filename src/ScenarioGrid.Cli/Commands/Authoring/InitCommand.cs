@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Starters;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Endpoints;
@@ -16,11 +17,13 @@ internal sealed class InitCommand
 {
     private readonly PositionInput _book = new();
 
-    private readonly Argument<string> _template = new("template")
+    private readonly Option<string> _threshold = ThresholdOption.Create();
+
+    private readonly Argument<string?> _template = new("template")
     {
-        Description = "Template to start from: " + string.Join(", ", ExampleCampaigns.Names),
+        Description = "Template, or the name of an example; omit it to choose from a menu",
         HelpName = "template",
-        DefaultValueFactory = _ => ExampleCampaigns.DefaultName,
+        Arity = ArgumentArity.ZeroOrOne,
     };
 
     private readonly Option<string> _folder = new("--dir")
@@ -51,44 +54,61 @@ internal sealed class InitCommand
     {
         _template.CompletionSources.Add(_ => ExampleCampaigns.Names);
         var command = new Command("init", "Create campaign.yaml from a template or for your own book.\n\n"
-            + "With --positions and --assets, the campaign has a market, an oracle and a venue for each price factor "
-            + "of the book, and marks the values that you should replace.\n\n"
-            + "Example: scenariogrid init oracle-window --dir my-campaign\n\n"
-            + "Example: scenariogrid init --positions positions.csv --assets assets.csv --markets markets.yaml")
+            + string.Concat(Template.All.Select(template => $"{template}\n"))
+            + "\nWith --positions and --assets, a lender's campaign uses your accounts instead of synthetic ones.\n\n"
+            + "Example: scenariogrid init bridge --dir my-bridge\n\n"
+            + "Example: scenariogrid init compound --positions positions.csv --assets assets.csv --threshold ETH=80%")
         {
-            _template, _folder, _markets,
+            _template, _folder, _markets, _threshold,
         };
         _book.AddAsOptionsTo(command);
-        command.SetAction(parsed => _book.IsGiven(parsed) ? WriteForBook(parsed) : WriteTemplate(parsed));
+        command.SetAction(Run);
         return command;
     }
 
-    private int WriteTemplate(ParseResult parsed)
+    private int Run(ParseResult parsed)
     {
-        CommonOptions.Require(parsed.GetValue(_markets) is null, "--markets needs --positions FILE and --assets FILE");
-        var name = parsed.GetValue(_template)!;
-        if (!ExampleCampaigns.Names.Contains(name))
+        CommonOptions.Require(parsed.GetValue(_folder)!.Length > 0, "--dir needs the name of a folder");
+        var name = parsed.GetValue(_template);
+        if (name is not null && !ExampleCampaigns.Names.Contains(name))
         {
-            throw new CommandException(ExitCode.NotFound,
-                $"there is no template '{name}'{Suggestion.Text(name, ExampleCampaigns.Names)}; "
-                + $"known: {string.Join(", ", ExampleCampaigns.Names)}");
+            throw new CommandException(ExitCode.NotFound, TemplateChoice.DescribeUnknown(name, parsed.GetCatalog()));
         }
 
+        if (_book.IsGiven(parsed))
+        {
+            var protocol = name is null ? LendingProtocol.Unknown : Template.Find(name)?.Lender;
+            var lenders = Template.All.Where(template => template.Lender is not null).Select(template => template.Name);
+            return WriteForBook(parsed, protocol ?? throw new CommandException(
+                ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
+        }
+
+        foreach (var option in new[] { _markets, _threshold })
+        {
+            CommonOptions.Require(
+                parsed.GetValue(option) is null, $"{option.Name} needs --positions FILE and --assets FILE");
+        }
+
+        // A script must not wait for an answer.
+        name ??= TemplateChoice.Ask(Console.IsInputRedirected ? TextReader.Null : Console.In);
+        return WriteTemplate(parsed, name);
+    }
+
+    private int WriteTemplate(ParseResult parsed, string name)
+    {
         var inputs = ExampleCampaigns.FindInputFiles(name);
         var campaign = Write(parsed, ExampleCampaigns.Read(name), inputs);
         ExampleCampaigns.WriteInputFiles(inputs, parsed.GetValue(_folder)!);
-        Terminal.WriteError($"next: scenariogrid plan {campaign}, then: scenariogrid run {campaign}");
+        var edit = Template.Find(name) is null ? "" : "edit the values marked REPLACE, then: ";
+        Terminal.WriteError($"next: {edit}{ShellCommand.Format(["run", campaign])}");
         return ExitCode.Ok;
     }
 
-    private int WriteForBook(ParseResult parsed)
+    private int WriteForBook(ParseResult parsed, LendingProtocol protocol)
     {
-        CommonOptions.Require(
-            parsed.GetResult(_template) is not { Tokens.Count: > 0 }, "give a template or --positions, but not both");
         var folder = parsed.GetValue(_folder)!;
         var markets = parsed.GetValue(_markets);
         CommonOptions.Require(markets is null || File.Exists(markets), $"--markets: there is no file '{markets}'");
-        CommonOptions.Require(folder.Length > 0, "--dir needs the name of a folder");
         var problems = new DiagnosticBag();
         var book = _book.Read(parsed, problems);
         List<string> paths = [_book.GetPath(parsed), _book.GetAssetsPath(parsed)];
@@ -103,12 +123,14 @@ internal sealed class InitCommand
         {
             Options = _book.GetOptions(parsed),
         };
-        var text = StarterCampaign.Create(book, files, markets, problems) ?? throw new CommandException(problems);
+        var proposal = parsed.GetValue(_threshold) is { } threshold ? ThresholdOption.Parse(threshold, book) : null;
+        var text = StarterCampaign.Create(book, files, markets, problems, new StarterQuestion(protocol, proposal))
+            ?? throw new CommandException(problems);
         var copies = paths.Zip(names, (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
         var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(file => file.Name));
         copies.ForEach(file => File.Copy(file.Path, Path.Combine(folder, file.Name)));
-        Terminal.WriteError($"next: replace the values marked ASSUMED, then: scenariogrid validate {campaign}");
+        Terminal.WriteError($"next: replace the values marked ASSUMED, then: {ShellCommand.Format(["run", campaign])}");
         return ExitCode.Ok;
     }
 

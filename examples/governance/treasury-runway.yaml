@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenariogrid.schema.json
 version: 1
-campaign: treasury
+campaign: treasury-runway
 description: >-
   How much of its own token should a protocol's treasury sell, and how much runway should it hold in dollars? It spends
   17M USD a year and holds 39M USD of ether, 230M USD of its own token and no dollars. The token is illiquid and falls

@@ -1,0 +1,59 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+# Replace the values that are marked REPLACE. All others are assumptions, which you should review.
+# The borrowers are synthetic. For real ones: scenariogrid init maker --positions FILE --assets FILE
+version: 1
+campaign: maker
+draft: true                           # Delete this line when the values are your own.
+description: >-
+  Does the liquidation ratio of a Maker (Sky) vault type keep bad debt within the limit in a crash? The borrowers are
+  synthetic, and do not defend their positions.
+paths: 384
+scenario:
+  horizon: 24h
+  tick: 3m
+  instances:
+    collateral: {kind: merton-jump-market, spot: 3000 USD, volatility: 80 %/yr}
+    gas-token: {kind: gbm-market, spot: 3000 USD}
+    chain: {kind: proof-of-stake-chain, market: gas-token}
+    venue:
+      kind: aggregator-venue
+      chain: chain
+      market: collateral
+      depthAt2Percent: 20M USD        # REPLACE: the sale that moves the price by 2 %, from a DEX aggregator
+    feed:
+      kind: push-feed
+      chain: chain
+      market: collateral
+      osmDelay: 1h                    # REPLACE: hop() of the Oracle Security Module
+    lending:
+      kind: maker-lending
+      auction: clip
+      debt: 100M USD                  # REPLACE: Art times rate of Vat.ilks(ilk), divided by 1e45
+      penalty: 13 %                   # REPLACE: chop of Dog.ilks(ilk), divided by 1e18, less 1
+      hole: 35M USD                   # REPLACE: hole of Dog.ilks(ilk), divided by 1e45
+      chain: chain
+      oracle: feed
+      router: venue
+      policy: passive
+      cohorts: 32
+  stress:
+    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints its largest falls.
+    - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
+    - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
+    - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
+current:
+  lending.liquidationRatio: 1.3       # REPLACE: mat of Spotter.ilks(ilk), divided by 1e27
+# To assess a lower ratio, add borrowersAdapt: true to the lender. Otherwise it appears to be free.
+sweep:                                # REPLACE: the alternatives to compare
+  lending.liquidationRatio: [1.3, 1.6, 1.75]
+uncertainties:                        # stress cases, in which the limit must hold too
+  venue.depthScale: [0.5]
+  crash.severity: [1.2]
+assumptions:                          # other plausible values of two guesses; a failure causes a warning
+  venue.refillHalfLife: [1h]          # Sold depth returns more slowly.
+  lending.ratioDecay: [4]             # More of the debt is close to liquidation.
+objectives:
+  ltv: maximise lending.capitalEfficiency.mean
+  loss: {report: lending.badDebt.es99}
+limits:
+  - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

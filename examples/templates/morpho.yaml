@@ -1,0 +1,64 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+# Replace the values that are marked REPLACE. All others are assumptions, which you should review.
+# The borrowers are synthetic. For real ones: scenariogrid init morpho --positions FILE --assets FILE
+# To read them from the chain: scenariogrid import morpho-blue ADDRESS --market ID
+version: 1
+campaign: morpho
+draft: true                           # Delete this line when the values are your own.
+description: >-
+  Which liquidation LTV (LLTV) keeps the bad debt of a Morpho Blue market within the limit in a crash? An LLTV cannot
+  be changed, so each alternative is a new market. The borrowers are synthetic, and do not defend their positions.
+paths: 384
+scenario:
+  horizon: 24h
+  tick: 3m
+  instances:
+    collateral: {kind: merton-jump-market, spot: 3000 USD, volatility: 80 %/yr}
+    gas-token: {kind: gbm-market, spot: 3000 USD}
+    chain: {kind: proof-of-stake-chain, market: gas-token}
+    venue:
+      kind: aggregator-venue
+      chain: chain
+      market: collateral
+      depthAt2Percent: 20M USD        # REPLACE: the sale that moves the price by 2 %, from a DEX aggregator
+    feed:
+      kind: push-feed
+      chain: chain
+      market: collateral
+      heartbeat: 1h                   # REPLACE: the feed's page on data.chain.link
+      deviation: 0.5 %                # REPLACE: the same page
+    lending:
+      kind: cdp-lending
+      rules: morpho-blue
+      debt: 100M USD                  # REPLACE: totalBorrowAssets of market(id), in dollars
+      initialUtilisation: 90 %
+      rateKink: 90 %
+      reserveFactor: 0 %
+      borrowersAdapt: true            # Borrowers have the same health factors under every LLTV.
+      chain: chain
+      oracle: feed
+      router: venue
+      policy: passive
+      cohorts: 32
+  stress:
+    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints its largest falls.
+    - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
+    - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
+    - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
+current:
+  lending.liquidationThreshold: 86 %  # REPLACE: lltv of idToMarketParams(id), divided by 1e18
+sweep:                                # REPLACE: the alternatives to compare
+  lending.liquidationThreshold: [62.5 %, 77 %, 86 %, 91.5 %]
+labels:
+  lending.liquidationThreshold: LLTV
+uncertainties:                        # stress cases, in which the limit must hold too
+  venue.depthScale: [0.5]
+  crash.severity: [1.2]
+assumptions:                          # other plausible values of two guesses; a failure causes a warning
+  venue.refillHalfLife: [1h]          # Sold depth returns more slowly.
+  lending.ratioDecay: [4]             # More of the debt is close to liquidation.
+objectives:
+  ltv: maximise lending.capitalEfficiency.mean
+  loss: {report: lending.badDebt.es99}
+limits:
+  - lending.badDebt.p99 < 1M USD      # REPLACE: the loss that your risk policy tolerates, such as 1 % of the debt

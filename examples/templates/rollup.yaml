@@ -1,0 +1,49 @@
+# yaml-language-server: $schema=../scenariogrid.schema.json
+# Replace the values that are marked REPLACE. All others are assumptions, which you should review.
+# For a validity rollup, start from: scenariogrid init rollup-proof
+version: 1
+campaign: rollup
+draft: true                           # Delete this line when the values are your own.
+description: >-
+  Do the challenge window and the watchers of an optimistic rollup stop a false claim? The attacker can bribe block
+  builders to censor challenges, or hope that every watcher is offline.
+paths: 512
+scenario:
+  horizon: 21d                        # longer than twice the longest window, plus the airgap
+  tick: 30m
+  stressTick: 15m
+  instances:
+    eth: {kind: gbm-market, spot: 3000 USD}
+    ethereum: {kind: proof-of-stake-chain, market: eth}
+    rollup:
+      kind: optimistic-rollup
+      chain: ethereum
+      tvl: 1500M USD                  # REPLACE: the canonically bridged value, from the rollup's page on l2beat.com
+      bond: 7M USD                    # REPLACE: the bond for a state root, under "State validation" on that page
+      airgap: 12h                     # REPLACE: the execution delay after a dispute, from the same section
+      availability: 90 %              # REPLACE: the share of time that a watcher is online, from your monitoring
+      detectionTime: 6h
+      stallTime: 10m
+  stress:
+    - name: false-claim
+      at: 1d
+      attack: challenge-censorship
+      target: rollup
+      claim: 1500M USD                # REPLACE: the same value as tvl
+      budget: 500M USD
+      defenderBudget: 5M USD          # REPLACE: the balance that your watchers can spend on priority fees
+current:
+  rollup.window: 7d                   # REPLACE: the challenge period, from the same section
+  rollup.watchers: 1                  # REPLACE: the independent operators that run a funded challenger
+sweep:                                # REPLACE: the alternatives to compare
+  rollup.window: [3.5d, 7d]
+  rollup.watchers: [1, 3, 5]
+uncertainties:                        # stress cases, in which the limits must hold too
+  rollup.detectionTime: [18h]
+labels:
+  rollup.window: Challenge window
+objectives:                           # Neither decides, so the smallest change that passes is recommended.
+  cost: {report: rollup.lockedCost.mean}
+  delay: {report: rollup.withdrawalDelay.mean}
+limits:
+  - rollup.fraudAccepted.prob < 1 %   # REPLACE: the risk in 21 days that your risk policy tolerates

@@ -1,0 +1,30 @@
+using ScenarioGrid.Reporting.Starters;
+
+namespace ScenarioGrid.Cli.Commands.Authoring;
+
+/// <summary>A campaign in <c>examples/templates</c>, whose marked values the user replaces.</summary>
+/// <param name="Name">The name of its file, which <c>init</c> accepts.</param>
+/// <param name="Subject">The decision that it supports.</param>
+/// <param name="Lender">The protocol whose rules apply to a book, or null if the template takes no book.</param>
+internal sealed record Template(string Name, string Subject, LendingProtocol? Lender = null)
+{
+    /// <summary>The templates, in the order in which they are offered.</summary>
+    public static IReadOnlyList<Template> All { get; } =
+    [
+        new("aave-v3", "The liquidation threshold of an Aave v3 collateral", LendingProtocol.AaveV3),
+        new("morpho", "The LLTV of a Morpho Blue market", LendingProtocol.Morpho),
+        new("compound", "The liquidation threshold of a Compound collateral", LendingProtocol.Compound),
+        new("maker", "The liquidation ratio of a Maker (Sky) vault type", LendingProtocol.Maker),
+        new("perps", "The margin and insurance fund of perpetual futures"),
+        new("options", "The portfolio margin of an options exchange"),
+        new("bridge", "The signer threshold of a multisig bridge"),
+        new("rollup", "The challenge window and watchers of an optimistic rollup"),
+        new("governance", "The quorum and timelock of a DAO"),
+        new("treasury", "The token sales and runway of a treasury"),
+    ];
+
+    /// <summary>Returns the template with a name, or null.</summary>
+    public static Template? Find(string name) => All.FirstOrDefault(template => template.Name == name);
+
+    public override string ToString() => $"{Name,-12}{Subject}";
+}

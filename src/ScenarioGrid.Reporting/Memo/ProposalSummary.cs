@@ -1,0 +1,68 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The assessment of the preset named "proposal", which is the change that the reader must vote on.</summary>
+/// <remarks>The status describes the current configuration, and must not be mistaken for this verdict.</remarks>
+internal static class ProposalSummary
+{
+    private const string PresetName = "proposal";
+
+    /// <summary>Returns the result of the proposal, or null if there is none that can be relied on.</summary>
+    public static EvaluatedCell? Find(MemoContext context) =>
+        FindIndex(context) is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
+
+    /// <summary>Returns a warning unless the proposal passes and no stress case breaks it.</summary>
+    public static IEnumerable<string> GetWarnings(MemoContext context)
+    {
+        if (FindIndex(context) is null || context.Limits.Count == 0)
+        {
+            return [];
+        }
+
+        if (Find(context) is not { } cell)
+        {
+            return ["The proposal has no result, so this run does not support it."];
+        }
+
+        var isSound = cell is { Passes: true, IsTested: true } && !cell.StressCases.Any(result => result.Fails);
+        return isSound ? [] : [$"The proposal is not shown to be safe. Verdict: {FormatVerdict(context, cell)}."];
+    }
+
+    /// <summary>Returns a note with the proposal's verdict, its figures and the cost of adopting it.</summary>
+    public static IEnumerable<MemoNote> GetNotes(MemoContext context)
+    {
+        if (Find(context) is not { } cell || context.Limits.Count == 0)
+        {
+            yield break;
+        }
+
+        var text = $"Verdict: {FormatVerdict(context, cell)}. {context.DescribeTightestLimit(cell.Limits)} "
+            + "in the base case.";
+        var worst = cell.StressCases.Where(result => result.Limits.Length > 0)
+            .OrderByDescending(result => result.Fails).ThenBy(result => result.Limits.Min(limit => limit.Margin));
+        if (worst.FirstOrDefault() is { } stress)
+        {
+            text += $" {context.DescribeTightestLimit(stress.Limits)} in {context.NameCase(stress.Name)}.";
+        }
+
+        if (context.FormatChangeCost(cell) is { } cost)
+        {
+            text += $" It makes {cost} liquidatable at once.";
+        }
+
+        if (cell.Verdict == Verdict.Pass && context.Cells.All(shown => shown.Index != cell.Index))
+        {
+            text += " Assumptions and the time step were not checked for it.";
+        }
+
+        yield return new MemoNote("Proposal", text);
+    }
+
+    private static long? FindIndex(MemoContext context) =>
+        context.Campaign.Sweep.Presets.FirstOrDefault(preset => preset.Name == PresetName)?.Cell;
+
+    private static string FormatVerdict(MemoContext context, EvaluatedCell cell) =>
+        context.FormatQualifiedVerdict(cell).Text;
+}
