@@ -19,6 +19,7 @@ scenario:
       availability: 95 %              # REPLACE: the share of time that a signer is online, from your monitoring
       inflow: 4M USD/d                # Equal flows keep the balance level.
       outflow: 4M USD/d
+      correlation: 100 %              # A breach takes all keys of its operator.
       limit: none                     # If outflows are capped, write limit: governor and add dailyLimit.
       keyCompromise: 0.1 /yr          # breaches of each operator
       keyRotation: 4 /yr              # replacements of a breached operator's keys

@@ -12,7 +12,7 @@ internal sealed class AssumptionRule : IFindingRule
         var campaign = context.Campaign;
         foreach (var effect in context.Evidence.Assumptions?.Effects ?? [])
         {
-            var passes = context.CurrentAndReported.Any(cell => cell.Index == effect.Cell && cell.Passes);
+            var passes = context.Frontier.Cells.Any(cell => cell.Index == effect.Cell && cell.Passes);
             var finding = effect switch
             {
                 { OverturnsVerdict: true, VerdictAfter: Verdict.Fail } =>

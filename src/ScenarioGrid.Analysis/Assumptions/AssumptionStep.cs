@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -25,9 +26,10 @@ internal sealed class AssumptionStep : IDecisionStep
     {
         var campaign = state.Campaign;
         var current = state.Frontier.Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
+        var proposal = state.Frontier.FindPassingProposal(campaign);
         EvaluatedCell[] cells =
         [
-            .. new[] { current, state.Frontier.FindReported(campaign.Current) }.OfType<EvaluatedCell>()
+            .. new[] { current, state.Frontier.FindReported(campaign.Current), proposal }.OfType<EvaluatedCell>()
                 .DistinctBy(cell => cell.Index)
                 .OrderByDescending(cell => cell.Passes),
         ];

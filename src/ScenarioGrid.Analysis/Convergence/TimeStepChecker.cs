@@ -162,7 +162,8 @@ public sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult>
 
     private IEnumerable<Candidate> SelectCells()
     {
-        long?[] numbers = [campaign.Current, frontier.FindReported(campaign.Current)!.Index];
+        var proposal = frontier.FindPassingProposal(campaign);
+        long?[] numbers = [campaign.Current, frontier.FindReported(campaign.Current)!.Index, proposal?.Index];
         foreach (var cell in numbers.Distinct().SelectMany(n => frontier.Cells.Where(cell => cell.Index == n)))
         {
             var result = results.First(candidate => candidate.Cell == cell.Index);

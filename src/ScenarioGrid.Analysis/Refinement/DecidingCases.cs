@@ -27,7 +27,10 @@ internal static class DecidingCases
             ? campaign.StressCases.All.Index().First(entry => entry.Item.Name == name).Index
             : null);
         CaseAddress[] cases =
-            [.. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep)];
+        [
+            .. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep),
+            .. GetRequired(campaign, frontier.FindProposal(campaign)),
+        ];
         EvaluatedCell?[] named = [recommendation.Current, recommendation.Cell];
         long[] reported = [.. named.Where(cell => cell is { Verdict: not Verdict.Fail }).Select(cell => cell!.Index)];
 

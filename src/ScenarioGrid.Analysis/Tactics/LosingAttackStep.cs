@@ -109,7 +109,7 @@ internal sealed class LosingAttackStep : IDecisionStep
         long?[] advised =
         [
             state.Campaign.Current, frontier.FindReported(state.Campaign.Current)?.Index,
-            frontier.Recommendation?.NextStep?.Index,
+            frontier.Recommendation?.NextStep?.Index, state.Campaign.Proposal,
         ];
         var results = state.Results.ToDictionary(result => result.Cell);
         var excluded = state.Evidence.ExcludedAttacks.ToLookup(entry => entry.Cell);

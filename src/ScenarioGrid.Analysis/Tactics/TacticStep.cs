@@ -38,7 +38,8 @@ internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : 
         }
 
         var recommendation = frontier.Recommendation;
-        EvaluatedCell?[] advised = [frontier.FindReported(campaign.Current), recommendation?.NextStep];
+        EvaluatedCell?[] advised =
+            [frontier.FindReported(campaign.Current), recommendation?.NextStep, frontier.FindPassingProposal(campaign)];
         foreach (var cell in advised.OfType<EvaluatedCell>())
         {
             // If nothing passes, one search still shows what attackers can do.

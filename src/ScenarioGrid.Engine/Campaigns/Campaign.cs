@@ -96,6 +96,9 @@ public sealed record Campaign
     /// <summary>Cell number of the current configuration, or null if the campaign declares none.</summary>
     public long? Current { get; init; }
 
+    /// <summary>The cell of the preset named "proposal", which is the change under discussion, or null.</summary>
+    public long? Proposal => Sweep.Presets.FirstOrDefault(preset => preset.Name == "proposal")?.Cell;
+
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch
     {

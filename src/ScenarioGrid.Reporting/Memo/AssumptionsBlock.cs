@@ -140,7 +140,8 @@ internal static partial class AssumptionsBlock
 
     private static string DescribePlace(MemoContext context, AssumptionEffect effect)
     {
-        var cell = context.Cells.Count > 1 ? context.Data.FindCell(effect.Cell) : null;
+        var isAmbiguous = context.Cells.Count > 1 || context.Campaign.Proposal is not null;
+        var cell = isAmbiguous ? context.Data.FindCell(effect.Cell) : null;
         var role = cell is null ? "" : $"{context.GetRole(cell).ToLowerInvariant()}, ";
         return role + (effect.StressCase is null ? "base" : "stress");
     }

@@ -1,5 +1,5 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -7,16 +7,14 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <remarks>The status describes the current configuration, and must not be mistaken for this verdict.</remarks>
 internal static class ProposalSummary
 {
-    private const string PresetName = "proposal";
-
     /// <summary>Returns the result of the proposal, or null if there is none that can be relied on.</summary>
     public static EvaluatedCell? Find(MemoContext context) =>
-        FindIndex(context) is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
+        context.Campaign.Proposal is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
 
     /// <summary>Returns a warning unless the proposal passes and no stress case breaks it.</summary>
     public static IEnumerable<string> GetWarnings(MemoContext context)
     {
-        if (FindIndex(context) is null || context.Limits.Count == 0)
+        if (context.Campaign.Proposal is null || context.Limits.Count == 0)
         {
             return [];
         }
@@ -26,7 +24,8 @@ internal static class ProposalSummary
             return ["The proposal has no result, so this run does not support it."];
         }
 
-        var isSound = cell is { Passes: true, IsTested: true } && !cell.StressCases.Any(result => result.Fails);
+        var isSound = cell is { Passes: true, IsTested: true } && !cell.StressCases.Any(result => result.Fails)
+            && !DependsOnTimeStep(context, cell) && !context.IsLeftOutOfSearch(cell);
         return isSound ? [] : [$"The proposal is not shown to be safe. Verdict: {FormatVerdict(context, cell)}."];
     }
 
@@ -52,17 +51,15 @@ internal static class ProposalSummary
             text += $" It makes {cost} liquidatable at once.";
         }
 
-        if (cell.Verdict == Verdict.Pass && context.Cells.All(shown => shown.Index != cell.Index))
-        {
-            text += " Assumptions and the time step were not checked for it.";
-        }
-
         yield return new MemoNote("Proposal", text);
     }
 
-    private static long? FindIndex(MemoContext context) =>
-        context.Campaign.Sweep.Presets.FirstOrDefault(preset => preset.Name == PresetName)?.Cell;
+    private static bool DependsOnTimeStep(MemoContext context, EvaluatedCell cell) =>
+        context.GetFindings(FindingCode.TimeStepChangesVerdict, FindingCode.TimeStepNotChecked)
+            .Any(finding => finding.Cell == cell.Index);
 
     private static string FormatVerdict(MemoContext context, EvaluatedCell cell) =>
-        context.FormatQualifiedVerdict(cell).Text;
+        cell.Passes && DependsOnTimeStep(context, cell)
+            ? "undecided (time step)"
+            : context.FormatQualifiedVerdict(cell).Text;
 }

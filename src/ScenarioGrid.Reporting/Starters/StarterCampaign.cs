@@ -163,7 +163,7 @@ public sealed class StarterCampaign
     }
 
     /// <summary>Returns the alternatives to the scenario's shocks.</summary>
-    /// <remarks>Assumptions are not tried on a proposal, so a campaign that has one uses stress cases.</remarks>
+    /// <remarks>A proposal must pass them. Without one, they only cause warnings.</remarks>
     private string[] FormatAlternatives(StarterShock[] shocks)
     {
         var opposite = shocks.Where(shock => shock.OppositeSize is not null)

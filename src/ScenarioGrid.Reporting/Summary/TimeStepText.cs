@@ -152,8 +152,15 @@ public static class TimeStepText
         return string.Join(". ", parts.Skip(1).Select(Prose.Capitalise).Prepend(parts[0]));
     }
 
+    private static string NameCell(Campaign campaign, long cell, string? other) => cell switch
+    {
+        _ when cell == campaign.Current => "the current configuration",
+        _ when cell == campaign.Proposal => "the proposal",
+        _ => other ?? "the selected configuration",
+    };
+
     private static string DescribeCase(Campaign campaign, CheckedCase result, string? other = null) =>
-        (result.Cell == campaign.Current ? "the current configuration" : other ?? "the selected configuration")
+        NameCell(campaign, result.Cell, other)
         + (result.StressCase is { } name
             ? $" under {Prose.Shorten(StressCaseText.GetPhrase(campaign, name), MaxCaseWords)}"
             : "");
