@@ -13,8 +13,9 @@ scenario:
   instances:
     bridge:
       kind: multisig-bridge
-      signers: 13                     # REPLACE: the size of the signer set, such as getOwners() of a Safe
+      signers: 19                     # REPLACE: the size of the signer set, such as getOwners() of a Safe
       largestOrganisation: 3          # REPLACE: the most keys that one operator holds, from your list of signers
+      keysPerOrganisation: 1          # REPLACE: the keys that each other operator holds
       tvl: 300M USD                   # REPLACE: the balance of the escrow contracts
       availability: 95 %              # REPLACE: the share of time that a signer is online, from your monitoring
       inflow: 4M USD/d                # Equal flows keep the balance level.
@@ -27,9 +28,9 @@ scenario:
     - {name: key-theft, at: 30d, attack: bridge-key-compromise, target: bridge, addedBreachRate: 3 /yr, for: 90d,
        budget: 2M USD}
 current:
-  bridge.threshold: 5                 # REPLACE: the signatures required today, such as getThreshold() of a Safe
+  bridge.threshold: 9                 # REPLACE: the signatures required today, such as getThreshold() of a Safe
 sweep:                                # REPLACE: the alternatives to compare, up to the number of signers
-  bridge.threshold: [5, 7, 8, 9, 10, 11]
+  bridge.threshold: [9, 12, 13, 14, 15, 16]
 uncertainties:                        # stress cases, in which the limits must hold too
   bridge.keyCompromise: [0.2 /yr]
 labels:

@@ -10,8 +10,7 @@ description: >-
 paths: 256
 scenario:
   horizon: 730d
-  tick: 6h
-  stressTick: 6h
+  tick: 1d
   instances:
     eth: {kind: merton-jump-market, spot: 3000 USD}
     token:
@@ -21,13 +20,13 @@ scenario:
       dailyVolume: 20M USD            # REPLACE: the value traded per day, from a market data site
       feedback: 0.5
     eth-venue: {kind: constant-product-venue, market: eth, liquidity: 20B USD, fee: 5 bps, liquiditySpeed: 0 /yr,
-                refillTime: 1d}
+                arbitrageTiming: next-tick}
     token-venue:
       kind: constant-product-venue
       market: token
       liquidity: 100M USD             # REPLACE: 200 times the -2 % depth of all exchanges, from the same site
       liquiditySpeed: 0 /yr
-      refillTime: 1d
+      arbitrageTiming: next-tick
     dao:
       kind: treasury
       router: eth-venue

@@ -87,7 +87,7 @@ public enum ToxicRule
 [Protocol("Aave v2", "Spark", "SparkLend", Scope = "Approximation. Use rules: aave-3.0 and the market's own values.")]
 [Protocol(
     "Compound v2", "Venus",
-    Scope = "Approximation by Aave's rules. The collateral factor is the liquidationThreshold.")]
+    Scope = "Set rules: compound-v2. It has not been compared with the contracts.")]
 [MainParameters(
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -10,6 +11,10 @@ internal static class ProposalSummary
     /// <summary>Returns the result of the proposal, or null if there is none that can be relied on.</summary>
     public static EvaluatedCell? Find(MemoContext context) =>
         context.Campaign.Proposal is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
+
+    /// <summary>Returns the result of the proposal if it is undecided, and otherwise null.</summary>
+    public static EvaluatedCell? FindUndecided(MemoContext context) =>
+        Find(context) is { Verdict: Verdict.Undecided } cell ? cell : null;
 
     /// <summary>Returns a warning unless the proposal passes and no stress case breaks it.</summary>
     public static IEnumerable<string> GetWarnings(MemoContext context)
