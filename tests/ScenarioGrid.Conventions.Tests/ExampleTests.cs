@@ -23,6 +23,14 @@ public class ExampleTests
     }
 
     [Fact]
+    public void Every_example_and_template_is_in_an_index()
+    {
+        var indexes = Repository.Read("examples/README.md") + Repository.Read("docs/reference/templates.md");
+        Violations.AssertNone(Repository.Files("examples", ".yaml")
+            .Where(file => !indexes.Contains($"{file["examples/".Length..]})", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void Every_example_begins_with_its_schema() =>
         Violations.AssertNone(Repository.Files("examples", ".yaml")
             .Where(f => !Repository.Lines(f)[0].StartsWith(Modeline, StringComparison.Ordinal)));

@@ -97,13 +97,11 @@ public static class CampaignFile
             .Read(keys.OptionalMap(map, "uncertainties"), criteria, limits.Count > 0);
         new SlotChecks(system, measures.All, criteria, catalog).Check(sweep, stressCases, map, problems);
         CheckConsistency(system, sweep, stressCases, clock, problems);
-        var name = ReadName(map, keys, problems);
+        var header = ReadHeader(map, keys, problems);
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, initialPaths);
-        var isExhaustive = keys.Switch(map, "exhaustive");
-        var isDraft = keys.Switch(map, "draft");
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
-        var description = keys.OptionalText(map, "description") ?? "";
+        var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasCriteria: objectives.Count + limits.Count > 0);
         if (problems.HasErrors)
@@ -114,14 +112,14 @@ public static class CampaignFile
         WarnAboutTooFewPaths(keys.OptionalList(map, "limits"), rareEvent is null ? limits : [], paths, problems);
         var campaign = new Campaign
         {
-            Name = name,
-            Description = description,
+            Name = header.Name,
+            Description = header.Description,
             Seed = (ulong)seed,
             Paths = paths,
             InitialPaths = initialPaths,
             ExtraPaths = extraPaths,
             IsExhaustive = isExhaustive,
-            IsDraft = isDraft,
+            IsDraft = header.IsDraft,
             InputLabels = inputLabels,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
@@ -144,6 +142,9 @@ public static class CampaignFile
         };
         return CheckAndSchedule(campaign, system, clock, problems);
     }
+
+    private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems) =>
+        new(ReadName(map, keys, problems), keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"));
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
     private static Campaign? CheckAndSchedule(
@@ -345,4 +346,7 @@ public static class CampaignFile
 
         return name?.Text ?? "";
     }
+
+    /// <summary>The keys that describe a campaign and do not affect its results.</summary>
+    private sealed record Header(string Name, string Description, bool IsDraft);
 }

@@ -45,11 +45,14 @@ internal sealed class KindExample
         return kind.Name;
     }
 
-    private string FillSlots(ComponentKind kind) => string.Concat(
-        from slot in kind.Slots
-        where slot.Required || kind.RequiredSlotGroups.Any(names => names[0] == slot.Name)
-        let name = DeclareSimplest(SlotCompatibility.FindKindsForSlot(_catalog, slot).Except([kind.Name]))
-        select slot.IsList ? $", {slot.Name}: [{name}]" : $", {slot.Name}: {name}");
+    private string FillSlots(ComponentKind kind)
+    {
+        bool IsNeeded(SlotInfo slot) => slot.Required || kind.RequiredSlotGroups.Any(names => names[0] == slot.Name);
+        return string.Concat(
+            from slot in kind.Slots.Where(IsNeeded)
+            let name = DeclareSimplest(SlotCompatibility.FindKindsForSlot(_catalog, slot).Except([kind.Name]))
+            select slot.IsList ? $", {slot.Name}: [{name}]" : $", {slot.Name}: {name}");
+    }
 
     private string DeclareSimplest(IEnumerable<string> candidates)
     {

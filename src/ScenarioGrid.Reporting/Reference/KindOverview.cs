@@ -29,7 +29,7 @@ public sealed partial record KindOverview(
         var table = FactTable.FromText("main parameters", ["name", "default", "meaning"], rows);
 
         var measures = kind.Ports.Where(port => port.Aggregation != Aggregation.None)
-            .OrderBy(port => port.PropertyChain.Count()).Select(port => port.Name);
+            .OrderBy(port => port.PropertyChain.Count).Select(port => port.Name);
         var main = kind.Type.GetCustomAttribute<MainMeasuresAttribute>()?.Names.Intersect(measures) ?? measures;
         var dataKeys = kind.DataInputs.Select(input => input.Name).Concat(kind.ReadsSeries ? ["series"] : []);
         return new KindOverview(Shorten(XmlDocs.Summary(kind.Type)), table, [.. main.Take(MaxMembers)], [.. dataKeys]);
