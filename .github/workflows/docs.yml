@@ -47,7 +47,9 @@ jobs:
           tests/packages/run.sh
           docs/reading-a-report.md
           docs/how-to/analyse-in-pandas.md
+          docs/how-to/choose-a-signer-threshold.md
           docs/how-to/choose-an-oracle.md
+          docs/how-to/list-a-collateral.md
           docs/how-to/run-on-a-cluster.md
           docs/how-to/size-a-fund.md
           docs/how-to/use-the-library.md

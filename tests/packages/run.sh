@@ -63,7 +63,7 @@ quietly dotnet build/bin/Library/release/Library.dll
 expect_output "Result hash: $(result_hash lending)"
 
 step "init, explain and query work without the repository"
-quietly scenariogrid init
+quietly scenariogrid init aave-v3
 quietly scenariogrid validate campaign.yaml
 quietly scenariogrid explain ema-oracle
 expect_output "exponential moving average"
