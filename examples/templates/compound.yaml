@@ -20,7 +20,7 @@ scenario:
       kind: aggregator-venue
       chain: chain
       market: collateral
-      depthAt2Percent: 20M USD        # REPLACE: the sale that moves the price by 2 %, from a DEX aggregator
+      depthAt2Percent: 20M USD        # REPLACE: the sale for which a DEX aggregator quotes a price impact of 1.1 %
     feed:
       kind: push-feed
       chain: chain
@@ -39,7 +39,7 @@ scenario:
       policy: passive
       cohorts: 32
   stress:
-    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints its largest falls.
+    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}

@@ -24,7 +24,7 @@ scenario:
     dao:
       kind: token-governance
       treasury: 100M USD              # REPLACE: the value that the timelock controls, without its own token
-      honestVotes: 600k tokens        # REPLACE: the median turnout of recent proposals, in tokens
+      honestVotes: 600k tokens        # REPLACE: the votes against an attack; at most the median recent turnout
       votingDelay: 2d                 # REPLACE: votingDelay() of the governor, converted from blocks if necessary
       votingPeriod: 3d                # REPLACE: votingPeriod(), likewise
       guardians: 8                    # REPLACE: the signers of the Safe that can cancel a proposal, or 0

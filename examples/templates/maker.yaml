@@ -19,7 +19,7 @@ scenario:
       kind: aggregator-venue
       chain: chain
       market: collateral
-      depthAt2Percent: 20M USD        # REPLACE: the sale that moves the price by 2 %, from a DEX aggregator
+      depthAt2Percent: 20M USD        # REPLACE: the sale for which a DEX aggregator quotes a price impact of 1.1 %
     feed:
       kind: push-feed
       chain: chain
@@ -30,6 +30,9 @@ scenario:
       auction: clip
       debt: 100M USD                  # REPLACE: Art times rate of Vat.ilks(ilk), divided by 1e45
       penalty: 13 %                   # REPLACE: chop of Dog.ilks(ilk), divided by 1e18, less 1
+      topMultiple: 1.2                # REPLACE: buf() of the Clipper, divided by 1e27
+      tail: 8400s                     # REPLACE: tail() of the Clipper
+      cusp: 40 %                      # REPLACE: cusp() of the Clipper, divided by 1e27
       hole: 35M USD                   # REPLACE: hole of Dog.ilks(ilk), divided by 1e45
       chain: chain
       oracle: feed
@@ -37,7 +40,7 @@ scenario:
       policy: passive
       cohorts: 32
   stress:
-    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints its largest falls.
+    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}

@@ -20,7 +20,7 @@ scenario:
       kind: aggregator-venue
       chain: chain
       market: collateral
-      depthAt2Percent: 20M USD        # REPLACE: the sale that moves the price by 2 %, from a DEX aggregator
+      depthAt2Percent: 20M USD        # REPLACE: the sale for which a DEX aggregator quotes a price impact of 1.1 %
     feed:
       kind: push-feed
       chain: chain
@@ -30,7 +30,7 @@ scenario:
     lending:
       kind: cdp-lending
       rules: morpho-blue
-      debt: 100M USD                  # REPLACE: totalBorrowAssets of market(id), in dollars
+      debt: 100M USD                  # REPLACE: totalBorrowAssets of market(id) / 10^decimals * the loan token's price
       initialUtilisation: 90 %
       rateKink: 90 %
       reserveFactor: 0 %
@@ -41,14 +41,14 @@ scenario:
       policy: passive
       cohorts: 32
   stress:
-    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints its largest falls.
+    # REPLACE the size: the collateral's worst day. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 2h, shock: price-jump, market: collateral, size: -35 %, fall: 6h, recovery: 0s}
     - {at: 2h, shock: liquidity-flight, venue: venue, fraction: 50 %, halfLife: 2h}
     - {at: 2h, shock: gas-demand, chain: chain, multiple: 2, for: 12h}
 current:
   lending.liquidationThreshold: 86 %  # REPLACE: lltv of idToMarketParams(id), divided by 1e18
 sweep:                                # REPLACE: the alternatives to compare
-  lending.liquidationThreshold: [62.5 %, 77 %, 86 %, 91.5 %]
+  lending.liquidationThreshold: [62.5 %, 77 %, 86 %, 91.5 %]  # Governance must have enabled each one.
 labels:
   lending.liquidationThreshold: LLTV
 uncertainties:                        # stress cases, in which the limit must hold too

@@ -29,7 +29,7 @@ scenario:
       oracle: feed
       surface: surface
       router: venue
-      marginModel: grid-35
+      marginModel: grid-35            # A generic grid of scenarios. Write derive for Derive's own rules.
       expiries: 3
       strikes: 6
       openInterest: 400M USD          # REPLACE: the notional value of all long positions, from the statistics page
@@ -37,7 +37,7 @@ scenario:
       volatilityShock: 50 %           # REPLACE: the rise in volatility in your portfolio margin specification
       initialInsuranceFund: 10M USD   # REPLACE: the balance of the fund
   stress:
-    # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints its largest falls.
+    # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 40m, recovery: 0s}
     - {at: 1h, shock: volatility, market: underlying, multiple: 1.8, for: 2h}
     - {at: 1h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}

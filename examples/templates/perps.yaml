@@ -27,7 +27,7 @@ scenario:
       marginMode: cross
       tradersAdapt: true
   stress:
-    # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints its largest falls.
+    # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
     - {name: crash, at: 30m, shock: price-jump, market: underlying, size: -25 %, fall: 40m, recovery: 0s}
     - {at: 30m, shock: liquidity-flight, venue: book, fraction: 80 %, halfLife: 8m, for: 40m, recovery: 1h}
 current:

@@ -47,7 +47,7 @@ sweep:                                # REPLACE: the alternatives to compare
   dao.saleShare: [0 %, 10 %, 20 %]
   dao.runway: [365d, 730d]
 uncertainties:                        # stress cases, in which the limit must hold too
-  token-crash.size: [-80 %]
+  token-crash.severity: [1.3]
 labels:
   dao.saleShare: Share of own tokens sold
   dao.runway: Runway held in dollars

@@ -74,6 +74,7 @@ public enum FindingCode
     OptimumAtLowestValue,
     OptimumAtHighestValue,
     Draft,
+    ProposalNotSupported,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

@@ -45,12 +45,12 @@ internal static class Secrets
     /// <exception cref="CommandException">The token file is missing, empty or readable by other users.</exception>
     public static string? ReadToken()
     {
-        if (GetSecretPath(TokenFileVariable) is { } file)
-        {
-            return SecretFile.Read(file)!.Trim();
-        }
-
-        return Environment.GetEnvironmentVariable(TokenVariable) is { Length: > 0 } text ? text.Trim() : null;
+        var file = GetSecretPath(TokenFileVariable);
+        var text = file is null ? Environment.GetEnvironmentVariable(TokenVariable) : SecretFile.Read(file);
+        var token = string.IsNullOrEmpty(text) ? null : text.Trim();
+        return token is null || token.All(character => char.IsBetween(character, ' ', '~'))
+            ? token
+            : throw new CommandException(ExitCode.Usage, $"{file ?? TokenVariable} must hold one token on one line");
     }
 
     /// <summary>Returns the path of the Redis password file, or null if none is set.</summary>

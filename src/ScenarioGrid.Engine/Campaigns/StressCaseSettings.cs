@@ -9,9 +9,9 @@ public static class StressCaseSettings
 {
     /// <summary>Returns the value of every uncertainty in a stress case.</summary>
     /// <remarks>
-    /// In the combined worst case, each uncertainty has the level that was worst for the cell when varied alone. All
-    /// levels tie if only an attack is limited and the tactic in the file is harmless. A tie goes to the more adverse
-    /// level if that is known, and otherwise to the last.
+    /// In the combined worst case, each uncertainty has the level that was worst for the cell when varied alone. If
+    /// two levels differ only within sampling error, the more adverse one is taken if that is known. Otherwise noise
+    /// could remove a stress that is harmless alone but harmful in combination. Any other exact tie goes to the last.
     /// </remarks>
     /// <param name="campaign">The campaign.</param>
     /// <param name="index">The position of the stress case.</param>
@@ -31,6 +31,7 @@ public static class StressCaseSettings
         double[] worst = [.. cases.BaseValues];
         var margins = new double[worst.Length];
         Array.Fill(margins, GetSmallestMargin(baseCase));
+        var worstEstimates = Array.ConvertAll(worst, _ => baseCase);
         for (var earlier = 0; earlier < index; earlier++)
         {
             var uncertainty = cases.All[earlier].Uncertainty;
@@ -41,9 +42,14 @@ public static class StressCaseSettings
 
             var margin = GetSmallestMargin(stressCases[earlier]);
             var level = cases.All[earlier].Settings![uncertainty];
-            var winsTie = !IsMilder(cases.Axes[uncertainty], level, worst[uncertainty]);
-            if (margin < margins[uncertainty] || (margin == margins[uncertainty] && winsTie))
+            var isMilder = IsMilder(cases.Axes[uncertainty], level, worst[uncertainty]);
+            var isHarsher = IsMilder(cases.Axes[uncertainty], worst[uncertainty], level);
+            var isTied = margin == margins[uncertainty]
+                || IsWithinSamplingError(campaign, stressCases[earlier], worstEstimates[uncertainty]);
+            var isWorse = isTied && (isMilder || isHarsher) ? isHarsher : margin <= margins[uncertainty];
+            if (isWorse)
             {
+                worstEstimates[uncertainty] = stressCases[earlier];
                 margins[uncertainty] = margin;
                 worst[uncertainty] = level;
             }
@@ -69,6 +75,20 @@ public static class StressCaseSettings
     internal static bool HasKnownDirections(StressCaseSet cases, double[] levels) => cases.Axes.Index().All(axis =>
         levels[axis.Index] == cases.BaseValues[axis.Index]
         || IsMilder(axis.Item, cases.BaseValues[axis.Index], levels[axis.Index]));
+
+    /// <summary>Returns true if two cases have overlapping confidence intervals for their tightest limit.</summary>
+    private static bool IsWithinSamplingError(Campaign campaign, Estimate[] first, Estimate[] second)
+    {
+        if (campaign.Limits.Count == 0)
+        {
+            return true;
+        }
+
+        var margins = StressCaseVerdict.Evaluate(campaign, first)
+            .Zip(StressCaseVerdict.Evaluate(campaign, second), (one, other) => Math.Min(one.Margin, other.Margin));
+        var tightest = campaign.Objectives.Count + margins.Index().MinBy(limit => limit.Item).Index;
+        return first[tightest].Low <= second[tightest].High && second[tightest].Low <= first[tightest].High;
+    }
 
     /// <summary>Returns true if a level is known to be less adverse than another.</summary>
     private static bool IsMilder(Axis axis, double level, double other) => axis switch

@@ -92,6 +92,13 @@ public sealed class DiagnosticBag
         var hasNoLine = error is { Code: "MORE" } or { Line: 1, Column: 1, Code: not "UNKNOWN_KEY" };
         var excerpt = hasNoLine ? null : _sources.GetValueOrDefault(error.File)?.Invoke(error);
 
+        // The value of an unknown key may belong to another program, and may be a secret.
+        if (error.Code == "UNKNOWN_KEY" && excerpt is not null && excerpt.Offset < excerpt.Text.Length
+            && excerpt.Text.IndexOf(':', Math.Max(0, excerpt.Offset)) is >= 0 and var colon)
+        {
+            excerpt = excerpt with { Text = $"{excerpt.Text[..colon]}: ..." };
+        }
+
         // A URL can contain an API key.
         return excerpt is null || excerpt.Text.Contains("://", StringComparison.Ordinal) ? null : excerpt;
     }

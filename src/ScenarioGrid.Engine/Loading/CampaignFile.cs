@@ -79,7 +79,7 @@ public static class CampaignFile
         var scenario = keys.Map(map, "scenario");
         keys.CheckKnown(scenario, ScenarioKeys, FindPlace);
         var clock = new GridBinder(scenario, keys, values);
-        var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario);
+        var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario, FindCurrent(map));
         BaseValueDefaults.Apply(map, system, values);
         var hasObjectives = map.TryGet("objectives", out var section) && section is not SpecMap { Entries.Count: 0 };
         var (sweep, current) = ReadSweep(map, system, keys, values, hasObjectives);
@@ -142,6 +142,9 @@ public static class CampaignFile
         };
         return CheckAndSchedule(campaign, system, clock, problems);
     }
+
+    /// <summary>Returns the section "current", or null if there is no such map.</summary>
+    internal static SpecMap? FindCurrent(SpecMap root) => root.TryGet("current", out var node) ? node as SpecMap : null;
 
     private static Header ReadHeader(SpecMap map, KeyReader keys, DiagnosticBag problems) =>
         new(ReadName(map, keys, problems), keys.OptionalText(map, "description") ?? "", keys.Switch(map, "draft"));

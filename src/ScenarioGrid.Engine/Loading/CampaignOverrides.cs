@@ -85,6 +85,24 @@ public static class CampaignOverrides
         return (SpecMap)CopyWithChanges(upgraded, null, "", "", BaseValueDefaults.Preserve(root, upgraded, catalog));
     }
 
+    /// <summary>Reports each override that the section "current" hides, so that the verdict would ignore it.</summary>
+    /// <param name="root">The tree with the overrides applied.</param>
+    /// <param name="problems">The collector of errors.</param>
+    internal static void RejectHidden(SpecMap root, DiagnosticBag problems)
+    {
+        foreach (var entry in CampaignFile.FindCurrent(root)?.Entries ?? [])
+        {
+            if (root.TryGetNested($"scenario.instances.{entry.Key}", out var value) && IsOverride(value)
+                && !IsOverride(entry.Value))
+            {
+                problems.Add(value, "OVERRIDE", $"the verdict is about the value of {entry.Key} under 'current', which "
+                    + $"this does not change; write {Option} current.{entry.Key}=VALUE");
+            }
+        }
+    }
+
+    private static bool IsOverride(SpecNode node) => node.File.StartsWith(Option + " ", StringComparison.Ordinal);
+
     /// <summary>Returns a copy of a tree in which the nodes at some paths are replaced.</summary>
     internal static SpecMap Copy(SpecMap root, Dictionary<string, SpecNode> changes) =>
         (SpecMap)CopyWithChanges(root, null, "", "", changes);

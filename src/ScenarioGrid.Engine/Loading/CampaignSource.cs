@@ -129,6 +129,7 @@ public sealed class CampaignSource
             return null;
         }
 
+        CampaignOverrides.RejectHidden(root, problems);
         var imported = _inputs.Import(root, problems);
         if (problems.HasErrors || CollectTables(root, stored, imported, problems) is not { } tables)
         {

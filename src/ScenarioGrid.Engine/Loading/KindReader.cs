@@ -27,7 +27,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         keys.Problems.Add(scalar, "UNKNOWN_KIND", $"there is no {key} {Diagnostic.Quote(scalar.Text)}"
             + (suggestion.Length > 0
                 ? suggestion
-                : $" (known: {string.Join(", ", allowed.Order(StringComparer.Ordinal))})"));
+                : " (list them with 'scenariogrid explain', or load a plug-in with --plugin PATH)"));
         return null;
     }
 
@@ -47,7 +47,13 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
     }
 
     /// <summary>Reads the parameter values, using the default for each parameter that is omitted.</summary>
-    public double[] ReadValues(SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys)
+    /// <param name="map">The keys of the instance, shock or attack.</param>
+    /// <param name="kind">Its kind.</param>
+    /// <param name="otherKeys">The keys that are allowed besides parameters, slots and inputs.</param>
+    /// <param name="findCurrent">Returns the value of a parameter in the section "current", or null.</param>
+    public double[] ReadValues(
+        SpecMap map, ComponentKind kind, IReadOnlyCollection<string> otherKeys,
+        Func<string, SpecNode?>? findCurrent = null)
     {
         var numbers = kind.Parameters.Select(p => p.Default).ToArray();
         var names = kind.Parameters.Select(p => p.Name).ToList();
@@ -73,6 +79,18 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
             else if (kind.Parameters[i] is { IsDefaultFromData: true, ExclusionReason: null } parameter)
             {
                 CheckDefaultFromData(map, parameter);
+            }
+        }
+
+        // A default that the section "current" replaces must not make the instance invalid.
+        if (keys.Problems.Count == errorsBefore && findCurrent is not null && kind.Check(numbers).Any())
+        {
+            foreach (var (index, name) in names.Index())
+            {
+                if (findCurrent(name) is { } node && written.TryAdd(name, node))
+                {
+                    numbers[index] = values.Read(node, kind.Parameters[index]) ?? numbers[index];
+                }
             }
         }
 

@@ -23,14 +23,14 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
 
     private DiagnosticBag Problems => keys.Problems;
 
-    public BoundScenario Read(SpecMap? scenario)
+    public BoundScenario Read(SpecMap? scenario, SpecMap? current = null)
     {
         if (scenario is null)
         {
             return new BoundScenario([], [], [], [], _locations, _locations) { IsValid = false };
         }
 
-        ReadInstances(keys.Map(scenario, "instances"));
+        ReadInstances(keys.Map(scenario, "instances"), current);
         var stress = new StressBinder(catalog, keys, values, _kinds, _instances, _locations, _unbound);
         stress.Read(keys.OptionalList(scenario, "stress"));
         CheckColumnCollisions();
@@ -45,14 +45,14 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         };
     }
 
-    private void ReadInstances(SpecMap? instances)
+    private void ReadInstances(SpecMap? instances, SpecMap? current)
     {
         foreach (var entry in instances?.Entries ?? [])
         {
             if (keys.ValidateName(instances!.GetFile(entry), entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
             {
-                ReadInstance(entry.Key, map);
+                ReadInstance(entry.Key, map, current);
             }
         }
 
@@ -97,7 +97,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         }
     }
 
-    private void ReadInstance(string name, SpecMap map)
+    private void ReadInstance(string name, SpecMap map, SpecMap? current)
     {
         _locations[name] = map;
         _unbound[name] = "";
@@ -109,7 +109,9 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         }
 
         string[] otherKeys = kind.ReadsSeries ? ["kind", SeriesKey] : ["kind", .. FactorBinder.GetKeys(kind)];
-        var parameterValues = _kinds.ReadValues(map, kind, otherKeys);
+        SpecNode? FindCurrent(string parameter) =>
+            current is not null && current.TryGet($"{name}.{parameter}", out var value) ? value : null;
+        var parameterValues = _kinds.ReadValues(map, kind, otherKeys, FindCurrent);
         var slots = FactorBinder.AddAttackSlots(name, kind, _kinds.ReadSlots(map, kind));
         var series = kind.ReadsSeries && map.TryGet(SeriesKey, out var node) ? _series.Read(node) : null;
         _instances.Add(new InstanceSpec(name, kind, parameterValues, slots, null)

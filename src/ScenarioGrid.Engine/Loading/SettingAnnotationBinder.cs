@@ -86,7 +86,7 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
                 // This is not an error, so that a command can remove the sweep from a campaign.
                 annotate(constant, entry);
                 keys.Problems.Warn(entry.Value, "NO_EFFECT",
-                    $"{entry.Key} is not under sweep, presets or current, so this entry has no effect; remove it");
+                    $"{entry.Key} is not under sweep, presets or current, so its label or step is unused; remove it");
             }
         }
     }

@@ -276,6 +276,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                 continue;
             }
 
+            var advice = instanceAxes.Length > 1 ? "; list values that belong together under presets" : "";
             for (var c = 0L; c < combinations; c++)
             {
                 var rest = c;
@@ -291,7 +292,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                     var name = $"{group.Key}.{parameter}";
                     var key = instanceAxes.FirstOrDefault(a => a.Name == name)?.Name ?? instanceAxes[0].Name;
                     map.TryGetEntry(key, out var at);
-                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some configurations {message}");
+                    Problems.Add(map.File, at!.Line, at.Column, "RANGE", $"in some configurations {message}{advice}");
                 }
             }
         }

@@ -35,7 +35,7 @@ public sealed class SpecMap : SpecNode
     /// <summary>Finds the value of a key, or of a key in a nested map if the name is such as "oracles.ETH".</summary>
     internal bool TryGetNested(string name, [NotNullWhen(true)] out SpecNode? value) => TryGet(name, out value)
         || (name.Split('.', 2) is [var outer, var inner] && _byKey.GetValueOrDefault(outer)?.Value is SpecMap map
-            && map.TryGet(inner, out value));
+            && map.TryGetNested(inner, out value));
 
     internal void Append(SpecEntry entry)
     {

@@ -30,7 +30,7 @@ internal sealed class ChartContext
 
     public DecidingFigure Figure { get; }
 
-    /// <summary>The current configuration, the next step and the recommended one, as far as they exist.</summary>
+    /// <summary>The current, next, recommended and proposed configurations, as far as they exist.</summary>
     public IReadOnlyList<(string Role, EvaluatedCell Cell)> Marked { get; }
 
     /// <summary>The configurations that are set side by side. There is at least one.</summary>
@@ -209,6 +209,11 @@ internal sealed class ChartContext
         if (choice is not null && memo.Proposed is { } proposed && memo.Data.Outcome.Grid.Count > 1)
         {
             yield return (memo.GetRole(proposed).ToLowerInvariant(), proposed);
+        }
+
+        if (ProposalSummary.Find(memo) is { } proposal)
+        {
+            yield return ("proposed", proposal);
         }
     }
 

@@ -33,6 +33,7 @@ internal static partial class AssumptionsBlock
 
         List<MemoNote> notes = [new("Inputs", $"{DescribeOrigins(inputs)} {DescribeScreening(screening)}")];
         notes.AddRange(DescribeEffects(context, screening?.Effects ?? []));
+        notes.AddRange(DataNotes.Create(context.Campaign));
         notes.AddRange(ShockSummary.GetNotes(context.Campaign));
         notes.AddRange(DescribeAdaptation(context.Campaign));
         var behaviour = FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.UncalibratedBehaviour));

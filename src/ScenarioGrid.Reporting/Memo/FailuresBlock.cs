@@ -44,7 +44,7 @@ internal sealed class FailuresBlock(MemoContext context)
         table.AddFigures("Base value", r => StressCaseText.FormatBaseValue(campaign, r.Name), isOptional: true);
         table.AddText("Inputs changed", r => StressCaseText.ListChanges(campaign, r.Name), isOptional: true);
         table.AddText("Measure", result => GetLimit(result).Label);
-        foreach (var cell in context.Cells)
+        foreach (var cell in ProposalSummary.AppendToCells(context))
         {
             var column = new MemoColumn(context.GetRole(cell), IsNumeric: true);
             table.Add(column, result => FormatResult(cell, result.Name, GetLimit(result)));

@@ -42,6 +42,11 @@ internal sealed class ImpactBlock(MemoContext context)
         table.Add(new MemoColumn($"{scope} stress", IsNumeric: true), row => FormatWorstCase(stressed, row));
         table.AddFigures("Limit", row => row.Criterion.LimitText);
         table.Add(new MemoColumn("Verdict"), FormatVerdicts);
+        foreach (var proposal in ProposalSummary.AppendToCells(context).Skip(context.Cells.Count))
+        {
+            table.AddFigures(context.GetRole(proposal), row => FormatValue(proposal, row), isOptional: true);
+        }
+
         return table.Build();
     }
 

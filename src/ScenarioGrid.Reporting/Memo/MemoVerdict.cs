@@ -37,6 +37,8 @@ internal sealed class MemoVerdict(MemoContext context)
             "The scenario meets its limits" + (only.StressCases.Any(c => c.Fails) ? " in the base case" : ""),
         _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
             "In the base case only. No tested change prevents the failures under stress",
+        RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
+            "The current configuration only. This run does not support the proposal",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
         RunStatus.Pass when context.Data.Recommendation is null && Counts.Passing < Counts.Total =>

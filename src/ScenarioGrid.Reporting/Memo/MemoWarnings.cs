@@ -19,13 +19,14 @@ internal static class MemoWarnings
     private static readonly FindingCode[] CoveredCodes =
     [
         FindingCode.NoChainHalt, FindingCode.NoLiquidityFlight, FindingCode.UncalibratedBehaviour, FindingCode.Draft,
+        FindingCode.ProposalNotSupported,
     ];
 
     /// <summary>Returns the warnings that qualify the verdict, most important first.</summary>
     public static IReadOnlyList<string> GetWarnings(MemoContext context) =>
     [
-        .. FindingText.GetSentences(context.Data, context.GetFindings(FindingCode.Draft)),
-        .. ProposalSummary.GetWarnings(context),
+        .. FindingText.GetSentences(
+            context.Data, context.GetFindings(FindingCode.Draft, FindingCode.ProposalNotSupported)),
         .. TimeStepText.GetWarnings(
             context.Campaign, context.Data.Assessment, context.Proposed is { } cell ? context.Name(cell) : null),
         .. DescribeWorstCircumstance(context),

@@ -30,7 +30,7 @@ internal static class ParametersBlock
         table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
         if (proposal is not null)
         {
-            table.AddFigures("Proposal", axis => context.FormatSetting(axis, proposal.Settings[axis]));
+            table.AddFigures("Proposed", axis => context.FormatSetting(axis, proposal.Settings[axis]));
         }
 
         var unchanged = context.RecommendsChange || IsKept(context) ? "keep" : "same";

@@ -16,23 +16,9 @@ internal static class ProposalSummary
     public static EvaluatedCell? FindUndecided(MemoContext context) =>
         Find(context) is { Verdict: Verdict.Undecided } cell ? cell : null;
 
-    /// <summary>Returns a warning unless the proposal passes and no stress case breaks it.</summary>
-    public static IEnumerable<string> GetWarnings(MemoContext context)
-    {
-        if (context.Campaign.Proposal is null || context.Limits.Count == 0)
-        {
-            return [];
-        }
-
-        if (Find(context) is not { } cell)
-        {
-            return ["The proposal has no result, so this run does not support it."];
-        }
-
-        var isSound = cell is { Passes: true, IsTested: true } && !cell.StressCases.Any(result => result.Fails)
-            && !DependsOnTimeStep(context, cell) && !context.IsLeftOutOfSearch(cell);
-        return isSound ? [] : [$"The proposal is not shown to be safe. Verdict: {FormatVerdict(context, cell)}."];
-    }
+    /// <summary>Returns the configurations of the memo, followed by the proposal if it is another one.</summary>
+    public static IEnumerable<EvaluatedCell> AppendToCells(MemoContext context) =>
+        context.Cells.Append(Find(context)).OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
 
     /// <summary>Returns a note with the proposal's verdict, its figures and the cost of adopting it.</summary>
     public static IEnumerable<MemoNote> GetNotes(MemoContext context)
@@ -53,7 +39,8 @@ internal static class ProposalSummary
 
         if (context.FormatChangeCost(cell) is { } cost)
         {
-            text += $" It makes {cost} liquidatable at once.";
+            text += $" It makes {cost} liquidatable at once";
+            text += DataNotes.HasMergedAccounts(context.Campaign) ? ", measured with small accounts merged." : ".";
         }
 
         yield return new MemoNote("Proposal", text);

@@ -163,24 +163,32 @@ public sealed class StarterCampaign
     }
 
     /// <summary>Returns the alternatives to the scenario's shocks.</summary>
-    /// <remarks>A proposal must pass them. Without one, they only cause warnings.</remarks>
-    private string[] FormatAlternatives(StarterShock[] shocks)
+    /// <remarks>
+    /// A proposal must pass a fall of its asset. Other opposite moves are only assumptions, because a rally among the
+    /// uncertainties could replace the crash in their combined case.
+    /// </remarks>
+    private IEnumerable<string> FormatAlternatives(StarterShock[] shocks)
     {
-        var opposite = shocks.Where(shock => shock.OppositeSize is not null)
-            .Select(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]").ToList();
-        if (_question.Proposal is not { } proposal)
+        static string FormatMove(StarterShock shock) => $"  {shock.Name}.size: [{shock.OppositeSize} %]";
+        var opposite = shocks.Where(shock => shock.OppositeSize is not null).ToList();
+        var labels = opposite.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
+        List<string> stressCases = [];
+        if (Array.Find(shocks, shock => shock.Factor.Name == _question.Proposal?.Asset.Factor) is { } main)
         {
-            const string Heading = "assumptions:  # moves in the other direction, which also cause liquidations";
-            return opposite.Count > 0 ? [Heading, .. opposite] : [];
+            stressCases.AddRange($"  {main.Factor.Prefix}-venue.depthScale: [0.5]", $"  {main.Name}.severity: [1.2]");
+            if (main.Size > 0 && opposite.Remove(main))
+            {
+                stressCases.Add(FormatMove(main));
+            }
         }
 
-        var main = Array.Find(shocks, shock => shock.Factor.Name == proposal.Asset.Factor) ?? shocks[0];
-        return
-        [
-            "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too",
-            $"  {main.Factor.Prefix}-venue.depthScale: [0.5]", $"  {main.Name}.severity: [1.2]", .. opposite,
-        ];
+        return FormatSection("uncertainties:  # ASSUMED: stress cases, in which the limit must hold too", stressCases)
+            .Concat(FormatSection("assumptions:  # moves in the other direction", opposite.ConvertAll(FormatMove)))
+            .Concat(FormatSection("labels:", labels));
     }
+
+    private static string[] FormatSection(string heading, List<string> lines) =>
+        lines.Count > 0 ? [heading, .. lines] : [];
 
     private string Format()
     {
@@ -209,7 +217,7 @@ public sealed class StarterCampaign
             version: 1
             campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
             draft: true  # Delete this line when the values are your own.
-            description: {{Quote(question)}}
+            description: {{Quote($"{question} Borrowers are assumed not to defend their positions.")}}
             {{include}}seed: 1
             paths: 384
             scenario:

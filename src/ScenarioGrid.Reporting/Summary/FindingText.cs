@@ -66,6 +66,7 @@ internal static class FindingText
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
             FindingCode.DecisionOutlastsHorizon => DescribeDecision(finding),
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
+            FindingCode.ProposalNotSupported => "The proposal is not shown to meet the limits.",
             FindingCode.PriceRecovers => DescribeRecovery(findings),
             FindingCode.InstantRefill => DescribeRefill(findings),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),

@@ -89,6 +89,7 @@ public sealed class GuidanceTests : IDisposable
 
     [Theory]
     [InlineData("webhooks:\n  team: {signingKey: SECRET, signingKey: SECRET}")]
+    [InlineData("model: other\napi_key: SECRET")]
     [InlineData(Start + "rpc: https://example.org/SECRET")]
     public async Task Lines_that_may_contain_secrets_are_not_shown(string text) =>
         Assert.DoesNotContain("SECRET", (await ValidateAsync(text)).Error, StringComparison.Ordinal);

@@ -27,6 +27,8 @@ public class SeriesCommandTests
         Assert.Equal((0, 1), (Of("missing bars", 1).GetInt32(), Of("missing bars", 2).GetInt32()));
         Assert.Equal(
             Math.Sqrt(19.0 / 16) * Math.Log(2) * Math.Sqrt(8760), Of("annual volatility", 1).GetDouble(), 1e-12);
+        Assert.Equal(-0.5, Of("worst hour", 2).GetDouble());
+        Assert.Equal(JsonValueKind.Null, Of("worst day", 2).ValueKind);
         Assert.Equal(2, Of("returns in common", 2).GetInt32());
         Assert.Equal(1, Of("correlation", 2).GetDouble(), 1e-15);
     }

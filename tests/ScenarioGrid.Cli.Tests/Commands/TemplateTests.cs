@@ -107,10 +107,17 @@ public sealed class TemplateTests : IDisposable
     [InlineData("WETH")]
     [InlineData("WETH=75")]
     [InlineData("WETH=NaN")]
+    [InlineData("WETH=0")]
+    [InlineData("WETH=99%")]
+    [InlineData("USDe=95%")]
+    [InlineData("LINK=50%")]
     [InlineData("WETH=80%")]
     [InlineData("DAI=75%")]
-    public async Task A_threshold_that_is_not_a_change_of_a_collateral_is_rejected(string threshold)
+    public async Task A_threshold_that_is_invalid_or_that_the_book_cannot_test_is_rejected(string threshold)
     {
+        await File.AppendAllTextAsync(_folder["a.csv"], "\nUSDe,1,0.9,0.02,USD\nLINK,10,0.4,0.1,LINK\n");
+        await File.AppendAllTextAsync(_folder["p.csv"], "a,USDe,1000,0\nsaver,LINK,1000,0\n");
+
         (await InitForBookAsync($"aave-v3 --threshold {threshold}")).Expect(ExitCode.Usage);
         Assert.False(File.Exists(Campaign));
     }
@@ -127,12 +134,29 @@ public sealed class TemplateTests : IDisposable
             "--set", "limits=[lending.liquidatableAtStart.mean < 1k USD]");
 
         var post = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "summary.md"));
+        var json = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "report.json"));
+        Assert.Equal(warns, json.Contains("proposal-not-supported", StringComparison.Ordinal));
+        Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
         Assert.All([ended.Expect(ExitCode.Ok).Out, post], memo =>
         {
             Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));
             Assert.Equal(warns, memo.Contains("The proposal", StringComparison.Ordinal));
             Assert.Contains(warns ? "Verdict: fail" : "Verdict: pass", memo, StringComparison.Ordinal);
         });
+    }
+
+    [Theory]
+    [InlineData("bridge.signers=9 current.bridge.threshold=5 sweep.bridge.threshold=[5,7]", ExitCode.Ok)]
+    [InlineData("bridge.signers=7 sweep.bridge.threshold=[5,7]", ExitCode.Usage)]
+    [InlineData("bridge.threshold=3", ExitCode.Usage)]
+    [InlineData("scenario.instances.bridge.threshold=3", ExitCode.Usage)]
+    public async Task The_current_threshold_replaces_an_unusable_default_and_hides_no_override(string values, int exit)
+    {
+        (await ConsoleRun.RunAsync("init", "bridge", "--dir", _folder.Path)).Expect(ExitCode.Ok);
+
+        var overrides = values.Split(' ').SelectMany(value => new[] { "--set", value });
+
+        (await ConsoleRun.RunAsync(["validate", Campaign, .. overrides])).Expect(exit);
     }
 
     private Task<CliResult> InitForBookAsync(string arguments) => ConsoleRun.RunAsync(

@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Starters;
@@ -48,6 +49,17 @@ internal sealed class InitCommand
         var relative = Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/');
         var isOutside = Path.IsPathRooted(relative) || relative.StartsWith("../", StringComparison.Ordinal);
         return isOutside ? Path.GetFileName(path) : relative;
+    }
+
+    /// <summary>Throws a usage error if the book does not fit the campaign, so that no unusable file is left.</summary>
+    private static void RequireValid(string text, string[] folders, ParseResult parsed)
+    {
+        var problems = new DiagnosticBag();
+        string[] existing = [.. folders.Select(folder => Path.GetFullPath(folder)).Where(Directory.Exists)];
+        var inputs = InputFiles.Search(existing, parsed.GetCatalog());
+        CampaignSource.Open("campaign.yaml", Encoding.UTF8.GetBytes(text), inputs, problems)?.Bind([], problems);
+        var reasons = string.Join(". ", problems.Sorted().Select(problem => problem.Message).Distinct());
+        CommonOptions.Require(!problems.HasErrors, $"the book does not fit this template: {reasons}");
     }
 
     private Command CreateCommand()
@@ -126,6 +138,11 @@ internal sealed class InitCommand
         var proposal = parsed.GetValue(_threshold) is { } threshold ? ThresholdOption.Parse(threshold, book) : null;
         var text = StarterCampaign.Create(book, files, markets, problems, new StarterQuestion(protocol, proposal))
             ?? throw new CommandException(problems);
+        if (protocol != LendingProtocol.Unknown || proposal is not null)
+        {
+            RequireValid(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
+        }
+
         var copies = paths.Zip(names, (Path, Name) => (Path, Name))
             .Where(file => Path.GetFullPath(file.Path) != Path.GetFullPath(Path.Combine(folder, file.Name))).ToList();
         var campaign = Write(parsed, Encoding.UTF8.GetBytes(text), copies.Select(file => file.Name));

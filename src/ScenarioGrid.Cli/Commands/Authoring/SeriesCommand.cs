@@ -27,7 +27,8 @@ internal static class SeriesCommand
         var command = new Command("series",
             "Print statistics of historical price files.\n\n"
             + "Shows the volatility, extremes and kurtosis of the log returns, and their correlation "
-            + "with the first file. Several files are cut to their common period, as in a campaign. Give each "
+            + "with the first file. The worst hour and day are price changes from close to close. "
+            + "Several files are cut to their common period, as in a campaign. Give each "
             + "option once for all files, or once per file with 'auto' for its default.\n\n"
             + "Example: scenariogrid series eth.csv btc.csv --from 2020-01-01");
         command.Arguments.Add(files);
@@ -90,6 +91,8 @@ internal static class SeriesCommand
             b => Number(Math.Sqrt(returns[b].Variance * (Tick.SecondsPerYear / b.Step))));
         yield return ("lowest", b => Number(returns[b].Min));
         yield return ("highest", b => Number(returns[b].Max));
+        yield return ("worst hour", b => FindWorstChange(b, TimeSpan.SecondsPerHour));
+        yield return ("worst day", b => FindWorstChange(b, TimeSpan.SecondsPerDay));
         yield return ("excess kurtosis", b => Number(returns[b].ExcessKurtosis));
         if (files.Count == 1)
         {
@@ -106,6 +109,29 @@ internal static class SeriesCommand
         yield return ("returns in common", b => Number(files[0].CommonReturns(b, overGaps: false).Own.Length));
         yield return ("correlation", b => Correlation(b, overGaps: false));
         yield return ("correlation over gaps", b => Correlation(b, overGaps: true));
+    }
+
+    /// <summary>Returns the lowest relative change between two closing prices that are a period apart.</summary>
+    private static FormattedValue FindWorstChange(PriceBars bars, double seconds)
+    {
+        var worst = double.PositiveInfinity;
+        var start = 0;
+        foreach (var bar in bars.Rows)
+        {
+            while (bars.Rows[start].Time < bar.Time - seconds)
+            {
+                start++;
+            }
+
+            if (bars.Rows[start].Time == bar.Time - seconds)
+            {
+                worst = Math.Min(worst, bar.Close / bars.Rows[start].Close - 1);
+            }
+        }
+
+        return double.IsFinite(worst)
+            ? new FormattedValue(worst, worst.ToString("0.0 %", CultureInfo.InvariantCulture))
+            : new FormattedValue(null, "no data");
     }
 
     private static FormattedValue Number(double value) =>

@@ -23,17 +23,30 @@ internal static class ThresholdOption
         var value = text[(separator + 1)..].Trim();
         var isNumber = double.TryParse(value.TrimEnd('%'), NumberStyles.Float, CultureInfo.InvariantCulture, out var n);
         var threshold = value.EndsWith('%') ? n / 100 : n;
-        CommonOptions.Require(separator > 0 && isNumber && threshold is >= 0 and < 1,
-            $"--threshold: '{text}' must be an asset and a threshold below 100 %, such as WETH=80%");
+        CommonOptions.Require(separator > 0 && isNumber && threshold is > 0 and < 1,
+            $"--threshold: '{text}' must be an asset and a threshold between 0 and 100 %, such as WETH=80%");
 
         var name = text[..separator].Trim();
-        var supplied = book.Accounts.SelectMany(account => account.Holdings).Where(holding => holding.Supplied > 0)
-            .Select(holding => book.Assets[holding.Asset]).Distinct().ToDictionary(asset => asset.Name);
-        CommonOptions.Require(supplied.ContainsKey(name),
-            $"--threshold: no account supplies '{name}'{Suggestion.Text(name, supplied.Keys)}; "
-            + "use a name from the file of assets");
-        CommonOptions.Require(Math.Abs(threshold - supplied[name].Threshold) > 1e-9,
+        var assets = book.Assets.ToDictionary(asset => asset.Name);
+        CommonOptions.Require(assets.ContainsKey(name),
+            $"--threshold: the file of assets has no '{name}'{Suggestion.Text(name, assets.Keys)}");
+        CommonOptions.Require(Math.Abs(threshold - assets[name].Threshold) > 1e-9,
             $"--threshold: {value} is the current threshold of {name}; give the proposed one");
-        return new ThresholdProposal(supplied[name], threshold);
+        RequireTestable(assets[name], book);
+        return new ThresholdProposal(assets[name], threshold);
+    }
+
+    /// <summary>Rejects an asset for which every threshold would pass, because the book cannot show its risk.</summary>
+    private static void RequireTestable(BookAsset asset, PositionBook book)
+    {
+        var pledges = book.Accounts.Where(account => account.Holdings.Any(holding => holding.Borrowed > 0))
+            .SelectMany(account => account.Holdings).Where(holding => book.Assets[holding.Asset] == asset);
+        var backing = pledges.Where(holding => holding.Supplied > 0 && book.GetThreshold(holding) > 0).ToList();
+        CommonOptions.Require(backing.Count > 0, $"--threshold: {asset.Name} backs no debt in this book; to assess a "
+            + "new collateral, use the template without --positions");
+        CommonOptions.Require(backing.Exists(holding => holding.Threshold is null), "--threshold: every position in "
+            + $"{asset.Name} has its own threshold, as in e-mode; omit the option, and vary thresholdCut instead");
+        CommonOptions.Require(asset.Factor != BookAsset.DollarFactor, $"--threshold: {asset.Name} follows USD, so its "
+            + $"price could not fall; in the file of assets, write {asset.Name} in its column 'follows'");
     }
 }

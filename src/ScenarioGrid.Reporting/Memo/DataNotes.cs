@@ -1,0 +1,43 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Memo;
+
+/// <summary>The facts about a campaign's inputs that a reader of the memo would otherwise never see.</summary>
+internal static class DataNotes
+{
+    private const string BorrowerCount = "borrowers";
+    private const string RowCount = "rows";
+
+    /// <summary>Returns the assumptions of which loading the campaign warned, and the totals of its books.</summary>
+    public static IEnumerable<MemoNote> Create(Campaign campaign)
+    {
+        // The text after a semicolon is advice for the author of the file.
+        var caveats = campaign.Warnings.Where(warning => warning.Code == "ASSUMPTION")
+            .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.").Distinct();
+        var books = campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).Select(DescribeBook);
+        return caveats.Select(text => new MemoNote("Caveat", text)).Concat(books);
+    }
+
+    /// <summary>Returns true if a book is simulated with fewer rows than it has borrowers.</summary>
+    public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged);
+
+    private static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
+
+    private static MemoNote DescribeBook(InputTable book)
+    {
+        string Dollars(string name) => Figures.FormatDollars(GetFigure(book, name));
+        var borrowers = Prose.Count((int)GetFigure(book, BorrowerCount), "borrower");
+        var text = $"{book.Name} has {borrowers} and {Dollars("debt")} of debt. Before any shock, "
+            + $"{Dollars("liquidatableDebt")} is liquidatable and {Dollars("debtAboveCollateral")} exceeds collateral.";
+        if (IsMerged(book))
+        {
+            text += $" Merging them into {Prose.Count((int)GetFigure(book, RowCount), "row")} can hide small amounts.";
+        }
+
+        return new MemoNote("Book", $"{text} Assets that follow USD keep their price unless they have an oracle.");
+    }
+
+    private static double GetFigure(InputTable input, string name) =>
+        input.Summary.Figures.Where(figure => figure.Name == name).Sum(figure => figure.Value);
+}
