@@ -85,6 +85,12 @@ internal static class ParametersBlock
 
     private static IEnumerable<MemoNote> GetNotes(MemoContext context, Recommendation? recommendation)
     {
+        var allFail = context.Data.Cells.All(cell => cell.Verdict == Verdict.Fail);
+        if (allFail && context is { Status: RunStatus.Fail, Data.Recommendation: not null, Data.Cells.Count: > 1 })
+        {
+            yield return new MemoNote("Next", "Widen the sweep, or add other parameters to it.");
+        }
+
         if (recommendation is null)
         {
             yield break;

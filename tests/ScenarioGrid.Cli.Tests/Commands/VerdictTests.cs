@@ -110,7 +110,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [Fact]
     public async Task Setting_a_swept_parameter_gives_a_warning()
     {
-        var ended = await ConsoleRun.RunAsync("validate", VerdictFile, "--set", "b.liquidity=20M USD");
+        var ended = await ConsoleRun.RunAsync(
+            "validate", VerdictFile, "--set", "b.liquidity=20M USD", "--set", "current=");
 
         Assert.Contains("--set b.liquidity: SWEPT", ended.Error, StringComparison.Ordinal);
     }

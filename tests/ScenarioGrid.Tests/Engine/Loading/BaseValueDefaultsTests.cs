@@ -24,9 +24,10 @@ public class BaseValueDefaultsTests
 
         // Overrides and searches store a new text, from which a cluster must build the same book.
         var axis = Load("cdp-lending", Sweep).Sweep.Axes[0];
+        var section = campaign.Current is null ? "" : "current.";
         Campaign[] changed =
         [
-            Load("cdp-lending" + parameters, sections, "vaults.liquidationThreshold=60%"),
+            Load("cdp-lending" + parameters, sections, $"{section}vaults.liquidationThreshold=60%"),
             campaign.WithOnlyVariants([[new AxisValue(axis, 0.65)]]).WithPaths(8),
         ];
         Assert.All(
