@@ -508,8 +508,20 @@ public sealed class CdpLending : Component, IPositionHolder
         var isUnhealthy = position.Collateral * context.Price * _p.LiquidationThreshold < position.Debt;
         var continues = (liquidatedShare >= 1) & isUnhealthy & (position.Collateral > 0);
 
-        // The next call concerns the same accounts, each of which now owes less.
-        position.Size = Vec.Select(continues, position.Size * (position.Debt / account.Debt), position.Size);
+        ResizeAccounts(ref position, account.Debt, continues);
         return continues;
+    }
+
+    /// <summary>Prepares the next call, which concerns the same accounts, each of which now owes less.</summary>
+    /// <remarks>
+    /// Synthetic accounts have their initial size in every tick. If no call can close them, they need many calls, so
+    /// they keep that size within a tick too. Otherwise the number of calls would depend on the tick.
+    /// </remarks>
+    private void ResizeAccounts(ref Position position, Vec debtBefore, Mask continues)
+    {
+        if (Loans.Borrowers.HasBook || _p.CloseFactorFull.Value >= 1)
+        {
+            position.Size = Vec.Select(continues, position.Size * (position.Debt / debtBefore), position.Size);
+        }
     }
 }

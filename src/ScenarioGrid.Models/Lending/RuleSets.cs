@@ -21,6 +21,7 @@ internal static class RuleSets
     private const string MorphoLoss = "the rules morpho-blue deduct bad debt from deposits at once, without any fund";
     private const string CompoundLimit = "the rules compound-v2 lend up to the liquidation threshold";
     private const string CompoundClose = "the rules compound-v2 apply closeFactor at every health factor";
+    private const string CompoundBonus = "the rules compound-v2 pay the same bonus at every health factor";
     private const string CompoundGrace = "the rules compound-v2 have no grace period";
 
     private static readonly CdpLending.Parameters Defaults = new();
@@ -127,7 +128,7 @@ internal static class RuleSets
         (string Name, bool Departs)[] additions =
         [
             ("maxPriceAge", isAave && !p.Loans.PriceCheck.MaxPriceAge.IsNone),
-            ("toxicStop", p.ToxicStop != ToxicRule.Ignore),
+            ("toxicStop", Apply(p).ToxicStop != ToxicRule.Ignore),
             ("reserveFactor", p.Rules == LendingRules.MorphoBlue && p.ReserveFactor > MaxMorphoFee),
         ];
         var names = string.Join(", ", candidates.Concat(additions).Where(c => c.Departs).Select(c => c.Name));
@@ -144,6 +145,7 @@ internal static class RuleSets
     {
         BorrowGap = new(0),
         CloseFactorFull = p.CloseFactor,
+        ToxicStop = ToxicRule.Ignore,
         SentinelGrace = new(0),
         PauseGrace = new(0),
     };
@@ -153,6 +155,7 @@ internal static class RuleSets
         yield return new("borrowGap", p.BorrowGap, 0, CompoundLimit);
         yield return new("closeFactorFull", p.CloseFactorFull, p.CloseFactor, CompoundClose);
         yield return new("fullCloseHealth", p.FullCloseHealth, 0, CompoundClose);
+        yield return new("toxicStop", (int)p.ToxicStop, (int)ToxicRule.Ignore, CompoundBonus);
         yield return new("sentinelGrace", p.SentinelGrace, 0, CompoundGrace);
         yield return new("pauseGrace", p.PauseGrace, 0, CompoundGrace);
         foreach (var asset in p.Loans.Borrowers.Positions?.Assets ?? [])

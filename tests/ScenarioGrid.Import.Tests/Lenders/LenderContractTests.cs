@@ -65,7 +65,7 @@ public sealed class LenderContractTests(LenderChain chain) : IClassFixture<Lende
         string[] firstMoment =
         [
             "scenario.horizon=0.001s", "scenario.tick=0.001s", "scenario.stress=[]", "paths=8", "limits=[]",
-            "assumptions={}",
+            "assumptions={}", "labels={}",
             "objectives={debt: minimise lending.debt.mean, collateral: maximise lending.collateralValue.mean}",
         ];
         var campaign = ImportedBook.LoadCampaign(await ImportAsync(version), firstMoment);

@@ -13,6 +13,10 @@ internal static class ConvergenceSetups
         // The mean-field model divides long ticks into short steps, so hours would cost more than all other kinds.
         Setup("service-pool", ("resolution", 2), (LongestTick, 60)),
 
+        // Under the rules of Compound v2, an account needs many calls.
+        Setup("cdp-lending"),
+        Setup("cdp-lending", ("rules", 3)),
+
         // The fall of the price must reduce the depth by more than one step.
         Setup("risk-steward", ("maxStep", 0.1)),
 

@@ -41,6 +41,7 @@ public sealed class LendingRulesCampaignTests : IDisposable
     [InlineData(Pair + Morpho, "sweep: {lender.closeFactor: [50 %, 100 %]}")]
     [InlineData(Pair + Morpho, "uncertainties: {lender.pauseGrace: [1h]}")]
     [InlineData(Pair + "rules: compound-v2, closeFactorFull: 100 %", "")]
+    [InlineData(Pair + "rules: compound-v2, toxicStop: dynamic-bonus", "")]
     [InlineData(Pair + "rules: compound-v2, borrowGap: 2 %", "")]
     [InlineData(Several + "rules: compound-v2, assets: {WETH: {ltv: 80 %}}", "")]
     [InlineData(Pair + "rules: aave-3.0, pauseGrace: 1h", "")]
