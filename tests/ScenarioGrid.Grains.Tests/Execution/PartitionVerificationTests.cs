@@ -106,13 +106,24 @@ public sealed class PartitionVerificationTests
         throw new GridException(GridErrorCode.ScenarioFault, "numeric-fault: value NaN");
 
     /// <summary>Starts a cluster in which one silo passes each response with measures to a function.</summary>
+    /// <remarks>
+    /// That silo is the first to return a measure. A silo chosen in advance might host only a partition without
+    /// measures, because placement depends on the order in which the silos started.
+    /// </remarks>
     private async Task<TestCluster> StartAsync(int silos, double share, Action<IIncomingGrainCallContext> alter)
     {
         async Task InterceptAsync(IIncomingGrainCallContext call)
         {
             await call.Invoke();
-            if (call.MethodName == nameof(IPartitionGrain.GetMeasures)
-                && call.TargetContext.Address.SiloAddress!.ToParsableString() == _faultySilo)
+            if (call.MethodName != nameof(IPartitionGrain.GetMeasures)
+                || call.Result is not LaneBlock[] { Length: > 0 })
+            {
+                return;
+            }
+
+            var silo = call.TargetContext.Address.SiloAddress!.ToParsableString();
+            Interlocked.CompareExchange(ref _faultySilo, silo, null);
+            if (silo == _faultySilo)
             {
                 alter(call);
             }
@@ -121,7 +132,6 @@ public sealed class PartitionVerificationTests
         var limits = new AdmissionLimits(int.MaxValue, long.MaxValue, VerifiedShare: share);
         var cluster = await TestCluster.Start(
             silos, limits: limits, configure: silo => silo.AddIncomingGrainCallFilter(InterceptAsync));
-        _faultySilo = cluster.Cluster.Silos[^1].SiloAddress.ToParsableString();
         foreach (var silo in cluster.Cluster.Silos)
         {
             // Partitions are placed only on silos whose first heartbeat the coordinator has read.
