@@ -14,7 +14,7 @@ echo 'body { margin: 1px; }' >>"$work/src/ScenarioGrid.Reporting/Html/Assets/rep
 for project in Reporting Web; do
   echo "namespace ScenarioGrid.$project; internal sealed class Added;" >"$work/src/ScenarioGrid.$project/Added.cs"
 done
-env -u SCENARIOGRID_ANALYZE dotnet build "$work/src/ScenarioGrid.Cli" -c Release -v q
+env -u SCENARIOGRID_ANALYZE DOTNET_TieredPGO=0 dotnet build "$work/src/ScenarioGrid.Cli" -c Release -v q
 
 original=$(engine_version .)
 changed=$(engine_version "$work")

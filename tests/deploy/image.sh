@@ -45,8 +45,10 @@ run_build_stage() (
   create_build_context "$work/context"
   stage=$(awk '/^FROM /{ stages++ } stages == 1' deploy/Dockerfile)
   TARGETARCH=$(dpkg --print-architecture)
-  # The build of the solution runs the analyzers. Build servers would outlive this test.
-  export TARGETARCH RunAnalyzers=false MSBUILDDISABLENODEREUSE=1 UseSharedCompilation=false
+  # The build of the solution runs the analyzers.
+  export TARGETARCH RunAnalyzers=false MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0
+  # Without the compiler server, the build takes several times as long. The server must not outlive this test.
+  trap 'dotnet build-server shutdown --vbcscompiler >/dev/null || true' EXIT
   mkdir "$work/source"
   cd "$work/source"
   # Without -r, read joins continued lines.

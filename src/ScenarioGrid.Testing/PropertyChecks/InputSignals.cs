@@ -50,21 +50,23 @@ internal sealed class InputSignals
             : (Math.Pow(10, 5 * random.NextDouble()), Math.Pow(10, 2 + 5 * random.NextDouble()));
         var values = kind.Ports.Select((port, i) => Enumerable.Range(0, IsFed(port) ? listCounts[i] * port.Rows : 0)
             .Select(_ => new double[ticks * paths]).ToArray()).ToArray();
+        var fedPorts = kind.Ports.Index().Where(port => IsFed(port.Item))
+            .Select(port => (port.Index, port.Item, subject.Ranges.Get(port.Item))).ToArray();
         for (var path = 0; path < paths; path++)
         {
             var pathRandom = new Random(unchecked(seed * 7919 + path));
-            var generator = new SignalGenerator(subject.Ranges, pathRandom, seconds, quietness, latency, sharedStart);
+            var generator = new SignalGenerator(pathRandom, seconds, quietness, latency, sharedStart);
             for (var tick = 0; tick < ticks; tick++)
             {
                 generator.Advance();
-                for (var port = 0; port < values.Length; port++)
+                foreach (var (port, info, (low, high)) in fedPorts)
                 {
-                    var info = kind.Ports[port];
                     for (var row = 0; row < values[port].Length; row++)
                     {
                         var lane = values[port][row];
                         var last = tick == 0 ? double.NaN : lane[(tick - 1) * paths + path];
-                        lane[tick * paths + path] = generator.Next(info, row / info.Rows, row % info.Rows, last);
+                        var value = generator.Next(info, row / info.Rows, row % info.Rows, last);
+                        lane[tick * paths + path] = Math.Clamp(value, low, high);
                     }
                 }
             }

@@ -17,7 +17,6 @@ internal sealed class SignalGenerator
     /// <summary>Names of cumulative ports, whose values never decrease.</summary>
     private static readonly string[] CumulativePorts = ["stolen", "slashed", "badDebt", "griefBurn"];
 
-    private readonly PortRanges _ranges;
     private readonly Random _random;
     private readonly double _volatilityPerTick;
     private readonly double _quietness;
@@ -30,17 +29,14 @@ internal sealed class SignalGenerator
     private double _price;
     private double _reserve;
 
-    /// <param name="ranges">The valid range of each port.</param>
     /// <param name="random">Random numbers of this path.</param>
     /// <param name="seconds">Length of a tick.</param>
     /// <param name="quietness">From 0 for a busy scenario to 1 for one with few flows and failures.</param>
     /// <param name="latency">Ticks until the result of an order can be read.</param>
     /// <param name="sharedStart">The initial price and base reserve of all paths, or null to draw them.</param>
     public SignalGenerator(
-        PortRanges ranges, Random random, double seconds, double quietness, int latency,
-        (double Price, double Reserve)? sharedStart)
+        Random random, double seconds, double quietness, int latency, (double Price, double Reserve)? sharedStart)
     {
-        _ranges = ranges;
         _random = random;
         var volatility = 0.2 + 1.5 * random.NextDouble();
         _volatilityPerTick = Math.Min(volatility * Math.Sqrt(seconds / Tick.SecondsPerYear), 0.2);
@@ -66,7 +62,7 @@ internal sealed class SignalGenerator
         _reserve = Math.Clamp(_reserve * Math.Exp(0.01 * Normal()), 1e2, 1e7);
     }
 
-    /// <summary>Generates the value of a port for this tick.</summary>
+    /// <summary>Generates the value of a port for this tick. It can lie outside the valid range.</summary>
     /// <param name="port">An input, inbox, stress input or risk factor.</param>
     /// <param name="item">The index of the source instance in a list slot.</param>
     /// <param name="row">The row of the lane.</param>
@@ -74,15 +70,13 @@ internal sealed class SignalGenerator
     public double Next(PortInfo port, int item, int row, double last)
     {
         var name = port.Route?.Port ?? port.Name;
-        var value = port.Kind switch
+        return port.Kind switch
         {
             LaneKind.Factor => Normal(),
             LaneKind.StressInput => StressInput(port, last),
             LaneKind.Inbox => Flow(port, name),
             _ => Input(port, name, item, row, last),
         };
-        var (low, high) = _ranges.Get(name, port);
-        return Math.Clamp(value, low, high);
     }
 
     private double Input(PortInfo port, string name, int item, int row, double last) => (port.Unit.Name, name) switch
