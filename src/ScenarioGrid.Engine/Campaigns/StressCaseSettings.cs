@@ -42,8 +42,8 @@ public static class StressCaseSettings
 
             var margin = GetSmallestMargin(stressCases[earlier]);
             var level = cases.All[earlier].Settings![uncertainty];
-            var isMilder = IsMilder(cases.Axes[uncertainty], level, worst[uncertainty]);
-            var isHarsher = IsMilder(cases.Axes[uncertainty], worst[uncertainty], level);
+            var isMilder = IsMilder(campaign, uncertainty, level, worst[uncertainty]);
+            var isHarsher = IsMilder(campaign, uncertainty, worst[uncertainty], level);
             var isTied = margin == margins[uncertainty]
                 || IsWithinSamplingError(campaign, stressCases[earlier], worstEstimates[uncertainty]);
             var isWorse = isTied && (isMilder || isHarsher) ? isHarsher : margin <= margins[uncertainty];
@@ -90,7 +90,21 @@ public static class StressCaseSettings
         return first[tightest].Low <= second[tightest].High && second[tightest].Low <= first[tightest].High;
     }
 
-    /// <summary>Returns true if a level is known to be less adverse than another.</summary>
+    /// <summary>Returns true if a level is declared to be less adverse than another, or gives a weaker shock.</summary>
+    /// <remarks>
+    /// A shock of which the campaign lists no stronger form may be helpful, like a rebound. Its levels have no order.
+    /// </remarks>
+    private static bool IsMilder(Campaign campaign, int uncertainty, double level, double other)
+    {
+        var axis = campaign.StressCases.Axes[uncertainty];
+        bool IsWeaker(double first, double second) => ShockComparison.IsWeaker(campaign, axis, first, second);
+        var baseValue = campaign.StressCases.BaseValues[uncertainty];
+        var levels = Enumerable.Range(0, axis.Levels).Select(axis.Value);
+        return IsMilder(axis, level, other)
+            || (IsWeaker(level, other) && levels.Any(listed => IsWeaker(baseValue, listed)));
+    }
+
+    /// <summary>Returns true if a level is declared to be less adverse than another.</summary>
     private static bool IsMilder(Axis axis, double level, double other) => axis switch
     {
         { Setting.Uncertainty.Direction: AdverseDirection.Lower } => level > other,
