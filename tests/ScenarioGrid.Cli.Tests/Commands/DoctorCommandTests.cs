@@ -51,6 +51,16 @@ public partial class DoctorCommandTests
     }
 
     [Fact]
+    public async Task A_value_that_a_silo_would_reject_is_reported()
+    {
+        var variables = new Dictionary<string, string> { ["SCENARIOGRID_WORKERS"] = "many" };
+
+        using var child = CliProcess.StartWith(variables, "doctor", "--cluster", "none", "-o", "json");
+
+        Assert.Equal(["variables"], FindChecks((await child.WaitForExitAsync()).Expect(ExitCode.Failed), "failed"));
+    }
+
+    [Fact]
     public void Every_variable_in_the_sources_is_known()
     {
         var names = Directory.EnumerateFiles(Repository.Path("src"), "*.cs", SearchOption.AllDirectories)

@@ -115,7 +115,7 @@ internal static class MachineChecks
 
     private static string FindExistingPath(string folder)
     {
-        var path = Path.GetFullPath(folder);
+        var path = Path.GetFullPath(folder, Environment.CurrentDirectory);
         while (!Path.Exists(path) && Path.GetDirectoryName(path) is { } parent)
         {
             path = parent;

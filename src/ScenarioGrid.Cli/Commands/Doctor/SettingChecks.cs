@@ -57,7 +57,16 @@ internal static class SettingChecks
             .ToList();
         names.Sort(StringComparer.Ordinal);
         var pass = Diagnosis.Pass(names.Count == 0 ? "none is set" : $"set: {string.Join(", ", names)}");
-        return names.Select(CheckVariable).OfType<Diagnosis>().Distinct().DefaultIfEmpty(pass);
+        var problems = names.Select(CheckVariable).OfType<Diagnosis>().Distinct().ToList();
+
+        // The silo's own validation could repeat a failure, or quote a secret that was given in place of a path.
+        if (problems.TrueForAll(problem => problem.Status != DiagnosisStatus.Failed)
+            && SettingValidation.FindError() is { } error)
+        {
+            problems.Add(Diagnosis.Fail($"a silo would not start: {error}", "Correct or remove the setting."));
+        }
+
+        return problems.DefaultIfEmpty(pass);
     }
 
     public static async Task<Diagnosis> CheckClusterAsync(string? option, Terminal terminal, CancellationToken stop)
