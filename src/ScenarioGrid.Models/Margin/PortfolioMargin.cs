@@ -31,6 +31,11 @@ namespace ScenarioGrid.Models.Margin;
 /// accounts.
 /// </para>
 /// <para>
+/// Market makers and liquidators hedge at any cost. If their hedges far exceed the depth of the venues, that cost
+/// approaches the whole price, and bad debt can reach the open interest. Include the depth of every exchange on which
+/// they can hedge.
+/// </para>
+/// <para>
 /// Source: Derive (auctions, socialised losses), Hyperliquid (deleveraging). The mix of traders is assumed. Margin
 /// calls and interest are not modelled.
 /// </para>

@@ -70,7 +70,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         [Bounds(1, 31_536_000)] public Quantity<Second> Interval { get; init; } = new(3600);
 
         /// <summary>
-        /// Notional value that market makers offer per quote and per second (assumed, not calibrated).
+        /// Notional value that market makers offer per quote and unit of time (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 1e9)] public Quantity<UsdPerSecond> Depth { get; init; } = new(2e6 / 86_400);
 

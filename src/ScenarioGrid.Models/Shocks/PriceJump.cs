@@ -40,6 +40,7 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         [Bounds(0, 31_536_000)] public Quantity<Second> Fall { get; init; } = new(2400);
 
         /// <summary>Half-life of the recovery of the log price. 0 makes the move permanent.</summary>
+        [DisplayName("recovery", Zero = "never")]
         [Bounds(0, 315_360_000)] public Quantity<Second> Recovery { get; init; } = new(86_400);
     }
 

@@ -81,6 +81,7 @@ public sealed class AggregatorVenue : Venue
         /// Value of the orders within 2 % of the market price on each side. The default is that of the BTC-USD bids on
         /// Coinbase on 7 August 2026.
         /// </summary>
+        [DisplayName("depth within 2 %")]
         [Sourced("Coinbase order books", IsEstimate = true)]
         [Bounds(100, 1e11)]
         public Quantity<Usd> DepthAt2Percent { get; init; } = new(18.6e6);

@@ -39,7 +39,7 @@ public sealed partial record KindOverview(
     {
         var meaning = Shorten(ClosingRemark().Replace(XmlDocs.Summary(parameter.Property), ""));
         var choices = parameter.Choices is { } names ? $" One of {string.Join(", ", names)}." : "";
-        return [parameter.Name, KindPages.Value(parameter, parameter.Default).Text, meaning + choices];
+        return [parameter.Name, KindPages.FormatDefault(parameter).Text, meaning + choices];
     }
 
     private static string Shorten(string text) => text.Length == 0 ? "" : $"{KindPages.GetFirstSentence(text)}.";

@@ -229,7 +229,7 @@ internal static class KindPages
     private static IReadOnlyList<FormattedValue> ParameterRow(ParameterInfo parameter) =>
     [
         Text(parameter.Name),
-        Value(parameter, parameter.Default),
+        FormatDefault(parameter),
         parameter.Unit is null ? Text("") : Value(parameter, parameter.Low),
         parameter.Unit is null ? Text("") : Value(parameter, parameter.High),
         Text(DescribeType(parameter)),
@@ -249,7 +249,7 @@ internal static class KindPages
     private static Explanation Parameter(ComponentKind kind, ParameterInfo parameter)
     {
         List<Fact> facts =
-            [Fact.FromText("unit", DescribeType(parameter)), new("default", Value(parameter, parameter.Default))];
+            [Fact.FromText("unit", DescribeType(parameter)), new("default", FormatDefault(parameter))];
         facts.Add(Fact.FromText("origin", DescribeOrigin(parameter)));
         if (parameter.Unit is { } unit)
         {
@@ -301,8 +301,13 @@ internal static class KindPages
     private static Explanation Slot(ComponentKind kind, SlotInfo slot)
     {
         var instances = slot.IsList ? "one or more instances" : "an instance";
-        var summary = $"Names {instances} that {kind.NameWithArticle} is coupled to"
-            + (slot.Required ? "." : ". It is optional.");
+        var requirement = DescribeRequirement(kind, slot) switch
+        {
+            "yes" => "",
+            "no" => " It is optional.",
+            var group => $" Either {group} is required.",
+        };
+        var summary = $"Names {instances} that {kind.NameWithArticle} is coupled to.{requirement}";
         return new Explanation(
             $"{kind.Name}.{slot.Name}", "slot", summary, [], [], [Ports("ports", kind, slot.Ports.Contains)]);
     }
@@ -341,13 +346,26 @@ internal static class KindPages
     };
 
     /// <summary>Formats a value of a parameter.</summary>
-    public static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
+    private static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => Text(choices[(int)value]),
         { IsSwitch: true } => new FormattedValue(value != 0, value != 0 ? "true" : "false"),
         _ when value is Quantity.None => CellValues.None,
         _ => CellValues.Quantity(value, parameter.Unit!),
     };
+
+    /// <summary>Formats a default. Frequent events and flows of money get the units that memos use for them.</summary>
+    public static FormattedValue FormatDefault(ParameterInfo parameter)
+    {
+        var value = parameter.Default;
+        var isFrequent = parameter.Unit == PerYear.Info && value >= 2;
+
+        // A flow that is an integer per second was stated in that unit, and keeps it.
+        var isFractionalFlow = parameter.Unit?.Symbol == "USD/s" && !double.IsInteger(value);
+        return value is not Quantity.None && (isFrequent || isFractionalFlow)
+            ? new FormattedValue(value, Figures.FormatInput(parameter, value))
+            : Value(parameter, value);
+    }
 
     private static FormattedValue Text(string text) => new(text, text);
 

@@ -274,7 +274,7 @@ public class DecisionMemoTests
             """);
 
         Assert.Equal(
-            "Price jump (eth) at 6 h: recovery 0 s, size -30 %. Volatility (eth) at 1 h or later: multiple varied.",
+            "Price jump (eth) at 6 h: recovery never, size -30 %. Volatility (eth) at 1 h or later: multiple varied.",
             Assert.Single(ShockSummary.GetNotes(campaign)).Text);
     }
 
