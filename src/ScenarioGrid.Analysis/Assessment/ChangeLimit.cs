@@ -80,7 +80,9 @@ public sealed record ChangeLimit(
     internal LimitVerdict Evaluate(ComparedMeasure compared)
     {
         var comparison = IsUpperLimit ? Comparison.LessOrEqual : Comparison.GreaterOrEqual;
-        var bound = IsRelative ? Bound * Math.Abs(compared.From.Value) : Bound;
-        return LimitVerdict.Evaluate(Text, compared.Difference, comparison, bound);
+        return LimitVerdict.Evaluate(Text, compared.Difference, comparison, GetBound(compared));
     }
+
+    /// <summary>Returns the acceptable change in base units.</summary>
+    internal double GetBound(ComparedMeasure compared) => IsRelative ? Bound * Math.Abs(compared.From.Value) : Bound;
 }

@@ -41,6 +41,24 @@ public static class PathForecast
         return Math.Min(paths, MaxPaths);
     }
 
+    /// <summary>Returns a value for <c>paths</c> in two runs that would decide a limit on their difference.</summary>
+    /// <returns>A power of two, or null if the limit is decided or the difference has no bounded interval.</returns>
+    public static int? Compute(ChangeLimit limit, IEnumerable<ComparedMeasure> measures)
+    {
+        var compared = measures.First(m => m.Measure == limit.Measure && m.Statistic == limit.Statistic);
+        var difference = compared.Difference;
+        var distance = limit.GetBound(compared) - difference.Value;
+        var halfWidth = distance > 0 ? difference.High - difference.Value : difference.Value - difference.Low;
+        if (limit.Evaluate(compared).Verdict != Verdict.Undecided || !double.IsFinite(halfWidth))
+        {
+            return null;
+        }
+
+        var ratio = halfWidth / distance;
+        var paths = 4 * ratio * ratio * Math.Max(compared.From.Paths, compared.To.Paths);
+        return (int)BitOperations.RoundUpToPowerOf2((uint)double.MinNumber(paths, MaxPaths));
+    }
+
     /// <summary>Returns the estimates of the cases that matter, with the paths that each had in the sweep.</summary>
     private static IEnumerable<(Estimate[] Criteria, int Paths)> GetCases(
         Campaign campaign, EvaluatedCell cell, CellResult result)

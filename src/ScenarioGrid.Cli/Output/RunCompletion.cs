@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
@@ -53,8 +55,15 @@ internal static class RunCompletion
             ? $"{message}; folder: {folder.FullPath}"
             : $"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
         terminal.WriteMessage(folder.IsLarge
-            ? $"next: scenariogrid query {folder.Id} \"select ...\""
+            ? $"next: {ShellCommand.Format(["query", GetShortPath(folder)])} \"select ...\""
             : $"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
+    }
+
+    /// <summary>Returns the command that resumes a run, wherever its folder is and with its plug-ins.</summary>
+    public static string FormatResumeCommand(RunFolder folder)
+    {
+        var plugins = Plugin.FindAll(folder.Campaign.Catalog).SelectMany(p => new[] { "--plugin", p.FullPath });
+        return ShellCommand.Format(["resume", GetShortPath(folder), .. plugins]);
     }
 
     /// <summary>Returns the path of a run, relative to the working directory if the run lies within it.</summary>

@@ -14,7 +14,7 @@ public static class MorePathsNote
 {
     /// <summary>Creates the note for a forecast.</summary>
     /// <param name="campaign">The campaign of the run.</param>
-    /// <param name="paths">The result of <see cref="PathForecast.Compute"/>.</param>
+    /// <param name="paths">The result of <see cref="PathForecast"/>.</param>
     /// <param name="subject">The undecided result, such as "the current configuration".</param>
     /// <param name="runFolder">The path of the run folder, or null for a command that runs in it.</param>
     public static MemoNote Create(Campaign campaign, int paths, string subject, string? runFolder)

@@ -1,6 +1,8 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Web.Pages;
@@ -40,6 +42,13 @@ internal sealed record ExplorerChoice(
         }
 
         var (outcome, reason) = Describe(recommendation.Reason);
+        if (recommendation is { Reason: DecisionReason.CurrentUndecided, Current: { } current }
+            && PathForecast.Compute(data.Campaign, current, data.Results[current.Index]) is { } paths)
+        {
+            var note = MorePathsNote.Create(data.Campaign, paths, "it", runFolder: null);
+            reason = $"{reason} {note.Text} {note.Command}".TrimEnd();
+        }
+
         var searches = data.Outcome.Evidence.TacticSearches.Where(search => search.TacticsTried > 0).ToList();
         if (recommendation.Passes && searches.Count > 0 && searches.All(s => s.Cell != recommendation.Cell.Index))
         {

@@ -40,12 +40,13 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
         var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);
 
         Assert.Matches(
-            @"^interrupted with [1-9]\d* of 12 cells; continue with: scenariogrid resume done$", ended.ErrorLines[^1]);
+            @"^interrupted with [1-9]\d* of 12 cells; continue with: scenariogrid resume .+done'?$",
+            ended.ErrorLines[^1]);
         Assert.Equal("interrupted", State);
         var shown = (await ConsoleRun.RunAsync("show", Id, "--runs", _folder.Path)).Expect(ExitCode.Ok);
 
         // The signal arrives before or after the last cell. Both notes end with the command that resumes.
-        Assert.Contains("with: scenariogrid resume done", shown.Error, StringComparison.Ordinal);
+        Assert.Matches("with: scenariogrid resume .+done", shown.Error);
     }
 
     private async Task<CliResult> RunUntilSignalAsync(string signal)

@@ -198,7 +198,7 @@ public class ResumeCommandTests(SmallRun run)
             + $"exec $SG run {SmallRun.File} --runs {folder.Path} --id full");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);
 
-        Assert.Contains("then: scenariogrid resume full", ended.ErrorLines[^1], StringComparison.Ordinal);
+        Assert.Matches("then: scenariogrid resume .+full", ended.ErrorLines[^1]);
         Assert.False(File.Exists(Path.Combine(folder["full"], "report.html")));
         Assert.Empty(Directory.GetFiles(folder["full"], "*.partial", SearchOption.AllDirectories));
         using (JsonDocument.Parse(await File.ReadAllBytesAsync(Path.Combine(folder["full"], "manifest.json"))))

@@ -8,6 +8,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
+using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -76,14 +77,38 @@ internal static class CompareCommand
                 Write(comparison, parsed.GetValue(output)!, terminal);
             }
 
-            return comparison.Verdict switch
-            {
-                Verdict.Fail => ExitCode.LimitViolated,
-                Verdict.Undecided => ExitCode.Undecided,
-                _ => ExitCode.Ok,
-            };
+            AdviseMorePaths(comparison, changeLimits.OfType<ChangeLimit>(), [fromRun, toRun], terminal);
+            return GetExitCode(comparison.Verdict);
         });
         return command;
+    }
+
+    private static int GetExitCode(Verdict verdict) => verdict switch
+    {
+        Verdict.Fail => ExitCode.LimitViolated,
+        Verdict.Undecided => ExitCode.Undecided,
+        _ => ExitCode.Ok,
+    };
+
+    /// <summary>States how many paths an undecided comparison needs, with the commands that add them.</summary>
+    private static void AdviseMorePaths(
+        CellComparison comparison, IEnumerable<ChangeLimit> limits, RunFolder?[] runs, Terminal terminal)
+    {
+        if (comparison.Verdict != Verdict.Undecided
+            || limits.Max(limit => PathForecast.Compute(limit, comparison.Measures)) is not { } paths)
+        {
+            return;
+        }
+
+        var notes = runs.OfType<RunFolder>()
+            .Select(run => MorePathsNote.Create(run.Campaign, paths, "the comparison", RunCompletion.GetShortPath(run)))
+            .ToList();
+        var next = notes[0].Command is null ? "" : " Each command below creates a new run; then compare the new runs.";
+        terminal.WriteMessage(notes[0].Text + next);
+        foreach (var command in notes.Select(note => note.Command).OfType<string>().Distinct())
+        {
+            terminal.WriteMessage($"  {command}");
+        }
     }
 
     private static Argument<string> Cell(string name, string description)

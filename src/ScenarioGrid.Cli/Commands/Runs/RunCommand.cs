@@ -79,19 +79,19 @@ internal static class RunCommand
         {
             terminal.WriteMessage(FormattableString.Invariant(
                 $"interrupted with {folder.Count} of {folder.Grid.Count} cells; ")
-                + $"continue with: scenariogrid resume {folder.Id}");
+                + $"continue with: {RunCompletion.FormatResumeCommand(folder)}");
             return ExitCode.Interrupted;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             terminal.WriteMessage(
-                $"cannot write: {e.Message}; free some disk space, then: scenariogrid resume {folder.Id}");
+                $"cannot write: {e.Message}; free some disk space, then: {RunCompletion.FormatResumeCommand(folder)}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)
         {
             terminal.WriteMessage(
-                $"aborted; the finished cells are saved; continue with: scenariogrid resume {folder.Id}");
+                $"aborted; the finished cells are saved; continue with: {RunCompletion.FormatResumeCommand(folder)}");
             throw;
         }
     }

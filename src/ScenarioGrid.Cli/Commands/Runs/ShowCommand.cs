@@ -76,8 +76,8 @@ internal static class ShowCommand
         }
         else if (folder.Manifest.State != "completed")
         {
-            terminal.WriteMessage(
-                $"{folder.Id} has every cell but no report; write it with: scenariogrid resume {folder.Id}");
+            var command = RunCompletion.FormatResumeCommand(folder);
+            terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: {command}");
         }
     }
 
@@ -95,7 +95,7 @@ internal static class ShowCommand
             { State: "cancelled" } => $"{id} was cancelled with {count}",
             { Cluster: { } cluster } =>
                 $"{id} is not finished: {count} fetched; fetch more with: scenariogrid show {id} --cluster {cluster}",
-            _ => $"{id} is not finished: {count}; continue with: scenariogrid resume {id}",
+            _ => $"{id} is not finished: {count}; continue with: {RunCompletion.FormatResumeCommand(folder)}",
         };
     }
 }
