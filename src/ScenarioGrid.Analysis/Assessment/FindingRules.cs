@@ -13,7 +13,6 @@ internal static class FindingRules
     private static readonly IFindingRule[] All =
     [
         new DraftRule(),
-        new ProposalRule(),
         new LimitRule(),
         new StressCaseRule(),
         new AssumptionRule(),

@@ -6,8 +6,8 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>
-/// Derives the status of a run from its results. Only the check of the time step can change that status afterwards
-/// (<see cref="RunAssessment.Given"/>).
+/// Derives the status of a run from its results. Only the check of the time step
+/// (<see cref="RunAssessment.Given"/>) and a proposal that does not pass can change that status afterwards.
 /// </summary>
 /// <remarks>
 /// Results are added one at a time and in any order, each cell once. Memory use is constant, so this class also serves
@@ -64,8 +64,10 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
 
         var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
+        assessment = ProposalAssessment.Apply(assessment, context);
+        EvaluatedCell?[] deciding = [.. context.CurrentAndReported, context.Frontier.FindProposal(context.Campaign)];
         if (assessment.Status == RunStatus.Undecided
-            && context.CurrentAndReported.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
+            && deciding.FirstOrDefault(cell => cell?.Verdict == Verdict.Undecided) is { } open)
         {
             var paths = PathForecast.Compute(context.Campaign, open, context.Results[open.Index]);
             assessment = assessment with { PathsNeeded = paths };

@@ -15,8 +15,7 @@ internal static class TimeStepAssessment
     public static RunAssessment Apply(RunAssessment assessment, Campaign campaign, TimeStepCheck check)
     {
         var decidingCell = campaign.Current ?? check.Cases.Select(c => c.Cell).FirstOrDefault();
-        var failsOnBothGrids = check.Cases.Where(c => c.Cell == decidingCell).SelectMany(c => c.Limits)
-            .Any(limit => limit is { Verdict: Verdict.Fail, FineVerdict: Verdict.Fail });
+        var failsOnBothGrids = check.Cases.Where(c => c.Cell == decidingCell).Any(FailsOnBothGrids);
         var canChange = assessment.Status is RunStatus.Pass or RunStatus.NotTested or RunStatus.Undecided
             || (assessment.Status == RunStatus.Fail && !failsOnBothGrids);
         var severity = canChange ? FindingSeverity.Error : FindingSeverity.Warning;
@@ -36,6 +35,9 @@ internal static class TimeStepAssessment
             TimeStep = check,
         };
     }
+
+    private static bool FailsOnBothGrids(CheckedCase result) =>
+        result.Limits.Any(limit => limit is { Verdict: Verdict.Fail, FineVerdict: Verdict.Fail });
 
     /// <summary>Returns a warning if a tactic meets a limit on its own grid, but not on the finer one.</summary>
     private static IEnumerable<Finding> GetTacticFindings(CheckedTactic? tactic)
@@ -70,7 +72,7 @@ internal static class TimeStepAssessment
                     .With("value", comparison.Value)
                     .With("fineValue", comparison.FineValue);
             }
-            else if (comparison.IsUnresolved)
+            else if (comparison.IsUnresolved && !FailsOnBothGrids(result))
             {
                 yield return new Finding(FindingCode.TimeStepUnresolved, FindingSeverity.Warning)
                 {

@@ -97,9 +97,7 @@ public sealed record Campaign
     public long? Current { get; init; }
 
     /// <summary>The cell of the preset named "proposal", which is the change under discussion, or null.</summary>
-    public long? Proposal =>
-        Sweep.Presets.FirstOrDefault(preset => preset.Name.Equals("proposal", StringComparison.OrdinalIgnoreCase))
-        ?.Cell;
+    public long? Proposal => Sweep.Presets.FirstOrDefault(preset => preset.IsProposal)?.Cell;
 
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch

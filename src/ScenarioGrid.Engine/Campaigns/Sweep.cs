@@ -47,11 +47,15 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 
     /// <summary>Returns a label that names the presets of a cell, or null if it has none.</summary>
     public string? GetPresetLabel(long cell) => Presets.Any(p => p.Cell == cell)
-        ? string.Join(", ", Presets.Where(p => p.Cell == cell).Select(p => $"preset {p.Name}"))
+        ? string.Join(", ", Presets.Where(p => p.Cell == cell).Select(p => p.IsProposal ? p.Name : $"preset {p.Name}"))
         : null;
 }
 
 /// <summary>A named group of settings, such as a published recommendation.</summary>
 /// <param name="Name">Name in the campaign file.</param>
 /// <param name="Cell">The number of the design cell with the same settings, or else of an extra cell.</param>
-public sealed record Preset(string Name, long Cell);
+public sealed record Preset(string Name, long Cell)
+{
+    /// <summary>True for the preset named "proposal", which is the change under discussion.</summary>
+    internal bool IsProposal => Name.Equals("proposal", StringComparison.OrdinalIgnoreCase);
+}

@@ -54,7 +54,7 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePath(root, GetCurrentName(text[..equals])) is not { } path)
+            else if (ResolvePath(root, changes, GetCurrentName(text[..equals])) is not { } path)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
@@ -185,13 +185,13 @@ public static class CampaignOverrides
     }
 
     /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
-    private static string? ResolvePath(SpecMap root, string name)
+    private static string? ResolvePath(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
     {
         var first = name.Split('.')[0];
 
         // An instance may be named like a top-level key. A section that is not a map has no members to set.
         var namesSection = root.TryGet(first, out var section) && (section is SpecMap || first == name);
-        if (CampaignFile.Keys.Contains(name) || namesSection)
+        if (CampaignFile.Keys.Contains(name) || namesSection || earlierChanges.GetValueOrDefault(first) is SpecMap)
         {
             return name;
         }

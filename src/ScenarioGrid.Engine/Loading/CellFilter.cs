@@ -10,7 +10,8 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The filter that restricts a sweep to selected levels, by generating campaign overrides.</summary>
 /// <remarks>
 /// The levels are preserved bit for bit, so a configuration has the same results as in the full sweep. Presets are kept
-/// if they have one of the selected levels. The current configuration is always kept, because the verdict is about it.
+/// if they have one of the selected levels. The current configuration and the proposal are always kept, because the
+/// verdict is about them.
 /// </remarks>
 public static class CellFilter
 {
@@ -70,7 +71,8 @@ public static class CellFilter
     private static IEnumerable<string> FilterPresets(Campaign campaign, List<(int Axis, double[] Values)> wanted)
     {
         var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        bool IsWanted(long cell) => wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
+        bool IsWanted(long cell) =>
+            cell == campaign.Proposal || wanted.TrueForAll(w => w.Values.Contains(grid.Settings(cell)[w.Axis]));
         if (campaign.Sweep.Presets.Any(p => !IsWanted(p.Cell)))
         {
             string FormatSetting(Axis axis, double value) => $"{axis.Name}: {FormatExactly(axis, value)}";

@@ -82,6 +82,12 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                 + "so the verdict will not be about it; add it to the list");
         }
 
+        if (sweep.Presets.FirstOrDefault(preset => preset.IsProposal) is { } proposal && !only.Contains(proposal.Cell))
+        {
+            Problems.Warn(list, "PROPOSAL_OMITTED", FormattableString.Invariant(
+                $"only omits cell {proposal.Cell}, the proposal, so it will not be assessed; add it to the list"));
+        }
+
         long? Renumber(long? cell) =>
             cell is { } old && Array.BinarySearch(only, old) is >= 0 and var index ? index : null;
         return (sweep with

@@ -13,7 +13,8 @@ internal static class ServiceText
         var median = Describe(curve.Median, curve.FullService);
         var tail = Describe(curve.Tail, curve.FullService);
         var weakest = curve.WeakestInstance is { } name ? $" The instance with the lowest service is {name}." : "";
-        return $"On the median path, service {median}. At the 95th percentile it {tail}.{weakest}";
+        return $"On the median path, service {median}. At the 95th percentile it {tail}.{weakest} "
+            + "Service measures how well the system works for its users, from 0 % to 100 %.";
     }
 
     private static string Describe(ServiceLoss loss, double fullService)

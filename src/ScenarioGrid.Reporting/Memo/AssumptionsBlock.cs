@@ -67,6 +67,11 @@ internal static partial class AssumptionsBlock
             2 => " Another assumption also worsens a verdict.",
             _ => $" Another {effects.Count - 1} assumptions worsen a verdict.",
         };
+        if (context.Campaign.Proposal is not null)
+        {
+            others = $" Other configurations may be affected too.{others}";
+        }
+
         var effectOnClaim = first switch
         {
             { VerdictBefore: Verdict.Undecided } => "causes a failure",

@@ -30,9 +30,15 @@ internal static class DataNotes
         var borrowers = Prose.Count((int)GetFigure(book, BorrowerCount), "borrower");
         var text = $"{book.Name} has {borrowers} and {Dollars("debt")} of debt. Before any shock, "
             + $"{Dollars("liquidatableDebt")} is liquidatable and {Dollars("debtAboveCollateral")} exceeds collateral.";
+        if (GetFigure(book, "debtAboveCollateral") > 0)
+        {
+            text += " The figures for bad debt include this existing shortfall.";
+        }
+
         if (IsMerged(book))
         {
-            text += $" Merging them into {Prose.Count((int)GetFigure(book, RowCount), "row")} can hide small amounts.";
+            var rows = Prose.Count((int)GetFigure(book, RowCount), "row");
+            text += $" Merging the accounts into {rows} can hide small amounts.";
         }
 
         return new MemoNote("Book", $"{text} Assets that follow USD keep their price unless they have an oracle.");

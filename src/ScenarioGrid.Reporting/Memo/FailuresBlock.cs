@@ -19,7 +19,7 @@ internal sealed class FailuresBlock(MemoContext context)
         [
             DescribeError(), DescribeUntested(attacks), .. attacks.GetNotes(), DescribeNearestFailure(),
             .. context.Data.Outcome.ReverseStressNotes.Select(note => new MemoNote("Reverse stress", note)),
-            DescribeStressCases(cases.Count), .. attacks.GetTactics(),
+            DescribeStressCases(cases.Count), .. attacks.GetTactics(), .. DescribeCombinedCases(),
         ];
         return new MemoBlock(
             "failures", "What breaks it", [.. attacks.CreateTable(), .. CreateTable(cases)],
@@ -29,7 +29,7 @@ internal sealed class FailuresBlock(MemoContext context)
     /// <summary>Returns the worst result of each stress case, with those of the reported configuration first.</summary>
     private List<StressCaseResult> SortCases() =>
     [
-        .. context.Cells.Reverse()
+        .. ProposalSummary.AppendToCells(context).Reverse()
             .SelectMany(cell => cell.StressCases.Where(result => result.Limits.Length > 0)
                 .OrderBy(result => result.Limits.Min(limit => limit.Margin)))
             .OrderByDescending(result => (result.Fails, result.IsInconclusive))
@@ -62,7 +62,7 @@ internal sealed class FailuresBlock(MemoContext context)
             return context.FindTightestLimit(result.Limits);
         }
 
-        var baseCase = context.Cells.Last(cell => cell.StressCases.Contains(result)).Limits;
+        var baseCase = ProposalSummary.AppendToCells(context).Last(cell => cell.StressCases.Contains(result)).Limits;
         return context.Limits.MinBy(limit => result.Limits[limit.Position].Margin - baseCase[limit.Position].Margin)!;
     }
 
@@ -128,6 +128,23 @@ internal sealed class FailuresBlock(MemoContext context)
         return items.Count == 0 ? null : new MemoNote("Not tested", string.Join(' ', items));
     }
 
+    /// <summary>Lists the levels of the combined worst case, which can differ between configurations.</summary>
+    /// <remarks>A search of tactics can choose other levels, so cases that an attack decides are omitted.</remarks>
+    private IEnumerable<MemoNote> DescribeCombinedCases()
+    {
+        var groups =
+            from cell in ProposalSummary.AppendToCells(context)
+            where cell.StressCases is [.., { Attack: null }]
+            let changes = StressCaseText.ListCombinedChanges(context.Campaign, context.Data.Results[cell.Index])
+            where changes is not null
+            group context.Name(cell) by string.Join(". ", changes.DefaultIfEmpty("No change from the base case"));
+        return groups.Select(group => new MemoNote(
+            "Combined case", $"For {Prose.List(group)}, it has these values. {group.Key}."));
+    }
+
+    private static bool HasCaseBetterThanBase(EvaluatedCell cell) => cell.StressCases.Any(
+        result => result.Limits.Zip(cell.Limits).Any(pair => pair.First.Margin > pair.Second.Margin));
+
     private MemoNote? DescribeStressCases(int count)
     {
         List<string> sentences = [];
@@ -145,6 +162,11 @@ internal sealed class FailuresBlock(MemoContext context)
         if (context.Cells.Any(cell => cell.StressCases.Any(ConfigurationText.IsUnconfirmed)))
         {
             sentences.Add("Unconfirmed: the estimates meet the limits, but not at 95 % confidence.");
+        }
+
+        if (context.Campaign.StressCases.IsUserDefined && context.Cells.Any(HasCaseBetterThanBase))
+        {
+            sentences.Add("Sampling error can make a stress case look better than the base case.");
         }
 
         return sentences.Count == 0 ? null : new MemoNote("Stress", string.Join(' ', sentences));

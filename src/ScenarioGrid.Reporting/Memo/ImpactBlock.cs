@@ -20,7 +20,7 @@ internal sealed class ImpactBlock(MemoContext context)
         }
 
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
-        MemoNote[] notes = [.. GetIntervals(), .. GetNotes()];
+        MemoNote[] notes = [.. GetIntervals(), .. GetNotes(), .. ProposalConditions.GetNotes(context.Campaign)];
         return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);
     }
 

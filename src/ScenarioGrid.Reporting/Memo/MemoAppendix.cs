@@ -10,8 +10,9 @@ public static class MemoAppendix
 {
     private const int MaxFrontierRows = 15;
 
-    private const string Dominance = "The frontier ignores limits, stress cases, reported results and differences "
-        + "within sampling error. A dominated configuration can therefore be the right choice.";
+    private const string Dominance = "A configuration is dominated if another is better in one objective and no worse "
+        + "in any. This ignores limits, stress cases, reported results and differences within sampling error. "
+        + "A dominated configuration can therefore be the right choice.";
 
     /// <summary>Returns the remaining findings and the notes on feedback loops, service and the time step.</summary>
     public static IEnumerable<string> GetSentences(ReportData data, DecisionMemo memo) =>
@@ -22,7 +23,7 @@ public static class MemoAppendix
         .. TimeStepText.DescribeGrid(data.Campaign),
         .. TimeStepText.GetNotes(data.Campaign, data.Assessment)
             .Except(TimeStepText.GetUnresolved(data.Campaign, data.Assessment)),
-        .. IsReportedDominated(data) ? [Dominance] : Array.Empty<string>(),
+        .. ShowsDominatedCell(data) ? [Dominance] : Array.Empty<string>(),
     ];
 
     /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>
@@ -37,8 +38,9 @@ public static class MemoAppendix
         return tables.Where(table => table.Rows.Count > 0);
     }
 
-    private static bool IsReportedDominated(ReportData data) => data.Reported is { } reported
-        && !data.IsOnFrontier(reported.Index) && data.Cells.Any(cell => data.IsOnFrontier(cell.Index));
+    private static bool ShowsDominatedCell(ReportData data) =>
+        data.NamedCells.Append(data.Reported).Any(cell => cell is not null && !data.IsOnFrontier(cell.Index))
+        && data.Cells.Any(cell => data.IsOnFrontier(cell.Index));
 
     /// <summary>Lists the frontier, and the memo's configurations and presets even if they are dominated.</summary>
     private static FormattedTable CreateFrontier(MemoContext context)

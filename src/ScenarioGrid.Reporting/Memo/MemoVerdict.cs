@@ -27,10 +27,14 @@ internal sealed class MemoVerdict(MemoContext context)
         RunStatus.Incomplete => "No recommendation yet",
         RunStatus.Undecided when TimeStepText.FindReason(context.Data.Assessment) is not null =>
             "Run again with a shorter time step",
+        RunStatus.Fail when ProposalSummary.FindDecisive(context) is not null => "Do not adopt the proposal",
+        _ when ProposalSummary.FindDecisive(context) is not null => "The proposal needs more evidence",
         _ when context.RecommendsChange && Counts.Total > 1 => DescribeChange(context.Proposed!),
         RunStatus.Undecided => "More evidence is needed",
         RunStatus.NotTested => "An attack cannot work in this scenario",
         RunStatus.Fail when Counts.Total == 1 => "The scenario breaches a limit",
+        RunStatus.Fail when context.Current is not null && ProposalSummary.Find(context) is { Passes: false } =>
+            "The current configuration breaches a limit, and the proposal is not shown to fix it",
         RunStatus.Fail when context.Proposed?.Verdict == Verdict.Undecided => "No configuration is shown to pass yet",
         RunStatus.Fail => "No tested configuration can be recommended",
         RunStatus.Pass when context.Cells is [var only] && Counts.Total == 1 =>
@@ -38,7 +42,9 @@ internal sealed class MemoVerdict(MemoContext context)
         _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
             "In the base case only. No tested change prevents the failures under stress",
         RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
-            "The current configuration only. This run does not support the proposal",
+            "The proposal meets the limits in the base case, but not under every stress",
+        RunStatus.Pass when context.Campaign.Proposal is not null && context.Current is not null =>
+            "No change required. The proposal also meets the limits",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
             "No change required",
         RunStatus.Pass when context.Data.Recommendation is null && Counts.Passing < Counts.Total =>
@@ -55,6 +61,17 @@ internal sealed class MemoVerdict(MemoContext context)
         }
 
         var first = context.Cells[0];
+        if (ProposalSummary.FindDecisive(context) is { } proposal)
+        {
+            var status = proposal is { Passes: true, IsTested: true }
+                ? "Attackers' tactics were not searched against the proposed configuration."
+                : Describe(proposal);
+            var baseline = TimeStepText.FindReason(context.Data.Assessment) is { } reason
+                ? $"For {context.Name(first)}, {reason}."
+                : Describe(first);
+            return [status, DescribeDecisiveFigure(proposal), baseline];
+        }
+
         string?[] sentences = context.Limits.Count == 0
             ? ["No limits are set, so nothing can fail.", DescribePrimaryObjective()]
             : [DescribeStatus(first), DescribeDecisiveFigure(first), DescribeConsequence()];
@@ -80,6 +97,13 @@ internal sealed class MemoVerdict(MemoContext context)
 
     private string DescribeChange(EvaluatedCell proposed)
     {
+        if (proposed.Index == context.Campaign.Proposal)
+        {
+            return context.Status == RunStatus.Fail
+                ? "The current configuration breaches a limit. Adopt the proposal"
+                : "Adopt the proposal";
+        }
+
         if (context.Campaign.Sweep.GetPresetLabel(proposed.Index) is { } preset)
         {
             return $"Adopt {MemoContext.Shorten(preset)}";

@@ -29,7 +29,8 @@ internal static class OptionsBlock
 
         var hasPrices = context.Campaign.Objectives.Any(objective => objective.Worth is not null);
         table.AddFigures(hasPrices ? "Net gain" : "Gain", option => FormatGain(context, option));
-        table.AddFigures("Liquidatable at once", option => context.FormatChangeCost(option.Cell) ?? "");
+        var basis = DataNotes.HasMergedAccounts(context.Campaign) ? " (merged)" : "";
+        table.AddFigures($"Liquidatable at once{basis}", option => context.FormatChangeCost(option.Cell) ?? "");
         table.Add(new MemoColumn("Verdict"), option => context.FormatQualifiedVerdict(option.Cell));
         var tables = table.Build(option => option.Cell.Index);
         return new MemoBlock("options", "Options", tables, tables.Count > 0 && hasPrices ? [DefineGain(context)] : []);

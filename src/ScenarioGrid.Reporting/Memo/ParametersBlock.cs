@@ -56,7 +56,9 @@ internal static class ParametersBlock
     }
 
     private static bool IsKept(MemoContext context) =>
-        context is { Status: RunStatus.Pass or RunStatus.NoLimits, Current: not null }
+        context.Current is not null
+        && (context.Status is RunStatus.Pass or RunStatus.NoLimits
+            || ProposalSummary.FindDecisive(context) is not null)
         && context.Data.Recommendation?.Action == RecommendedAction.Keep;
 
     /// <summary>Returns true if a configuration of the memo departs from the scenario's value of a parameter.</summary>
@@ -88,7 +90,7 @@ internal static class ParametersBlock
         var allFail = context.Data.Cells.All(cell => cell.Verdict == Verdict.Fail);
         if (allFail && context is { Status: RunStatus.Fail, Data.Recommendation: not null, Data.Cells.Count: > 1 })
         {
-            yield return new MemoNote("Next", "Widen the sweep, or add other parameters to it.");
+            yield return new MemoNote("Next", AdviseOnSweep(context));
         }
 
         if (recommendation is null)
@@ -112,6 +114,23 @@ internal static class ParametersBlock
             var steps = $"The change takes {Prose.Count(recommendation.StepCount, "step")}.";
             yield return new MemoNote("Next step", $"{steps} {DescribeNextStep(context, recommendation.NextStep)}");
         }
+    }
+
+    /// <summary>Returns advice for a sweep in which every configuration fails.</summary>
+    private static string AdviseOnSweep(MemoContext context)
+    {
+        static bool Breaches(EvaluatedCell cell, Criterion limit) => cell.StressCases.Select(result => result.Limits)
+            .Append(cell.Limits).Any(limits => limits.Length > 0 && limits[limit.Position].Verdict == Verdict.Fail);
+        var cells = context.Data.Cells;
+        var breached = context.Limits.Where(limit => cells.Any(cell => Breaches(cell, limit))).ToList();
+        if (breached.Count < 2 || breached.Exists(limit => cells.All(cell => Breaches(cell, limit))))
+        {
+            return "Widen the sweep, or add other parameters to it.";
+        }
+
+        var counts = breached.Select(limit => $"{limit.Label}: breached by {cells.Count(c => Breaches(c, limit))}.");
+        return $"The configurations breach different limits. {string.Join(' ', counts)} "
+            + "Try values between them, or add other parameters to the sweep.";
     }
 
     /// <summary>Returns true if no protocol for which a change has a cost reads its accounts from a file.</summary>

@@ -1,16 +1,20 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>The assessment of the preset named "proposal", which is the change that the reader must vote on.</summary>
-/// <remarks>The status describes the current configuration, and must not be mistaken for this verdict.</remarks>
 internal static class ProposalSummary
 {
     /// <summary>Returns the result of the proposal, or null if there is none that can be relied on.</summary>
     public static EvaluatedCell? Find(MemoContext context) =>
         context.Campaign.Proposal is { } index && !context.IsUnreliable ? context.Data.FindCell(index) : null;
+
+    /// <summary>Returns the result of the proposal if it determines the status, and otherwise null.</summary>
+    public static EvaluatedCell? FindDecisive(MemoContext context) =>
+        VerdictText.IsDecidedByProposal(context.Data.Assessment) ? Find(context) : null;
 
     /// <summary>Returns the result of the proposal if it is undecided, and otherwise null.</summary>
     public static EvaluatedCell? FindUndecided(MemoContext context) =>
@@ -39,8 +43,12 @@ internal static class ProposalSummary
 
         if (context.FormatChangeCost(cell) is { } cost)
         {
-            text += $" It makes {cost} liquidatable at once";
-            text += DataNotes.HasMergedAccounts(context.Campaign) ? ", measured with small accounts merged." : ".";
+            text += (DataNotes.HasMergedAccounts(context.Campaign), context.HasChangeCost(cell)) switch
+            {
+                (true, false) => " It makes no simulated account liquidatable at once, but merging can hide some.",
+                (true, true) => $" It makes about {cost} liquidatable at once, measured with small accounts merged.",
+                _ => $" It makes {cost} liquidatable at once.",
+            };
         }
 
         yield return new MemoNote("Proposal", text);

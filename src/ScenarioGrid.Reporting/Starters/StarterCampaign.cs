@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Starters;
 
@@ -20,6 +21,9 @@ public sealed class StarterCampaign
 
     private const double MinDepth = 10_000;
     private const double MaxDepth = 20e6;
+
+    /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
+    private const double StressSeverity = 1.2;
 
     /// <summary>The tolerated new bad debt as a share of all debt (assumed).</summary>
     private const double LimitShare = 0.01;
@@ -164,28 +168,51 @@ public sealed class StarterCampaign
 
     /// <summary>Returns the alternatives to the scenario's shocks.</summary>
     /// <remarks>
-    /// A proposal must pass a fall of its asset. Other opposite moves are only assumptions, because a rally among the
-    /// uncertainties could replace the crash in their combined case.
+    /// A proposal must pass the opposite moves too. They are listed as separate cases, because a rally among the
+    /// levels of an uncertainty could replace the crash in the combined case.
     /// </remarks>
-    private IEnumerable<string> FormatAlternatives(StarterShock[] shocks)
+    private string[] FormatAlternatives(StarterShock[] shocks)
     {
-        static string FormatMove(StarterShock shock) => $"  {shock.Name}.size: [{shock.OppositeSize} %]";
-        var opposite = shocks.Where(shock => shock.OppositeSize is not null).ToList();
-        var labels = opposite.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
-        List<string> stressCases = [];
-        if (Array.Find(shocks, shock => shock.Factor.Name == _question.Proposal?.Asset.Factor) is { } main)
+        var main = Array.Find(shocks, shock => shock.Factor.Name == _question.Proposal?.Asset.Factor);
+
+        // A threshold must be tested with a fall of its asset, however little debt that puts at risk today.
+        bool MovesAsset(StarterShock shock) => shock == main || shock.Factor.Name == main?.Factor.Underlying?.Name;
+        var opposite = shocks.Where(s => s.IsOppositeHarmful || (MovesAsset(s) && s.Size > 0)).ToList();
+        var hasRally = main is not null && opposite.Exists(shock => shock.IsCrash);
+        var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
+        var labels = FormatSection("labels:", varied.ConvertAll(
+            shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}"));
+        if (main is null)
         {
-            stressCases.AddRange($"  {main.Factor.Prefix}-venue.depthScale: [0.5]", $"  {main.Name}.severity: [1.2]");
-            if (main.Size > 0 && opposite.Remove(main))
-            {
-                stressCases.Add(FormatMove(main));
-            }
+            var moves = opposite.ConvertAll(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]");
+            return [.. FormatSection("assumptions:  # moves in the other direction", moves), .. labels];
         }
 
-        return FormatSection("uncertainties:  # ASSUMED: stress cases, in which the limit must hold too", stressCases)
-            .Concat(FormatSection("assumptions:  # moves in the other direction", opposite.ConvertAll(FormatMove)))
-            .Concat(FormatSection("labels:", labels));
+        var depth = $"{main.Factor.Prefix}-venue.depthScale";
+        string FormatCase(StarterShock shock)
+        {
+            var move = MovesAsset(shock)
+                ? $"{shock.Name}.size: {Intensify(shock.OppositeSize)} %, {depth}: 0.5"
+                : $"{shock.Name}.size: {shock.OppositeSize} %";
+
+            // The markets are correlated, so the others do not crash during a rally.
+            var unmoved = shocks.Where(other => other != shock && shock.IsCrash && other.IsCrash);
+            return $"    - {{{move}{string.Concat(unmoved.Select(other => $", {other.Name}.size: 0 %"))}}}";
+        }
+
+        return
+        [
+            "uncertainties:  # ASSUMED: stress cases, in which the limit must hold too",
+            $"  {depth}: [0.5]",
+            .. shocks.Where(MovesAsset)
+                .Select(shock => FormattableString.Invariant($"  {shock.Name}.severity: [{StressSeverity}]")),
+            .. FormatSection("  cases:  # moves in the other direction", opposite.ConvertAll(FormatCase)), .. labels,
+        ];
     }
+
+    /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
+    private static string Intensify(int percent) =>
+        (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
 
     private static string[] FormatSection(string heading, List<string> lines) =>
         lines.Count > 0 ? [heading, .. lines] : [];
@@ -208,7 +235,7 @@ public sealed class StarterCampaign
         var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
         var question = _question.Proposal is { } proposal
             ? $"Is it safe to change the liquidation threshold of {proposal.Asset.Name} from "
-                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?"
+                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?{DescribeCut(proposal)}"
             : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
@@ -226,6 +253,24 @@ public sealed class StarterCampaign
               instances:
             {{FormatChain()}}
             """;
+    }
+
+    /// <summary>States the immediate effect of a cut on the full book, which a run has only in merged form.</summary>
+    private string DescribeCut(ThresholdProposal proposal)
+    {
+        if (proposal.Threshold > proposal.Asset.Threshold)
+        {
+            return "";
+        }
+
+        var changed = proposal.Asset with { Threshold = proposal.Threshold };
+        var after = _book with { Assets = [.. _book.Assets.Select(a => a.Name == changed.Name ? changed : a)] };
+        var prices = _book.GetPrices();
+        var affected = _book.Accounts.Where(account => !_book.Evaluate(account, prices).IsLiquidatable)
+            .Select(account => after.Evaluate(account, prices)).Where(value => value.IsLiquidatable).ToList();
+        var debt = Figures.FormatDollars(affected.Sum(value => value.Debt));
+        return $" In the full book, {Percent(proposal.Threshold)} makes {Prose.Count(affected.Count, "more account")} "
+            + $"liquidatable at once, with {debt} of debt.";
     }
 
     /// <summary>Returns a chain whose gas is paid in ETH, with a market for ETH if the book has none.</summary>

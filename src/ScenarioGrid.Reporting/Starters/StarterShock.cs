@@ -8,8 +8,9 @@ namespace ScenarioGrid.Reporting.Starters;
 /// </remarks>
 /// <param name="Factor">The factor.</param>
 /// <param name="Size">The move in percent.</param>
-/// <param name="OppositeSize">A move in the other direction that also puts debt at risk, or null.</param>
-internal sealed record StarterShock(StarterFactor Factor, int Size, int? OppositeSize)
+/// <param name="OppositeSize">The move in the other direction, in percent.</param>
+/// <param name="IsOppositeHarmful">True if that move also puts debt at risk.</param>
+internal sealed record StarterShock(StarterFactor Factor, int Size, int OppositeSize, bool IsOppositeHarmful)
 {
     /// <summary>The size of a fall or a rise, in percent (assumed).</summary>
     private const int Move = 30;
@@ -21,6 +22,9 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int? Opposit
 
     /// <summary>The share of all debt that the opposite move must make liquidatable in order to be tried.</summary>
     private const double MinShareAtRisk = 0.01;
+
+    /// <summary>True for a fall of a price that is not pegged.</summary>
+    public bool IsCrash => !Factor.IsPegged && Size < 0;
 
     public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
     {
@@ -45,9 +49,9 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int? Opposit
         var isRiseWorse = Math.Max(afterFall, afterRise) >= MinShareAtRisk
             ? afterRise > afterFall
             : moving.SelectMany(other => other.Assets).Sum(total => total.Supplied - total.Borrowed) < 0;
-        var hasOpposite = Math.Min(afterFall, afterRise) >= MinShareAtRisk;
+        var isOppositeHarmful = Math.Min(afterFall, afterRise) >= MinShareAtRisk;
         var opposite = isRiseWorse ? fall : rise;
-        return new StarterShock(factor, isRiseWorse ? rise : fall, hasOpposite ? opposite : null);
+        return new StarterShock(factor, isRiseWorse ? rise : fall, opposite, isOppositeHarmful);
     }
 
     /// <summary>Returns the share of today's debt that a move makes newly liquidatable.</summary>

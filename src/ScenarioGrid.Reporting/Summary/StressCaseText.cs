@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -36,10 +37,27 @@ public static class StressCaseText
         return Join(listed) + (changes.Count > MaxListedInputs ? $" and {changes.Count - MaxListedInputs} more" : "");
     }
 
-    private static List<Change> FindChanges(Campaign campaign, string name)
+    /// <summary>Returns the inputs that a cell's combined worst case changes, or null if it has no such case.</summary>
+    internal static string[]? ListCombinedChanges(Campaign campaign, CellResult result)
     {
-        var cases = campaign.StressCases;
-        var settings = cases.All.FirstOrDefault(stressCase => stressCase.Name == name)?.Settings ?? [];
+        var cases = campaign.StressCases.All;
+        if (cases is not [.., { Settings: null }] || result.StressCases.Count < cases.Count)
+        {
+            return null;
+        }
+
+        Estimate[] baseCase = [.. campaign.CriterionStatistics()
+            .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
+        var settings = StressCaseSettings.Get(campaign, cases.Count - 1, baseCase, result.StressCases);
+        return [.. FindChanges(campaign.StressCases, settings).Select(change => Describe(campaign, change))];
+    }
+
+    private static List<Change> FindChanges(Campaign campaign, string name) => FindChanges(
+        campaign.StressCases,
+        campaign.StressCases.All.FirstOrDefault(stressCase => stressCase.Name == name)?.Settings ?? []);
+
+    private static List<Change> FindChanges(StressCaseSet cases, double[] settings)
+    {
         var changes = settings.Take(cases.Axes.Count)
             .Select((value, axis) => new Change(cases.Axes[axis], cases.BaseValues[axis], value));
         return [.. changes.Where(change => change.Value != change.BaseValue)];

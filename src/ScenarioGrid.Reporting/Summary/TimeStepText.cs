@@ -55,7 +55,7 @@ public static class TimeStepText
             yield break;
         }
 
-        var differs = GetWarnings(campaign, assessment).Any()
+        var differs = GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
             || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
         var result = differs ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")

@@ -65,6 +65,10 @@ public static class VerdictText
             return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
         });
 
+    /// <summary>Returns true if the proposal determines the status.</summary>
+    internal static bool IsDecidedByProposal(RunAssessment assessment) => assessment.Findings.Any(
+        finding => finding is { Code: FindingCode.ProposalNotSupported, Severity: FindingSeverity.Error });
+
     private static string GetReason(RunAssessment assessment, int limitCount)
     {
         var counts = assessment.Counts;
@@ -77,6 +81,7 @@ public static class VerdictText
             (RunStatus.Incomplete, _) => DescribeIncomplete(counts),
             (RunStatus.NoLimits, _) => "no limits are set, so nothing can fail",
             (RunStatus.Undecided, _) when TimeStepText.FindReason(assessment) is { } reason => reason,
+            _ when IsDecidedByProposal(assessment) => $"the proposal is not shown to meet {limits}; {tally}",
             (RunStatus.NotTested, _) => $"{tally}, but {ListUntestedAttacks(assessment)} cannot work in this scenario",
             (_, Verdict.Pass) => $"the current configuration passes; {tally}",
             (_, Verdict.Fail) => $"the current configuration fails; {tally}",

@@ -1,5 +1,7 @@
 using ScenarioGrid.Cli.Commands.Authoring;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 
@@ -83,6 +85,8 @@ public sealed class TemplateTests : IDisposable
     [InlineData("maker", "liquidationRatio: 1.25}")]
     [InlineData("aave-v3 --threshold WETH=85%", "borrowersAdapt: true")]
     [InlineData("compound --threshold WETH=0.78", "liquidationThreshold: 78 %")]
+    [InlineData("aave-v3 --threshold WETH=49%", "1 more account liquidatable at once, with 1M USD")]
+    [InlineData("aave-v3 --threshold WETH=51%", "0 more accounts")]
     [InlineData("maker --threshold WETH=50%", "proposal: {lending.liquidationRatio: 2}")]
     public async Task A_book_gets_the_rules_of_its_template(string arguments, string expected)
     {
@@ -125,7 +129,7 @@ public sealed class TemplateTests : IDisposable
     [Theory]
     [InlineData("75%", "false", false)]
     [InlineData("40%", "true", true)]
-    public async Task A_pass_warns_of_a_draft_and_of_a_proposal_that_fails(string threshold, string draft, bool warns)
+    public async Task A_run_fails_with_its_proposal_and_warns_of_a_draft(string threshold, string draft, bool warns)
     {
         (await InitForBookAsync($"aave-v3 --threshold WETH={threshold}")).Expect(ExitCode.Ok);
 
@@ -136,13 +140,50 @@ public sealed class TemplateTests : IDisposable
         var post = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "summary.md"));
         var json = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "report.json"));
         Assert.Equal(warns, json.Contains("proposal-not-supported", StringComparison.Ordinal));
+        Assert.Matches("Base case.* falls by 30 %", post);
+        Assert.Matches("Main inputs.* never repay.* 80 %", post);
+        Assert.Matches("Combined case.* 1.2 times as severe", post);
         Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
-        Assert.All([ended.Expect(ExitCode.Ok).Out, post], memo =>
+        Assert.All([ended.Expect(warns ? ExitCode.LimitViolated : ExitCode.Ok).Out, post], memo =>
         {
             Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));
-            Assert.Equal(warns, memo.Contains("The proposal", StringComparison.Ordinal));
+            Assert.Equal(warns, memo.Contains("Do not adopt", StringComparison.Ordinal));
             Assert.Contains(warns ? "Verdict: fail" : "Verdict: pass", memo, StringComparison.Ordinal);
         });
+    }
+
+    [Theory]
+    [InlineData("lending.badDebt.mean < 1B USD")]
+    [InlineData("lending.badDebt.p99 < 1M USD")]
+    public async Task Neither_a_filter_nor_an_undecided_limit_hides_a_failing_proposal(string otherLimit)
+    {
+        const string Threshold = "lending.assets.WETH.liquidationThreshold";
+        (await InitForBookAsync("aave-v3 --threshold WETH=40%")).Expect(ExitCode.Ok);
+
+        var ended = await ConsoleRun.RunAsync(
+            "run", Campaign, "--runs", _folder.Path, "--paths", "32", "--set", "extraPaths=0",
+            "--set", $"limits=[lending.liquidatableAtStart.mean < 1k USD, {otherLimit}]",
+            "--set", $"sweep={{{Threshold}: [70 %, 80 %]}}", "--cells", $"{Threshold}=80 %");
+
+        Assert.Contains("Do not adopt", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1_500_000, 300)]
+    [InlineData(1_000, 700)]
+    public async Task A_proposal_must_pass_a_fall_and_a_rise_if_its_asset_is_also_borrowed(int dollars, int ether)
+    {
+        await File.AppendAllTextAsync(_folder["a.csv"], "\nUSDC,1,0.8,0.05,USD\n");
+        await File.AppendAllTextAsync(
+            _folder["p.csv"], $"b,WETH,1000,0\nb,DAI,0,{dollars}\nc,USDC,{2800 * ether},0\nc,WETH,0,{ether}\n");
+
+        (await InitForBookAsync("aave-v3 --threshold WETH=85%")).Expect(ExitCode.Ok);
+
+        var cases = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog).StressCases;
+        var size = cases.Axes.ToList().FindIndex(axis => axis.Field == "size");
+        Assert.Contains(cases.All, stress => stress.Settings?[size] <= -0.3);
+        Assert.Contains(cases.All, stress => stress.Settings?[size] >= 0.3);
+        Assert.DoesNotContain(cases.All, stress => stress.Uncertainty == size);
     }
 
     [Theory]
