@@ -15,7 +15,7 @@ cleanup() {
 trap cleanup EXIT
 cd "$work"
 # A small budget of further paths still exercises the simulations after the sweep.
-crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extraPaths=256)
+crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extraPaths=256 --cells rollup.watchers=2)
 grid cluster up --silos 3 | tee up
 id=$(grid submit "${crisis[@]}" --id survivor --no-wait)
 victim=$(sed -n 's/^silo 2 *pid \([0-9]*\).*/\1/p' up)
