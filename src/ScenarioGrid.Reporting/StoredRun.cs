@@ -93,7 +93,7 @@ public static class StoredRun
             return result is null ? null : PassiveComparison.Create(plan.Campaign, plan.Cells, cell, result);
         }
 
-        var cells = context.CurrentAndReported
+        var cells = context.AssessedCells
             .Where(cell => PassiveBorrowers.FindUncalibrated(plan.Campaign, cell.Settings).Count > 0);
         return [.. cells.Select(Compare).OfType<PassiveComparison>()];
     }

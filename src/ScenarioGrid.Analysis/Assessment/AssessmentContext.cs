@@ -59,9 +59,9 @@ public sealed class AssessmentContext
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 
-    /// <summary>The current configuration and then the reported one, each once.</summary>
-    public IEnumerable<EvaluatedCell> CurrentAndReported =>
-        new[] { Current, Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
+    /// <summary>The current configuration, the reported one and the proposal, in that order and each once.</summary>
+    public IEnumerable<EvaluatedCell> AssessedCells => new[] { Current, Reported, Frontier.FindProposal(Campaign) }
+        .OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
 
     /// <summary>Returns a statistic of a measure in a cell, or null if the cell has no result.</summary>
     public Estimate? GetEstimate(long cell, int measure, string statistic)

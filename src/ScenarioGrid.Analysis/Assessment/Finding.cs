@@ -75,6 +75,9 @@ public enum FindingCode
     OptimumAtHighestValue,
     Draft,
     ProposalNotSupported,
+
+    /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
+    ProposalOmitted,
 }
 
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>

@@ -11,7 +11,7 @@ internal sealed class InstantRefillRule : IFindingRule
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
         var campaign = context.Campaign;
-        var passing = context.CurrentAndReported.Where(cell => cell.Passes).ToList();
+        var passing = context.AssessedCells.Where(cell => cell.Passes).ToList();
         if (passing.Count == 0 || campaign.Limits.Count == 0
             || !campaign.Instances.Any(instance => instance.Kind.Family is Family.Lending or Family.Margin))
         {

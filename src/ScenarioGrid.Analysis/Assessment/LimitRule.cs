@@ -3,11 +3,11 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Finds the limits that the current or the reported configuration does not meet in the base case.</summary>
+/// <summary>Finds the limits that an assessed configuration does not meet in the base case.</summary>
 internal sealed class LimitRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context) =>
-        context.CurrentAndReported.SelectMany(cell => Apply(context, cell));
+        context.AssessedCells.SelectMany(cell => Apply(context, cell));
 
     private static IEnumerable<Finding> Apply(AssessmentContext context, EvaluatedCell cell)
     {

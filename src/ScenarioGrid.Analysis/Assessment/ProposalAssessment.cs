@@ -13,6 +13,13 @@ internal static class ProposalAssessment
     /// <remarks>The finding is an error if the proposal determines the status, and otherwise a warning.</remarks>
     public static RunAssessment Apply(RunAssessment assessment, AssessmentContext context)
     {
+        // Monitors and searches evaluate parts of a sweep on purpose, so the omission does not change the status.
+        if (context.Campaign.Sweep.OmitsProposal)
+        {
+            var omission = new Finding(FindingCode.ProposalOmitted, FindingSeverity.Warning);
+            return assessment with { Findings = [.. assessment.Findings, omission] };
+        }
+
         if (context.Campaign is not { Proposal: { } index, Limits.Count: > 0 })
         {
             return assessment;
@@ -27,7 +34,7 @@ internal static class ProposalAssessment
             { Passes: true } when IsChallenged(context, index) => RunStatus.Pass,
             _ => RunStatus.Undecided,
         };
-        if (status == RunStatus.Pass && !proposal!.StressCases.Any(result => result.Fails))
+        if (status == RunStatus.Pass && !proposal!.StressCases.Any(result => result.Fails || result.IsInconclusive))
         {
             return assessment;
         }

@@ -65,9 +65,8 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
 
         var assessment = assessor.Assess(isFinished, disputedCells).Given(context.Campaign, context.Evidence.TimeStep);
         assessment = ProposalAssessment.Apply(assessment, context);
-        EvaluatedCell?[] deciding = [.. context.CurrentAndReported, context.Frontier.FindProposal(context.Campaign)];
         if (assessment.Status == RunStatus.Undecided
-            && deciding.FirstOrDefault(cell => cell?.Verdict == Verdict.Undecided) is { } open)
+            && context.AssessedCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided) is { } open)
         {
             var paths = PathForecast.Compute(context.Campaign, open, context.Results[open.Index]);
             assessment = assessment with { PathsNeeded = paths };

@@ -2,11 +2,11 @@ using ScenarioGrid.Analysis.Pareto;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
-/// <summary>Finds the stress cases that the current or the reported configuration does not pass.</summary>
+/// <summary>Finds the stress cases that an assessed configuration does not pass.</summary>
 /// <remarks>Only user-defined stress cases count towards the status. A default stress case gives a warning.</remarks>
 internal sealed class StressCaseRule : IFindingRule
 {
-    public IEnumerable<Finding> Apply(AssessmentContext context) => context.CurrentAndReported.SelectMany(Apply);
+    public IEnumerable<Finding> Apply(AssessmentContext context) => context.AssessedCells.SelectMany(Apply);
 
     private static IEnumerable<Finding> Apply(EvaluatedCell cell)
     {

@@ -17,9 +17,9 @@ internal sealed class TacticRule : IFindingRule
         var exhausted = evidence.AttackCases.Where(result => result.Origin == AttackCaseOrigin.RoundLimit).Take(1);
         return
         [
-            .. context.CurrentAndReported.SelectMany(DescribeFailures),
-            .. context.CurrentAndReported.SelectMany(cell => DescribeSearches(cell, searches[cell.Index])),
-            .. context.CurrentAndReported.SelectMany(cell => DescribeExclusions(cell, evidence)),
+            .. context.AssessedCells.SelectMany(DescribeFailures),
+            .. context.AssessedCells.SelectMany(cell => DescribeSearches(cell, searches[cell.Index])),
+            .. context.AssessedCells.SelectMany(cell => DescribeExclusions(cell, evidence)),
             .. exhausted.Select(_ => new Finding(FindingCode.TacticRoundsExhausted, FindingSeverity.Warning)
                 .With("cells", searches.Count)),
             .. attacks.Where(attack => attack.PinnedTactics.Count > 0).Select(DescribePins),

@@ -9,7 +9,7 @@ internal sealed class UncalibratedBehaviourRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context)
     {
-        var lenders = context.CurrentAndReported
+        var lenders = context.AssessedCells
             .SelectMany(cell => PassiveBorrowers.FindUncalibrated(context.Campaign, cell.Settings))
             .Distinct()
             .Select(name => new Finding(FindingCode.UncalibratedBehaviour, FindingSeverity.Info) { Subject = name });

@@ -26,12 +26,13 @@ internal static class DecidingCases
         CaseAddress Locate(UndecidedCase undecided) => new(undecided.Cell, undecided.StressCase is { } name
             ? campaign.StressCases.All.Index().First(entry => entry.Item.Name == name).Index
             : null);
+        var proposal = frontier.FindProposal(campaign);
         CaseAddress[] cases =
         [
             .. recommendation.Undecided.Select(Locate), .. GetRequired(campaign, recommendation.NextStep),
-            .. GetRequired(campaign, frontier.FindProposal(campaign)),
+            .. GetRequired(campaign, proposal), .. GetLikelyBreaches(proposal).Select(Locate),
         ];
-        EvaluatedCell?[] named = [recommendation.Current, recommendation.Cell];
+        EvaluatedCell?[] named = [recommendation.Current, recommendation.Cell, proposal];
         long[] reported = [.. named.Where(cell => cell is { Verdict: not Verdict.Fail }).Select(cell => cell!.Index)];
 
         // A default stress case that received more paths because its estimate breached a limit keeps receiving them.
@@ -41,6 +42,10 @@ internal static class DecidingCases
             || (address.Cell == recommendation.Cell.Index && !address.IsDefaultCase(campaign)));
         return ([.. byPriority[true]], [.. byPriority[false]]);
     }
+
+    /// <summary>Returns the default stress cases of a passing cell in which an estimate breaches a limit.</summary>
+    private static IEnumerable<UndecidedCase> GetLikelyBreaches(EvaluatedCell? cell) =>
+        cell is { Passes: true } ? UndecidedCase.FindLikelyBreaches(cell, includeCombined: true) : [];
 
     /// <summary>Returns the cases on which the verdict of a cell depends, if it is undecided.</summary>
     private static IEnumerable<CaseAddress> GetRequired(Campaign campaign, EvaluatedCell? cell)

@@ -45,13 +45,6 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
             : cases;
     }
 
-    /// <summary>Returns the default stress cases in which an estimate breaches a limit, but not clearly.</summary>
-    private static IEnumerable<UndecidedCase> GetLikelyBreaches(EvaluatedCell cell, bool includeCombined) =>
-        cell.StressCases
-            .Where(result => result is { IsAccepted: true, IsInconclusive: true })
-            .Where(result => includeCombined || result.Kind != StressCaseKind.Combined)
-            .Select(result => new UndecidedCase(cell.Index, result.Name));
-
     private ConfigurationOption CreateOption(EvaluatedCell cell, OptionKind kind, EvaluatedCell choice) => new(
         cell, kind, rule.Goal.PrimaryObjective is null ? null : rule.Goal.GetGain(cell, choice),
         ObjectiveChange.Compare(choice, cell, rule.Objectives));
@@ -127,26 +120,27 @@ internal sealed class AlternativeFinder(DecisionRule rule, CellRanking ranking, 
         if (recommendation.Current is { Verdict: not Verdict.Fail } current)
         {
             undecided.AddRange(GetUndecidedRequirements(current));
-            undecided.AddRange(GetLikelyBreaches(current, includeCombined: false));
+            undecided.AddRange(UndecidedCase.FindLikelyBreaches(current, includeCombined: false));
         }
 
         undecided.AddRange(GetUndecidedRequirements(choice));
         if (recommendation.Action == RecommendedAction.Change)
         {
-            undecided.AddRange(GetLikelyBreaches(choice, includeCombined: true));
+            undecided.AddRange(UndecidedCase.FindLikelyBreaches(choice, includeCombined: true));
         }
 
         foreach (var change in recommendation.Changes.Where(change => change.Reason == ChangeReason.Undecided))
         {
             undecided.AddRange(GetUndecidedRequirements(change.Reverted!));
-            undecided.AddRange(GetLikelyBreaches(change.Reverted!, includeCombined: false));
+            undecided.AddRange(UndecidedCase.FindLikelyBreaches(change.Reverted!, includeCombined: false));
         }
 
         if (recommendation.Reason == DecisionReason.NoBetterSurvivor)
         {
             var breaks = CellRanking.CountSingleBreaks(choice);
             var likeliest = _passing.Where(cell => CellRanking.CountSingleBreaks(cell) < breaks).MaxBy(c => c.Margin);
-            undecided.AddRange(likeliest is null ? [] : GetLikelyBreaches(likeliest, includeCombined: false));
+            undecided.AddRange(
+                likeliest is null ? [] : UndecidedCase.FindLikelyBreaches(likeliest, includeCombined: false));
         }
 
         return undecided.Concat(contenders.SelectMany(GetUndecidedRequirements));

@@ -23,7 +23,8 @@ internal enum ProgressPhase
 internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Done = null, long? Total = null)
 {
     /// <summary>The checks that follow the sweep of a run.</summary>
-    public static ProgressUpdate Deciding { get; } = new(ProgressPhase.Decide, "testing the recommendation");
+    public static ProgressUpdate Deciding { get; } =
+        new(ProgressPhase.Decide, "testing the recommendation") { IsLoggedByDefault = true };
 
     /// <summary>The completed fraction, or null if it is unknown.</summary>
     public double? Fraction { get; init; } = Total == 0 ? 1 : (double?)Done / Total;

@@ -42,6 +42,9 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
     /// </summary>
     public IReadOnlyList<long>? Only { get; init; }
 
+    /// <summary>True if the file has a preset named "proposal" that <see cref="Only"/> leaves out.</summary>
+    public bool OmitsProposal { get; init; }
+
     /// <summary>The presets in the order of the file.</summary>
     public IReadOnlyList<Preset> Presets { get; init; } = [];
 
@@ -57,5 +60,8 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 public sealed record Preset(string Name, long Cell)
 {
     /// <summary>True for the preset named "proposal", which is the change under discussion.</summary>
-    internal bool IsProposal => Name.Equals("proposal", StringComparison.OrdinalIgnoreCase);
+    internal bool IsProposal => IsProposalName(Name);
+
+    /// <summary>Returns true if a preset with this name is the proposal.</summary>
+    internal static bool IsProposalName(string name) => name.Equals("proposal", StringComparison.OrdinalIgnoreCase);
 }

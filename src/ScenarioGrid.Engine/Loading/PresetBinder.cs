@@ -26,6 +26,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
     public (Sweep Sweep, long? Current) Read(SpecMap root, Sweep sweep, bool hasObjectives)
     {
         var declared = ReadPresets(GetSection(root, "presets")).ToList();
+        CheckProposalName(declared);
         var current = GetSection(root, "current");
         if (current is not null)
         {
@@ -52,6 +53,10 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         for (var i = 0; i < cells.Count; i++)
         {
             CheckConstraints(declared[i].Map, axes, cells[i]);
+            if (current is not null && Preset.IsProposalName(declared[i].Name))
+            {
+                CheckOmittedSettings(declared[i].Map, axes, cells[i], cells[^1]);
+            }
         }
 
         return AssignCells(sweep, axes, declared, cells);
@@ -76,6 +81,38 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
                 }
 
                 yield return (entry.Key, settings);
+            }
+        }
+    }
+
+    /// <summary>Reports presets that look like the proposal, but on which the status would not depend.</summary>
+    private void CheckProposalName(List<(string Name, SpecMap Map)> presets)
+    {
+        var proposals = presets.FindAll(preset => Preset.IsProposalName(preset.Name));
+        if (proposals is [var first, var second, ..])
+        {
+            Problems.Add(second.Map, "PROPOSAL_NAME",
+                $"the presets {first.Name} and {second.Name} both name the proposal; rename one of them");
+        }
+
+        var similar = presets.Where(preset => preset.Name.Contains("propos", StringComparison.OrdinalIgnoreCase));
+        foreach (var (name, map) in similar.Where(preset => !Preset.IsProposalName(preset.Name)))
+        {
+            Problems.Warn(map, "PROPOSAL_NAME",
+                $"the run can pass even if the preset {name} fails; to require that it passes, name it proposal");
+        }
+    }
+
+    /// <summary>Rejects a proposal that would change a current setting without naming it.</summary>
+    private void CheckOmittedSettings(SpecMap proposal, List<Axis> axes, double[] proposed, double[] current)
+    {
+        foreach (var (i, axis) in axes.Index())
+        {
+            if (proposed[i] != current[i] && !proposal.TryGet(axis.Name, out _))
+            {
+                Problems.Add(proposal, "MISSING_KEY",
+                    $"the proposal omits {axis.Name}, which is {FormatValue(axis, current[i])} under current but "
+                    + $"{FormatValue(axis, proposed[i])} in the scenario; add the intended value to the proposal");
             }
         }
     }

@@ -93,6 +93,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
         return (sweep with
         {
             Only = only,
+            OmitsProposal = sweep.Presets.Any(preset => preset.IsProposal && Renumber(preset.Cell) is null),
             Presets = [.. sweep.Presets.Where(p => Renumber(p.Cell) is not null)
                 .Select(p => p with { Cell = Renumber(p.Cell)!.Value })],
         }, Renumber(current));

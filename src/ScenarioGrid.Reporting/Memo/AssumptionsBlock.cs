@@ -165,10 +165,11 @@ internal static partial class AssumptionsBlock
         var criterion = GetCriterion(context, effect);
         var before = effect.Before.Value;
 
-        // A few paths can breach a limit that all paths meet. Only the difference is then worth showing.
-        var isMisleading = effect.VerdictBefore == Verdict.Pass && criterion.Limit is { Limit: var limit }
-            && (criterion.IsHigherBetter ? before < limit : before > limit);
-        var text = isMisleading
+        // A few paths can fall on the other side of a limit than all paths. Only the difference is then worth showing.
+        var isMisleading = criterion.Limit is { Limit: var limit }
+            && (criterion.IsHigherBetter ? before < limit : before > limit) is var breaches
+            && effect.VerdictBefore == (breaches ? Verdict.Pass : Verdict.Fail);
+        var text = isMisleading || IsUnclear(effect)
             ? Figures.FormatChange(before, effect.After.Value, criterion.Unit)
             : Figures.Join(criterion.Format(before), "\u2192", criterion.Format(effect.After.Value));
         return IsUnclear(effect) ? $"{text} (unclear)" : text;

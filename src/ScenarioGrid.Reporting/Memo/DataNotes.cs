@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -17,6 +18,15 @@ internal static class DataNotes
             .Select(warning => $"{Prose.Capitalise(warning.Message.Split("; ")[0])}.").Distinct();
         var books = campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).Select(DescribeBook);
         return caveats.Select(text => new MemoNote("Caveat", text)).Concat(books);
+    }
+
+    /// <summary>Returns a sentence on depegs if a book has assets that follow the dollar.</summary>
+    public static IEnumerable<string> GetUntested(Campaign campaign)
+    {
+        var books = campaign.Instances.SelectMany(spec => spec.Kind.Data).OfType<PositionBook>();
+        return books.Any(book => book.Assets.Any(asset => asset.Factor == BookAsset.DollarFactor))
+            ? ["A depeg of any asset that follows USD and has no oracle."]
+            : [];
     }
 
     /// <summary>Returns true if a book is simulated with fewer rows than it has borrowers.</summary>
@@ -41,7 +51,7 @@ internal static class DataNotes
             text += $" Merging the accounts into {rows} can hide small amounts.";
         }
 
-        return new MemoNote("Book", $"{text} Assets that follow USD keep their price unless they have an oracle.");
+        return new MemoNote("Book", text);
     }
 
     private static double GetFigure(InputTable input, string name) =>

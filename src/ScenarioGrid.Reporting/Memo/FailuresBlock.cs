@@ -125,6 +125,7 @@ internal sealed class FailuresBlock(MemoContext context)
         }
 
         items.AddRange(attacks.GetUntested());
+        items.AddRange(DataNotes.GetUntested(context.Campaign));
         return items.Count == 0 ? null : new MemoNote("Not tested", string.Join(' ', items));
     }
 

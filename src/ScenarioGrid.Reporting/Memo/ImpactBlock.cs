@@ -12,15 +12,21 @@ internal sealed class ImpactBlock(MemoContext context)
     private const string Arrow = "\u2192";
     private const string EffectiveSample = " Crude Monte Carlo would need that many paths for the same precision.";
 
+    private readonly IReadOnlyList<EvaluatedCell> _cells = ProposalSummary.GetComparedCells(context);
+
     public MemoBlock Create()
     {
-        if (context.Cells.Count == 0)
+        if (_cells.Count == 0)
         {
             return MemoBlock.Empty;
         }
 
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
-        MemoNote[] notes = [.. GetIntervals(), .. GetNotes(), .. ProposalConditions.GetNotes(context.Campaign)];
+        MemoNote[] notes =
+        [
+            .. GetIntervals(), .. GetNotes(), .. SampleSizes.GetNotes(context, _cells),
+            .. ProposalConditions.GetNotes(context.Campaign),
+        ];
         return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);
     }
 
@@ -30,19 +36,19 @@ internal sealed class ImpactBlock(MemoContext context)
         var objectives = context.Objectives.Where(objective => !objective.IsLimited);
         var table = new TableBuilder<Row>([.. limits, .. objectives.Select(objective => new Row(objective, false))]);
         table.AddText("Measure (base case)", row => row.Criterion.Label + (row.IsUnderAttack ? ", best attack" : ""));
-        foreach (var cell in context.Cells)
+        foreach (var cell in _cells)
         {
             table.AddFigures(context.GetRole(cell), row => FormatValue(cell, row));
         }
 
-        var comparison = context.Cells.Count > 1 ? "Change" : "95 % interval";
-        table.AddFigures(comparison, FormatChangeOrInterval, isOptional: context.Cells.Count > 1);
-        var stressed = context.Cells.Where(cell => cell.StressCases.Count > 0).ToList();
-        var scope = stressed.Count == 1 && context.Cells.Count > 1 ? $"{context.GetRole(stressed[0])}, worst" : "Worst";
+        var comparison = _cells.Count > 1 ? "Change" : "95 % interval";
+        table.AddFigures(comparison, FormatChangeOrInterval, isOptional: _cells.Count > 1);
+        var stressed = _cells.Where(cell => cell.StressCases.Count > 0).ToList();
+        var scope = stressed.Count == 1 && _cells.Count > 1 ? $"{context.GetRole(stressed[0])}, worst" : "Worst";
         table.Add(new MemoColumn($"{scope} stress", IsNumeric: true), row => FormatWorstCase(stressed, row));
         table.AddFigures("Limit", row => row.Criterion.LimitText);
         table.Add(new MemoColumn("Verdict"), FormatVerdicts);
-        foreach (var proposal in ProposalSummary.AppendToCells(context).Skip(context.Cells.Count))
+        foreach (var proposal in ProposalSummary.AppendToCells(context).Skip(_cells.Count))
         {
             table.AddFigures(context.GetRole(proposal), row => FormatValue(proposal, row), isOptional: true);
         }
@@ -54,7 +60,7 @@ internal sealed class ImpactBlock(MemoContext context)
     private IReadOnlyList<MemoTable> CreateMeasureTable()
     {
         var campaign = context.Campaign;
-        var cell = context.Cells[0].Index;
+        var cell = _cells[0].Index;
         var measures = Enumerable.Range(0, campaign.Measures.Count);
         var table = new TableBuilder<int>(measures.OrderByDescending(index => campaign.Measures[index].Port.IsLoss));
         table.AddText("Measure", measure => campaign.Measures[measure].Name);
@@ -70,14 +76,14 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>Notes the intervals for which a comparison has no column, those of undecided limits first.</summary>
     private IEnumerable<MemoNote> GetIntervals()
     {
-        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(_ => context.Cells.Count > 1)
-            .OrderByDescending(limit => context.Cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided)
+        var limits = context.Limits.DistinctBy(limit => limit.Label).Where(_ => _cells.Count > 1)
+            .OrderByDescending(limit => _cells[^1].Limits[limit.Position].Verdict == Verdict.Undecided)
             .ThenBy(limit => Rank(new Row(limit, false)));
         foreach (var limit in limits)
         {
-            var intervals = context.Cells.Select(cell =>
+            var intervals = _cells.Select(cell =>
                 $"{context.GetRole(cell)}: {FormatInterval(limit, context.GetEstimate(cell, limit))}.");
-            var isOpen = context.GetEstimate(context.Cells[^1], limit) is { HasData: true } estimate
+            var isOpen = context.GetEstimate(_cells[^1], limit) is { HasData: true } estimate
                 && double.IsInfinity(limit.IsHigherBetter ? estimate.Low : estimate.High);
             var reason = isOpen ? " The paths are too few to bound it." : "";
             yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
@@ -92,7 +98,7 @@ internal sealed class ImpactBlock(MemoContext context)
     /// <summary>Notes the estimates that rest on only some of the paths, or on importance splitting.</summary>
     private IEnumerable<MemoNote> GetNotes()
     {
-        var cell = context.Cells[^1];
+        var cell = _cells[^1];
         foreach (var criterion in context.Limits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label))
         {
             var estimate = context.GetEstimate(cell, criterion);
@@ -116,7 +122,7 @@ internal sealed class ImpactBlock(MemoContext context)
             && Evaluate(attack, limit) is var result && IsInformative(attack, result)
             && (MemoContext.Rank(result.Verdict) < MemoContext.Rank(cell.Limits[limit.Position].Verdict)
                 || IsWorstCase(cell, limit, result));
-        return context.Cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
+        return _cells.Any(IsBroken) ? [new(limit, false), new(limit, true)] : [new(limit, false)];
     }
 
     /// <summary>Returns true if a tactic breaches a limit by more than the base case and every stress case.</summary>
@@ -126,7 +132,7 @@ internal sealed class ImpactBlock(MemoContext context)
         && cell.StressCases.Select(result => result.Limits).Append(cell.Limits)
             .All(limits => underTactic.Margin < limits[limit.Position].Margin);
 
-    private int Rank(Row row) => context.Cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value));
+    private int Rank(Row row) => _cells.Min(cell => MemoContext.Rank(GetVerdict(cell, row).Verdict!.Value));
 
     /// <summary>Returns the attacker's best response in the base case, or null if no attack is carried out.</summary>
     private AttackCaseResult? FindAttack(EvaluatedCell cell, Criterion limit)
@@ -152,7 +158,7 @@ internal sealed class ImpactBlock(MemoContext context)
     };
 
     private string FormatChangeOrInterval(Row row) =>
-        context.Cells.Select(cell => GetEstimate(cell, row)).ToList() switch
+        _cells.Select(cell => GetEstimate(cell, row)).ToList() switch
         {
             [{ } only] => row.Criterion.FormatInterval(only),
             [{ } from, { } to] => Figures.FormatChange(from.Value, to.Value, row.Criterion.Unit),
@@ -186,7 +192,7 @@ internal sealed class ImpactBlock(MemoContext context)
             return new MemoValue("");
         }
 
-        var verdicts = context.Cells.Select(cell => GetVerdict(cell, row)).Distinct().ToList();
+        var verdicts = _cells.Select(cell => GetVerdict(cell, row)).Distinct().ToList();
         return new MemoValue(string.Join($" {Arrow} ", verdicts.Select(value => value.Text)), verdicts[^1].Verdict);
     }
 

@@ -42,7 +42,7 @@ internal sealed class MemoVerdict(MemoContext context)
         _ when context.Data.Recommendation?.Reason == DecisionReason.NoBetterSurvivor =>
             "In the base case only. No tested change prevents the failures under stress",
         RunStatus.Pass when context.GetFindings(FindingCode.ProposalNotSupported).Count > 0 =>
-            "The proposal meets the limits in the base case, but not under every stress",
+            "The proposal meets the limits in the base case, but does not pass every stress case",
         RunStatus.Pass when context.Campaign.Proposal is not null && context.Current is not null =>
             "No change required. The proposal also meets the limits",
         _ when Counts.Total > 1 && context.Data.Recommendation?.Action == RecommendedAction.Keep =>
@@ -227,8 +227,9 @@ internal sealed class MemoVerdict(MemoContext context)
         var worst = cell.StressCases
             .Where(result => result.Fails || (!result.IsAccepted && passesBaseCase && !cell.Passes))
             .MinBy(result => (!result.Fails, IsCombined(result), result.Limits.Min(l => l.Margin)));
+        var place = cell.StressCases.Count > 0 && !failsBaseCase ? " in the base case" : "";
         return worst is null || failsBaseCase
-            ? $"{context.DescribeTightestLimit(cell.Limits)}."
+            ? $"{context.DescribeTightestLimit(cell.Limits)}{place}."
             : $"{context.DescribeTightestLimit(worst.Limits)} in {context.NameCase(worst.Name)}.";
     }
 

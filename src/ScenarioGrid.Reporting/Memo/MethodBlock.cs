@@ -44,7 +44,7 @@ internal static class MethodBlock
     {
         var campaign = context.Campaign;
         var method = campaign.RareEvent is null ? "Monte Carlo" : "Monte Carlo with importance splitting";
-        var mostPaths = context.Cells.Select(cell => context.Data.Results[cell.Index].Paths).DefaultIfEmpty().Max();
+        var mostPaths = SampleSizes.GetLargest(context);
         var refinement = mostPaths > campaign.Paths ? $" Close results received up to {mostPaths} paths." : "";
         var racing = context.Data.StoppedCount is > 0 and var stopped
             ? $" {Prose.Count(stopped, "configuration")} clearly failed and stopped early, which --exhaustive prevents."

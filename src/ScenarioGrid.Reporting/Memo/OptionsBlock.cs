@@ -16,8 +16,9 @@ internal static class OptionsBlock
             return MemoBlock.Empty;
         }
 
+        var compared = ProposalSummary.GetComparedCells(context).Select(cell => cell.Index).ToList();
         var table = new TableBuilder<ConfigurationOption>(
-            recommendation.Options.Where(option => option.Cell.Index != context.Current?.Index));
+            recommendation.Options.Where(option => !compared.Contains(option.Cell.Index)));
         var heading = $"Alternative to {context.GetRole(baseline).ToLowerInvariant()}";
         table.AddText(heading, option => Describe(context, option.Cell, baseline));
         foreach (var objective in context.Objectives.Take(MaxObjectives))

@@ -28,7 +28,7 @@ internal static class ParametersBlock
         var table = new TableBuilder<int>(axes);
         table.AddText("Parameter", context.GetLabel);
         table.AddFigures(context.GetRole(first), axis => context.FormatSetting(axis, first.Settings[axis]));
-        if (proposal is not null)
+        if (proposal is not null && context.GetRole(first) != "Proposed")
         {
             table.AddFigures("Proposed", axis => context.FormatSetting(axis, proposal.Settings[axis]));
         }
@@ -43,7 +43,8 @@ internal static class ParametersBlock
             table.AddFigures("Next step", axis => FormatTarget(axis, nextStep));
         }
 
-        if (context.Cells.Count > 1 || IsKept(context))
+        var repeatsProposal = context.Cells.Count > 1 && last.Index == proposal?.Index && !context.RecommendsChange;
+        if (!repeatsProposal && (context.Cells.Count > 1 || IsKept(context)))
         {
             var role = context.Cells.Count > 1 ? context.GetRole(last) : "Recommended";
             table.AddFigures(role, axis => FormatTarget(axis, last.Settings));

@@ -10,15 +10,21 @@ internal static class ProposalConditions
 {
     private const int MaxItems = 8;
     private const string Depth = "depthAt2Percent";
+    private const string ProtocolFee = "protocolFee";
 
-    private static readonly string[] s_keyInputs = ["volatility", Depth, "liquidity"];
+    private static readonly string[] s_keyInputs = ["volatility", Depth, "liquidity", "closeFactor", ProtocolFee];
 
-    /// <summary>Returns notes on the price moves and the main inputs, or none if there is no proposal.</summary>
+    /// <summary>The rules that were compared with the protocols' contracts (docs/validation.md).</summary>
+    private static readonly string[] s_checkedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
+
+    /// <summary>Returns notes on the price moves, main inputs and rules, or none if there is no proposal.</summary>
     public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
     {
         var moves = campaign.Shocks.Where(shock => shock is { Kind.Name: "price-jump", Time.Severity: > 0 })
             .Select(shock => DescribeMove(campaign, shock)).ToList();
         const string Scope = "The verdict does not cover larger or faster moves than those of the stress cases.";
+        var lenders = campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending).ToList();
+        var rules = lenders.SelectMany(spec => DescribeInputs(campaign, spec).Prepend(DescribeRules(campaign, spec)));
         var inputs = campaign.Instances.Where(spec => spec.Kind.Family is Family.Markets or Family.Venues)
             .SelectMany(spec => DescribeInputs(campaign, spec));
         var borrowers = campaign.Instances.Where(spec => IsPassive(campaign, spec))
@@ -27,6 +33,7 @@ internal static class ProposalConditions
         [
             new("Base case", moves.Count == 0 ? "" : $"{Join(moves)} {Scope}"),
             new("Main inputs", Join([.. borrowers, .. inputs])),
+            new("Lending rules", Join([.. rules])),
         ];
         return notes.Where(note => campaign.Proposal is not null && note.Text.Length > 0);
     }
@@ -48,8 +55,41 @@ internal static class ProposalConditions
             ? $"returns with a half-life of {QuantityFormatter.FormatDuration(Get("recovery"))}"
             : "does not return";
         var size = Figures.Format(Math.Abs(Get("size")), Fraction.Info);
-        return $"{market} {direction} by {size} {duration} and {recovery}.";
+        return $"{market} {direction} by {size} {duration} and {recovery}.{DescribeSeverity(campaign, shock)}";
     }
+
+    /// <summary>States a move at its highest severity in the stress cases. Severity scales its logarithm.</summary>
+    private static string DescribeSeverity(Campaign campaign, ShockSpec shock)
+    {
+        var cases = campaign.StressCases;
+        var axis = cases.Axes.ToList().FindIndex(axis => axis.Name == $"{shock.Name}.severity");
+        if (axis < 0 || cases.All.Max(stressCase => stressCase.Settings?[axis]) is not (> 1 and var severity))
+        {
+            return "";
+        }
+
+        var size = Math.Pow(1 + shock.Values[shock.Kind.IndexOf("size")], severity) - 1;
+        return $" At {QuantityFormat.Number(severity)} times the severity, it {(size < 0 ? "falls" : "rises")} by "
+            + $"{Figures.Format(Math.Abs(size), Fraction.Info)}.";
+    }
+
+    private static string DescribeRules(Campaign campaign, InstanceSpec lender)
+    {
+        var name = Prose.Quote(lender.Name);
+        if (!IsFixed(campaign, lender, "rules"))
+        {
+            return $"The rules of {name} depend on the configuration.";
+        }
+
+        var rules = GetChoice(lender, "rules") ?? lender.Kind.Name;
+        var verb = s_checkedRules.Contains(rules) ? "has been" : "has not been";
+        return $"The model of {name} is {rules}, which {verb} compared with the protocol's contracts.";
+    }
+
+    private static string? GetChoice(InstanceSpec spec, string parameter) =>
+        spec.Kind.IndexOf(parameter) is >= 0 and var index
+            ? spec.Kind.Parameters[index].Choices?[(int)spec.Values[index]]
+            : null;
 
     private static string Join(List<string> sentences) => string.Join(' ', sentences.Take(MaxItems))
         + (sentences.Count > MaxItems ? $" The file has {sentences.Count - MaxItems} more." : "");
@@ -58,8 +98,7 @@ internal static class ProposalConditions
         campaign.Sweep.Axes.All(axis => axis.Name != $"{spec.Name}.{parameter}");
 
     private static bool IsPassive(Campaign campaign, InstanceSpec spec) =>
-        spec.Kind.Family == Family.Lending && spec.Kind.IndexOf("policy") is >= 0 and var index
-        && spec.Kind.Parameters[index].Choices?[(int)spec.Values[index]] == "passive"
+        spec.Kind.Family == Family.Lending && GetChoice(spec, "policy") == "passive"
         && IsFixed(campaign, spec, "policy");
 
     private static IEnumerable<string> DescribeInputs(Campaign campaign, InstanceSpec spec)
@@ -70,7 +109,8 @@ internal static class ProposalConditions
             var index = spec.Kind.IndexOf(name);
             var parameter = spec.Kind.Parameters[index];
             var value = Figures.FormatInput(parameter, spec.Values[index]);
-            yield return $"{owner} {SettingLabels.GetName(name, parameter)}: {value}.";
+            var basis = name == ProtocolFee && spec.Kind.Family == Family.Lending ? " of the liquidation bonus" : "";
+            yield return $"{owner} {SettingLabels.GetName(name, parameter)}: {value}{basis}.";
         }
 
         var tables = campaign.Inputs.Where(input => input.Name.StartsWith($"{spec.Name}.", StringComparison.Ordinal));

@@ -24,6 +24,10 @@ internal static class ProposalSummary
     public static IEnumerable<EvaluatedCell> AppendToCells(MemoContext context) =>
         context.Cells.Append(Find(context)).OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
 
+    /// <summary>Returns the configurations whose figures are compared side by side, at most two.</summary>
+    public static IReadOnlyList<EvaluatedCell> GetComparedCells(MemoContext context) =>
+        context.Current is null ? context.Cells : [.. AppendToCells(context).Take(2)];
+
     /// <summary>Returns a note with the proposal's verdict, its figures and the cost of adopting it.</summary>
     public static IEnumerable<MemoNote> GetNotes(MemoContext context)
     {

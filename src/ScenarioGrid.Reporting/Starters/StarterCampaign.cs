@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Starters;
 
@@ -34,6 +33,9 @@ public sealed class StarterCampaign
     /// <summary>The share of seized collateral that Compound v2 keeps (protocolSeizeShareMantissa).</summary>
     private const double CompoundSeizeShare = 0.028;
 
+    /// <summary>The longest name of an asset that fits into a label together with the name of its threshold.</summary>
+    private const int MaxLabelledNameLength = 22;
+
     private readonly StarterQuestion _question;
     private readonly PositionBook _book;
     private readonly BookExposure _exposure;
@@ -51,6 +53,11 @@ public sealed class StarterCampaign
     }
 
     private bool IsMaker => _question.Protocol == LendingProtocol.Maker;
+
+    private bool IsCompoundV2 =>
+        _question.Protocol == LendingProtocol.Compound && _exposure.Assets.Count(total => total.Borrowed > 0) != 1;
+
+    private string ThresholdName => IsCompoundV2 ? "collateral factor" : "liquidation threshold";
 
     /// <summary>Returns the text of the campaign, or null after reporting an error.</summary>
     /// <param name="book">The book, with one row per account.</param>
@@ -180,8 +187,7 @@ public sealed class StarterCampaign
         var opposite = shocks.Where(s => s.IsOppositeHarmful || (MovesAsset(s) && s.Size > 0)).ToList();
         var hasRally = main is not null && opposite.Exists(shock => shock.IsCrash);
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
-        var labels = FormatSection("labels:", varied.ConvertAll(
-            shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}"));
+        var labels = FormatLabels(varied);
         if (main is null)
         {
             var moves = opposite.ConvertAll(shock => $"  {shock.Name}.size: [{shock.OppositeSize} %]");
@@ -210,6 +216,19 @@ public sealed class StarterCampaign
         ];
     }
 
+    private string[] FormatLabels(List<StarterShock> varied)
+    {
+        var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
+        if (IsCompoundV2 && _question.Proposal?.Asset.Name is { Length: <= MaxLabelledNameLength } asset)
+        {
+            lines.Add($"  {FormatThresholdKey(asset)}: {Quote($"{asset} {ThresholdName}")}");
+        }
+
+        return FormatSection("labels:", lines);
+    }
+
+    private static string FormatThresholdKey(string asset) => Quote($"lending.assets.{asset}.liquidationThreshold");
+
     /// <summary>Returns a move in percent at the severity of the stress cases, which scales its logarithm.</summary>
     private static string Intensify(int percent) =>
         (100 * (Math.Pow(1 + percent / 100.0, StressSeverity) - 1)).ToString("G2", CultureInfo.InvariantCulture);
@@ -234,8 +253,9 @@ public sealed class StarterCampaign
         var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
         var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
         var question = _question.Proposal is { } proposal
-            ? $"Is it safe to change the liquidation threshold of {proposal.Asset.Name} from "
-                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?{DescribeCut(proposal)}"
+            ? $"Is it safe to change the {ThresholdName} of {proposal.Asset.Name} from "
+                + $"{Percent(proposal.Asset.Threshold)} to {Percent(proposal.Threshold)}?"
+                + ThresholdCutText.Describe(_book, proposal, Percent(proposal.Threshold))
             : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
         return $$"""
             # yaml-language-server: $schema=./scenariogrid.schema.json
@@ -244,6 +264,7 @@ public sealed class StarterCampaign
             version: 1
             campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
             draft: true  # Delete this line when the values are your own.
+            # Reports quote the description as it is. Update it if you change the book or the question.
             description: {{Quote($"{question} Borrowers are assumed not to defend their positions.")}}
             {{include}}seed: 1
             paths: 384
@@ -253,24 +274,6 @@ public sealed class StarterCampaign
               instances:
             {{FormatChain()}}
             """;
-    }
-
-    /// <summary>States the immediate effect of a cut on the full book, which a run has only in merged form.</summary>
-    private string DescribeCut(ThresholdProposal proposal)
-    {
-        if (proposal.Threshold > proposal.Asset.Threshold)
-        {
-            return "";
-        }
-
-        var changed = proposal.Asset with { Threshold = proposal.Threshold };
-        var after = _book with { Assets = [.. _book.Assets.Select(a => a.Name == changed.Name ? changed : a)] };
-        var prices = _book.GetPrices();
-        var affected = _book.Accounts.Where(account => !_book.Evaluate(account, prices).IsLiquidatable)
-            .Select(account => after.Evaluate(account, prices)).Where(value => value.IsLiquidatable).ToList();
-        var debt = Figures.FormatDollars(affected.Sum(value => value.Debt));
-        return $" In the full book, {Percent(proposal.Threshold)} makes {Prose.Count(affected.Count, "more account")} "
-            + $"liquidatable at once, with {debt} of debt.";
     }
 
     /// <summary>Returns a chain whose gas is paid in ETH, with a market for ETH if the book has none.</summary>
@@ -320,7 +323,7 @@ public sealed class StarterCampaign
             LendingProtocol.AaveV3 => Pooled + "aave-3.6  # ASSUMED: older deployments follow aave-3.0",
             LendingProtocol.Morpho => Pooled + "morpho-blue",
             LendingProtocol.Maker => "kind: maker-lending",
-            LendingProtocol.Compound when _exposure.Assets.Count(total => total.Borrowed > 0) == 1 =>
+            LendingProtocol.Compound when !IsCompoundV2 =>
                 "kind: compound-lending  # ASSUMED to be Compound v3, because the accounts owe a single asset",
             LendingProtocol.Compound => $"{Pooled}compound-v2\n      {FormatCompoundFee()}",
             _ => "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another protocol or version",
@@ -389,7 +392,7 @@ public sealed class StarterCampaign
     {
         string Setting(double threshold) => IsMaker
             ? $"lending.liquidationRatio: {Ratio(threshold)}"
-            : $"{Quote($"lending.assets.{proposal.Asset.Name}.liquidationThreshold")}: {Percent(threshold)}";
+            : $"{FormatThresholdKey(proposal.Asset.Name)}: {Percent(threshold)}";
         return $$"""
             current: {{{Setting(proposal.Asset.Threshold)}}}
             presets:
@@ -428,13 +431,16 @@ public sealed class StarterCampaign
         var sweep = _question.Proposal is { } proposal ? FormatProposal(proposal) : FormatCuts();
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
         var limit = Dollars(GetExistingDollarShortfall() + LimitShare * _exposure.Debt);
+        var borrowerCosts = _question.Proposal is null
+            ? "disruption: minimise lending.liquidatableAtStart.mean"
+            : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
         return $"""
             {sweep}objectives:
               loss: minimise lending.badDebt.es99  # decides if a change is required
               ltv:
                 maximise: lending.capitalEfficiency.mean
                 worth: {worth} per point  # ASSUMED: 0.03 % of the debt
-              disruption: minimise lending.liquidatableAtStart.mean
+              {borrowerCosts}
             limits:
               - lending.badDebt.p99 < {limit}  # ASSUMED: 1 % of the debt, plus any dollar debt already above collateral
             """;

@@ -45,6 +45,7 @@ public static class PassiveBorrowerText
     private static string Name(ReportData data, long cell) => cell switch
     {
         _ when data.Campaign.Current == cell => "the current configuration",
+        _ when data.Campaign.Proposal == cell => "the proposed configuration",
         _ when data.Outcome.Grid.Count == 1 => "the scenario",
         _ => data.Recommendation is { Passes: true } ? "the recommended configuration" : "the reported configuration",
     };

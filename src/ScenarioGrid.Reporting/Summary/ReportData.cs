@@ -56,10 +56,10 @@ public sealed class ReportData
     /// <inheritdoc cref="AssessmentContext.Reported"/>
     public EvaluatedCell? Reported => _context.Reported;
 
-    /// <summary>The cells whose limits are tabulated: the current configuration if it does not pass, because it then
-    /// decides the status, and the reported configuration.</summary>
+    /// <summary>The cells whose limits are tabulated: the current configuration and the proposal if they do not pass,
+    /// because they then decide the status, and the reported configuration.</summary>
     public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        _context.CurrentAndReported.Where(cell => !cell.Passes || cell.Index == Reported!.Index);
+        _context.AssessedCells.Where(cell => !cell.Passes || cell.Index == Reported!.Index);
 
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment =>

@@ -113,6 +113,10 @@ public sealed record RunListItem(
             : null;
     }
 
+    private static bool IsDecidedByProposal(JsonElement report) => report.GetProperty("findings").EnumerateArray().Any(
+        finding => finding.GetProperty("code").ValueEquals("proposal-not-supported")
+            && finding.GetProperty("severity").ValueEquals("error"));
+
     /// <summary>
     /// Returns "; recommended: " and the settings in the report, or an empty string if there are none.
     /// </summary>
@@ -131,6 +135,11 @@ public sealed record RunListItem(
                 || recommendation.GetProperty("settings").ValueKind == JsonValueKind.Null)
             {
                 return "";
+            }
+
+            if (manifest.Status == RunStatus.Fail && IsDecidedByProposal(report.RootElement))
+            {
+                return "; do not adopt the proposal";
             }
 
             var name = recommendation.GetProperty("passes").GetBoolean() ? "recommended" : "nearest to passing";

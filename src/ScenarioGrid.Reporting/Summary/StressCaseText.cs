@@ -15,6 +15,11 @@ public static class StressCaseText
     /// <summary>Returns the label of a stress case, such as "Pool liquidity 40M USD".</summary>
     public static string GetLabel(Campaign campaign, string name)
     {
+        if (campaign.StressCases is { IsUserDefined: true, All: [.., { Settings: null } last] } && last.Name == name)
+        {
+            return "Listed uncertainties combined";
+        }
+
         var changes = campaign.StressCases.IsUserDefined ? FindChanges(campaign, name) : [];
         return changes.Count == 0 ? Prose.Capitalise(name) : Join(changes.Select(change => Describe(campaign, change)));
     }
@@ -75,6 +80,12 @@ public static class StressCaseText
         var value = campaign.StressCases.IsUserDefined
             ? FormatAsWritten(axis, change.Value)
             : Figures.FormatInput(axis.Setting!, change.Value);
+        if (change is { BaseValue: < 0, Value: > 0 } && !value.StartsWith('+'))
+        {
+            // Without its sign, a rally in place of a crash would be read as a larger crash.
+            value = $"+{value}";
+        }
+
         var hasLabel = campaign.InputLabels.TryGetValue(axis.Name, out var label);
         return change switch
         {

@@ -200,6 +200,18 @@ public sealed class TemplateTests : IDisposable
         (await ConsoleRun.RunAsync(["validate", Campaign, .. overrides])).Expect(exit);
     }
 
+    [Fact]
+    public async Task The_description_of_a_cut_gives_its_cost_to_the_borrowers_of_the_full_book()
+    {
+        await File.AppendAllTextAsync(_folder["p.csv"], "b,WETH,100,0\nb,DAI,0,150000\ndepositor,WETH,5000,0\n");
+
+        (await InitForBookAsync("aave-v3 --threshold WETH=60%")).Expect(ExitCode.Ok);
+
+        // The cut makes b liquidatable at once, and a after a fall of 16.7 %. It removes 20 % of 2.2M USD.
+        var description = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog).Description;
+        Assert.Matches("1 more account .* 150k USD .* 20 % .* 1M USD .* 440k USD", description);
+    }
+
     private Task<CliResult> InitForBookAsync(string arguments) => ConsoleRun.RunAsync(
     [
         "init", .. arguments.Split(' '), "--positions", _folder["p.csv"], "--assets", _folder["a.csv"],

@@ -37,7 +37,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
 
     public Option<string[]> Cells { get; } = new("--cells")
     {
-        Description = "Run only the current configuration and the cells with these settings, as in "
+        Description = "Run only the current configuration, the proposal and the cells with these settings, as in "
             + "--cells twap.window=30m,1h (repeatable)",
         HelpName = "setting=level",
         AllowMultipleArgumentsPerToken = false,

@@ -59,15 +59,16 @@ internal static class BalanceCommand
                 terminal.HideProgress();
                 var reverseStress = await rounds.SearchAsync(
                     runRound => RobustSearch.TestDecisionAsync(found, StoredDecision.GetState(folder), runRound), stop);
-                RunNotes.Write(folder, reverseStress?.Describe("These settings") ?? []);
+                RunNotes.Write(folder, reverseStress?.Describe("The recommended settings") ?? []);
                 var outcome = await RunCompletion.WriteAsync(folder, parsed.GetValue(search.Workers), stop);
                 folder.End("completed", clock.Elapsed.TotalSeconds);
                 rounds.MarkSucceeded();
                 var exit = await RunCompletion.ShowAsync(folder, outcome, parsed.GetValue(output)!, terminal, stop);
                 var work = Terminal.FormatCount(rounds.PathTicks);
                 var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
+                var cells = campaign.Sweep.Cells + campaign.Sweep.ExtraCells.Count;
                 var summary = FormattableString.Invariant(
-                    $"{results.Count} of {campaign.Sweep.Cells} cells, {work} path-ticks in {duration}");
+                    $"{results.Count} of {cells} cells, {work} path-ticks in {duration}");
                 RunCompletion.PrintNextSteps(folder, summary, terminal);
                 return exit;
             }, stop);

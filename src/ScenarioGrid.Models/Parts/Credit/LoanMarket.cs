@@ -78,7 +78,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>
-    [DisplayName("collateral lost to liquidators")]
+    [DisplayName("liquidation penalties")]
     public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total debt, including interest.</summary>
