@@ -165,7 +165,7 @@ internal static partial class AssumptionsBlock
         var criterion = GetCriterion(context, effect);
         var before = effect.Before.Value;
 
-        // A few paths can fall on the other side of a limit than all paths. Only the difference is then worth showing.
+        // An estimate from a few paths can contradict the verdict. Only the difference is then worth showing.
         var isMisleading = criterion.Limit is { Limit: var limit }
             && (criterion.IsHigherBetter ? before < limit : before > limit) is var breaches
             && effect.VerdictBefore == (breaches ? Verdict.Pass : Verdict.Fail);

@@ -22,18 +22,20 @@ internal static class ThresholdCutText
         var changed = proposal.Asset with { Threshold = proposal.Threshold };
         var after = book with { Assets = [.. book.Assets.Select(a => a.Name == changed.Name ? changed : a)] };
         var atOnce = Compare(book, after, fallInPercent: 0);
-        var text = $" In the full book, {threshold} makes {Prose.Count(atOnce.Debts.Count, "more account")} "
+        var text = $" In the full book, a cut to {threshold} makes {Prose.Count(atOnce.Debts.Count, "more account")} "
             + $"liquidatable at once, with {Figures.FormatDollars(atOnce.Debt)} of debt.";
         var worst = s_fallsInPercent.Select(fall => Compare(book, after, fall)).MaxBy(effect => effect.Debt);
         if (worst.Debt > atOnce.Debt)
         {
-            text += $" After a fall of {worst.FallInPercent} % in all assets that do not follow USD, it makes "
-                + $"{Figures.FormatDollars(worst.Debt)} more liquidatable. "
-                + $"This is the peak among falls of {s_fallsInPercent[0]} % to {s_fallsInPercent[^1]} %, in steps of "
-                + $"five points. One account owes {Figures.FormatDollars(worst.Debts.Max())} of it.";
+            text += $" If all volatile assets fall by {worst.FallInPercent} %, the cut makes an extra "
+                + $"{Figures.FormatDollars(worst.Debt)} of debt liquidatable. "
+                + $"The largest of those accounts owes {Figures.FormatDollars(worst.Debts.Max())}. "
+                + $"Falls of {s_fallsInPercent[0]} % to {s_fallsInPercent[^1]} % were checked in steps of "
+                + "five points, and this one has the largest effect.";
         }
 
-        return $"{text} Borrowers can owe {Figures.FormatDollars(atOnce.LostCapacity)} less before liquidation.";
+        return $"{text} The total debt that borrowers can carry without liquidation falls by "
+            + $"{Figures.FormatDollars(atOnce.LostCapacity)}.";
     }
 
     private static Effect Compare(PositionBook before, PositionBook after, int fallInPercent)

@@ -209,7 +209,7 @@ public sealed class TemplateTests : IDisposable
 
         // The cut makes b liquidatable at once, and a after a fall of 16.7 %. It removes 20 % of 2.2M USD.
         var description = CampaignLoader.Load(Campaign, BuiltInComponents.Catalog).Description;
-        Assert.Matches("1 more account .* 150k USD .* 20 % .* 1M USD .* 440k USD", description);
+        Assert.Matches("1 more account .* 150k USD .* 20 %, .* 1M USD .* 440k USD", description);
     }
 
     private Task<CliResult> InitForBookAsync(string arguments) => ConsoleRun.RunAsync(
