@@ -12,7 +12,8 @@ public sealed class CampaignResult
 {
     private readonly IReadOnlyList<CellResult> _sweepResults;
 
-    internal CampaignResult(Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence)
+    internal CampaignResult(
+        Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence, RunAssessment assessment)
     {
         var state = new DecisionState(campaign, results, evidence);
         _sweepResults = results;
@@ -21,8 +22,7 @@ public sealed class CampaignResult
         Results = state.Results;
         Evidence = evidence;
         Frontier = Frontier.Compute(Campaign, Grid, Results, evidence.AttackCases);
-        var context = new AssessmentContext(Campaign, Grid, Frontier, Results) { Evidence = evidence };
-        Assessment = RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
+        Assessment = assessment;
     }
 
     /// <summary>The simulations after the sweep, such as attackers' best tactics and the effects of defaults.</summary>

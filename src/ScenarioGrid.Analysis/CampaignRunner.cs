@@ -58,9 +58,11 @@ public static class CampaignRunner
         var results = await LocalWorkers.RunAsync(plan, workers, recordings, counter.Add, cancellationToken)
             .ConfigureAwait(false);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
-        var evidence = SweepDecision.Create(campaign, results)
-            .GatherEvidence(new LocalCaseRunner(campaign, parallel) { Recordings = recordings }, parallel);
-        return new CampaignResult(campaign, results, evidence);
+        var decision = SweepDecision.Create(campaign, results);
+        var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings };
+        var evidence = decision.GatherEvidence(cases, parallel);
+        var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
+        return new CampaignResult(campaign, results, evidence, assessment);
     }
 
     private static void Validate(CampaignRunOptions options)

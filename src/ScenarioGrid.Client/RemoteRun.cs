@@ -28,8 +28,8 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
 
 /// <summary>Writes the report of a run whose results are complete and verified.</summary>
 /// <param name="folder">The run.</param>
-/// <param name="disputedCells">The number of cells on which silos disagree.</param>
-public delegate RunOutcome ReportWriter(RunFolder folder, long? disputedCells);
+/// <param name="outcome">Its analysis.</param>
+public delegate void ReportWriter(RunFolder folder, RunOutcome outcome);
 
 /// <summary>The download of a cluster campaign's results into a local run folder.</summary>
 /// <remarks>
@@ -252,9 +252,12 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             // Evidence that the cluster lacks or has damaged is gathered here, with the same result.
             await FetchDecisionAsync(status);
             await Task.Run(() => StoredDecision.GetOrCompute(folder, folder.ResultHash), stop).WaitAsync(stop);
-            Outcome = folder.IsLarge
-                ? null
-                : await Task.Run(() => writeReport(folder, status.DisputedCells), stop).WaitAsync(stop);
+            if (!folder.IsLarge)
+            {
+                var analysis = Task.Run(() => StoredRun.AnalyseCompleted(folder, status.DisputedCells), stop);
+                Outcome = await analysis.WaitAsync(stop);
+                await Task.Run(() => writeReport(folder, Outcome), stop).WaitAsync(stop);
+            }
         }
 
         RecordState(status);

@@ -54,6 +54,25 @@ public class ArchitectureTests
         Violations.AssertNone(rule.Evaluate(architecture).Where(result => !result.Passed).Select(r => r.Description));
     }
 
+    [Fact]
+    public void Reporting_neither_simulates_nor_assesses()
+    {
+        string[] entryPoints =
+        [
+            "RunAssessor.", "SweepDecision.", "DecisionProcess.", "StoredDecision.", "StoredRun.", "CampaignRunner.",
+            "CellRunner.", "CaseSimulator.", "ICaseRunner.", "LocalCaseRunner.", "LocalWorkers.", "ICellSource.",
+            "ScenarioFactory.", "SeriesRecorder.", "PathTrace.", "DiagnosticReruns.Run", "PathRecording.Record",
+            "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "LargeRunSummary.Compute",
+        ];
+        var declared = GetLayersBelow("Reporting").SelectMany(layer => Load(layer).GetExportedTypes())
+            .SelectMany(type => type.GetMembers().Select(member => $"{type.Name}.{member.Name}")).ToList();
+        bool Matches(string member, string entry) => member.StartsWith(entry, StringComparison.Ordinal);
+
+        // A renamed entry point must not drop out of the rule unnoticed.
+        Violations.AssertNone(entryPoints.Where(entry => !declared.Any(member => Matches(member, entry))));
+        Violations.AssertNone(GetUsedMembers("Reporting").Where(member => entryPoints.Any(e => Matches(member, e))));
+    }
+
     [Theory]
     [InlineData("Kernel")]
     [InlineData("Models")]
@@ -68,6 +87,13 @@ public class ArchitectureTests
         where type is { IsClass: true, IsSealed: false, IsAbstract: false }
         where type.GetMethod("<Clone>$") is null && !IsGenerated(type)
         select type.FullName);
+
+    /// <summary>Returns the members of other assemblies that a project uses, also in lambdas and pages.</summary>
+    private static List<string> GetUsedMembers(string project)
+    {
+        using var module = Mono.Cecil.ModuleDefinition.ReadModule(Load(project).Location);
+        return [.. module.GetMemberReferences().Select(member => $"{member.DeclaringType.Name}.{member.Name}")];
+    }
 
     private static bool IsGenerated(Type type) =>
         type.Namespace?.StartsWith("ScenarioGrid", StringComparison.Ordinal) != true

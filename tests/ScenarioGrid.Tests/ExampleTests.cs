@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting;
 using ScenarioGrid.Tests.Reporting.Memo;
 
 namespace ScenarioGrid.Tests;
@@ -83,9 +84,7 @@ public class ExampleTests
             .Select(criterion => result.At(criterion.Measure, criterion.Statistic, campaign.Statistics.Count))];
         Estimate[][] stressed = [.. cases.All.Select((_, index) => GetCriteria(cells[index % cells.Count]))];
         CellResult[] results = [.. cells.Select((result, i) => result with { Cell = i, StressCases = stressed })];
-        var grid = new CellGrid(sweep, subset.Seed);
-        var provenance = new Provenance($"{campaign.Name}-01", "", "", "", "");
-        return new RunOutcome(subset, grid, results, Frontier.Compute(subset, grid, results), [], provenance);
+        return SampleAssessment.CreateOutcome(subset, results);
     }
 
     private static string Describe(Campaign campaign, IReadOnlyList<CellResult> results)

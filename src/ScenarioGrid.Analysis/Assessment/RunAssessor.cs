@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -36,15 +37,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         campaign.Limits.Count == 0 ? null : result => Frontier.EvaluateCell(campaign, grid, result));
 
     /// <summary>Assesses a run whose cells are all in memory, and applies every <see cref="IFindingRule"/>.</summary>
-    /// <param name="context">The campaign with its results and recommendation.</param>
+    /// <param name="state">The results with the evidence for the decision.</param>
     /// <param name="isFinished">
     /// True if the run has completed, including a cluster's recomputation of some cells as a check.
     /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    /// <param name="omitted">The counts of the cells that the context lacks, or null if it has all of them.</param>
-    public static RunAssessment Assess(
-        AssessmentContext context, bool isFinished, long disputedCells, RunAssessor? omitted = null)
+    /// <param name="omitted">The counts of the cells that the state lacks, or null if it has all of them.</param>
+    internal static RunAssessment Assess(
+        DecisionState state, bool isFinished, long disputedCells, RunAssessor? omitted = null)
     {
+        var context = new AssessmentContext(state);
         var assessor = Create(context.Campaign, context.Grid);
         if (omitted is not null)
         {

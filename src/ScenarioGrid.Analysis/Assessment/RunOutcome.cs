@@ -11,12 +11,15 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <param name="Grid">Its cells.</param>
 /// <param name="Results">The results, in cell order.</param>
 /// <param name="Frontier">The frontier, recommendation and sensitivities.</param>
-/// <param name="Series">Quantiles over time for a few cells, starting with the recommended one. May be empty.</param>
+/// <param name="Assessment">The verdict and its findings.</param>
 /// <param name="Provenance">The information needed to reproduce the results.</param>
 public sealed record RunOutcome(
     Campaign Campaign, CellGrid Grid, IReadOnlyList<CellResult> Results, Frontier Frontier,
-    IReadOnlyList<CellSeries> Series, Provenance Provenance)
+    RunAssessment Assessment, Provenance Provenance)
 {
+    /// <summary>Quantiles over time for a few cells, starting with the recommended one. May be empty.</summary>
+    public IReadOnlyList<CellSeries> Series { get; init; } = [];
+
     /// <summary>The effect of liquidation feedback loops in the reported cells. May be empty.</summary>
     public IReadOnlyList<FeedbackAttribution> Feedback { get; init; } = [];
 
@@ -36,12 +39,6 @@ public sealed record RunOutcome(
 
     /// <summary>The notes that a reverse stress test stored with the run. May be empty.</summary>
     public IReadOnlyList<string> ReverseStressNotes { get; init; } = [];
-
-    /// <summary>True until the run has completed. Results may still be added or replaced.</summary>
-    public bool IsInProgress { get; init; }
-
-    /// <summary>The number of cells with disputed results. If there are any, the run cannot pass.</summary>
-    public long DisputedCells { get; init; }
 
     /// <summary>
     /// The service level of the whole system in the recommended cell, or null if it was not computed.

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assumptions;
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Refinement;
@@ -67,5 +68,6 @@ public static class DecisionProcess
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new AssumptionStep(),
+        new PassiveBorrowersStep(),
     ];
 }

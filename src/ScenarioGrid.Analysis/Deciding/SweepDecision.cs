@@ -87,19 +87,12 @@ public sealed class SweepDecision
     /// <summary>Returns the shortlist combined with the evidence.</summary>
     public DecisionState GetState(DecisionEvidence evidence) => new(_campaign, Shortlist, evidence);
 
-    /// <summary>Returns the verdict of the run.</summary>
+    /// <summary>Returns the verdict of the run and its findings. Every host obtains them here.</summary>
     /// <param name="evidence">The evidence for these results.</param>
     /// <param name="isFinished">True if the run has completed.</param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells)
-    {
-        var state = GetState(evidence);
-        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
-        {
-            Evidence = evidence,
-        };
-        return RunAssessor.Assess(context, isFinished, disputedCells, _omitted);
-    }
+    public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells) =>
+        RunAssessor.Assess(GetState(evidence), isFinished, disputedCells, _omitted);
 
     private Promise GetPromise(CellResult result)
     {

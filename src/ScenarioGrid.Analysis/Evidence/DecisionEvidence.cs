@@ -39,6 +39,9 @@ public sealed record DecisionEvidence
     /// <summary>The screening of default inputs, or null if the run has nothing to judge.</summary>
     public AssumptionScreening? Assumptions { get; init; }
 
+    /// <summary>The results of the assessed cells with passive borrowers, unless behaviour is calibrated.</summary>
+    public IReadOnlyList<CellResult> PassiveResults { get; init; } = [];
+
     /// <summary>The check of the time step, or null if the run has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 

@@ -8,7 +8,6 @@ namespace ScenarioGrid.Analysis.Evidence;
 public sealed class DecisionState
 {
     private readonly Campaign _sweptCampaign;
-    private readonly IReadOnlyList<CellResult> _sweptResults;
 
     /// <summary>Combines the results of a sweep with evidence.</summary>
     /// <param name="campaign">The campaign as it was loaded.</param>
@@ -17,7 +16,7 @@ public sealed class DecisionState
     public DecisionState(Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence)
     {
         _sweptCampaign = campaign;
-        _sweptResults = results;
+        SweepResults = results;
         Evidence = evidence;
         Campaign = AddCells(campaign, evidence.ExtraCells);
         Grid = new CellGrid(Campaign.Sweep, Campaign.Seed);
@@ -30,6 +29,9 @@ public sealed class DecisionState
     /// <summary>The cells of <see cref="Campaign"/>.</summary>
     public CellGrid Grid { get; }
 
+    /// <summary>The results of the sweep, without the revisions in the evidence.</summary>
+    public IReadOnlyList<CellResult> SweepResults { get; }
+
     /// <summary>The best available result of each cell, in cell order.</summary>
     public IReadOnlyList<CellResult> Results { get; }
 
@@ -37,10 +39,14 @@ public sealed class DecisionState
     public DecisionEvidence Evidence { get; }
 
     /// <summary>The evaluated cells and the recommendation, without frontier membership or sensitivities.</summary>
-    public Frontier Frontier => field ??= Frontier.Recommend(Campaign, Grid, Results, Evidence.AttackCases);
+    public Frontier Frontier
+    {
+        get => field ??= Frontier.Recommend(Campaign, Grid, Results, Evidence.AttackCases);
+        internal init;
+    }
 
     /// <summary>Returns the state with other evidence.</summary>
-    public DecisionState With(DecisionEvidence evidence) => new(_sweptCampaign, _sweptResults, evidence);
+    public DecisionState With(DecisionEvidence evidence) => new(_sweptCampaign, SweepResults, evidence);
 
     /// <summary>Returns the campaign with cells added after all its own.</summary>
     public static Campaign AddCells(Campaign campaign, IReadOnlyList<double[]> cells)

@@ -133,6 +133,15 @@ public sealed record Frontier(
     public EvaluatedCell? FindReported(long? current) =>
         Recommendation?.Cell ?? Cells.FirstOrDefault(cell => cell.Index == current) ?? Cells.MinBy(Rank);
 
+    /// <summary>Returns the current configuration, the reported one and the proposal, in that order and each once.
+    /// </summary>
+    public IEnumerable<EvaluatedCell> FindAssessed(Campaign campaign)
+    {
+        var current = Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
+        EvaluatedCell?[] cells = [current, FindReported(campaign.Current), FindProposal(campaign)];
+        return cells.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
+    }
+
     /// <summary>Returns a number that is smaller for a cell with a better verdict.</summary>
     internal static int Rank(EvaluatedCell cell) => cell switch
     {

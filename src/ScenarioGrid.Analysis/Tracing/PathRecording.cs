@@ -15,18 +15,26 @@ public sealed class PathRecording
     /// <summary>The number of paths that are simulated to replay one of them.</summary>
     public const int SimulatedPaths = PathTrace.BlockPaths;
 
-    private readonly ScenarioPlan _plan;
     private readonly Campaign _campaign;
-    private readonly long _cell;
     private readonly List<RecordedPort> _ports;
 
-    private PathRecording(ScenarioPlan plan, long cell)
+    private PathRecording(ScenarioPlan plan, long cell, int path)
     {
-        _plan = plan;
+        Plan = plan;
         _campaign = plan.Campaign;
-        _cell = cell;
+        Cell = cell;
+        Path = path;
         _ports = [.. _campaign.Instances.SelectMany(SelectPorts)];
     }
+
+    /// <summary>The plan of the campaign.</summary>
+    public ScenarioPlan Plan { get; }
+
+    /// <summary>The number of the cell.</summary>
+    public long Cell { get; }
+
+    /// <summary>The number of the path.</summary>
+    public int Path { get; }
 
     /// <summary>The recorded ports, in the order of their instances.</summary>
     public IReadOnlyList<RecordedPort> Ports => _ports;
@@ -48,7 +56,7 @@ public sealed class PathRecording
     public static PathRecording Record(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        var recording = new PathRecording(plan, cell);
+        var recording = new PathRecording(plan, cell, path);
         try
         {
             recording.Measures = PathTrace.Replay(plan, cell, path, (instances, indexInBlock, _) =>
@@ -87,7 +95,7 @@ public sealed class PathRecording
     public bool IsMeasured(int measure, int instance, PortInfo port) =>
         _campaign.Measures[measure] is { Terms.Count: 0 } spec
         && spec.Port.Name == port.Name
-        && _plan.WiringVariants.ResolveMeasure(spec, _plan.Cells.Settings(_cell)).Instance == instance;
+        && Plan.WiringVariants.ResolveMeasure(spec, Plan.Cells.Settings(Cell)).Instance == instance;
 
     private IEnumerable<RecordedPort> SelectPorts(InstanceSpec spec, int instance)
     {

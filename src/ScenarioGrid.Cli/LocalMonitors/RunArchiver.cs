@@ -4,7 +4,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.LocalMonitors;
@@ -53,7 +53,7 @@ internal sealed class RunArchiver(ICampaignService service, ComponentCatalog cat
         {
             using var folder = await CreateFolderAsync(status);
             var run = new RemoteRun(new CampaignClient(service, Caller.Local), folder);
-            await run.FollowAsync(StoredRun.WriteReports, _ => Task.CompletedTask, stop);
+            await run.FollowAsync(RunWriter.Write, _ => Task.CompletedTask, stop);
         }
         catch (Exception e) when (e is not (OperationCanceledException or OutOfMemoryException))
         {

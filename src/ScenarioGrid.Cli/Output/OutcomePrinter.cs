@@ -22,13 +22,13 @@ internal static class OutcomePrinter
     /// <summary>Prints the memo, or the results in the format json, jsonl or csv.</summary>
     public static void Print(RunOutcome outcome, string? runFolder, string output, Terminal terminal)
     {
+        var data = new ReportData(outcome);
         switch (output)
         {
             case "json" or "csv":
-                OutputFile.Write("-", stream => ReportFormats.Find(output).Write(outcome, stream));
+                OutputFile.Write("-", stream => ReportFormats.Find(output).Write(data, stream));
                 break;
             case "jsonl":
-                var data = new ReportData(outcome);
                 foreach (var cell in data.Cells)
                 {
                     Terminal.WriteLine(JsonLine(data, cell));
@@ -36,7 +36,7 @@ internal static class OutcomePrinter
 
                 break;
             default:
-                PrintSummary(outcome, runFolder, terminal);
+                PrintSummary(data, runFolder, terminal);
                 break;
         }
     }
@@ -53,9 +53,10 @@ internal static class OutcomePrinter
     };
 
     /// <summary>Prints the memo, shortened to one screen.</summary>
-    private static void PrintSummary(RunOutcome outcome, string? runFolder, Terminal terminal)
+    private static void PrintSummary(ReportData data, string? runFolder, Terminal terminal)
     {
-        var memo = DecisionMemo.Create(new ReportData(outcome), runFolder);
+        var outcome = data.Outcome;
+        var memo = DecisionMemo.Create(data, runFolder);
         Print(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutSummary(), terminal);
     }
 

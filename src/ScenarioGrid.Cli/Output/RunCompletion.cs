@@ -1,8 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Output;
@@ -15,10 +14,14 @@ internal static class RunCompletion
     public static async Task<RunOutcome?> WriteAsync(RunFolder folder, int workers, CancellationToken stop)
     {
         await DecideAsync(folder, workers, stop);
-        var options = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = stop };
-        return folder.IsLarge
-            ? null
-            : await RunCancellableAsync(() => StoredRun.WriteReports(folder, disputedCells: null, options), stop);
+        return folder.IsLarge ? null : await RunCancellableAsync(WriteReports, stop);
+
+        RunOutcome WriteReports()
+        {
+            var outcome = StoredRun.AnalyseCompleted(folder, folder.Manifest.DisputedCells);
+            RunWriter.Write(folder, outcome);
+            return outcome;
+        }
     }
 
     /// <summary>Gathers and stores the evidence for the decision of a run, unless it is stored already.</summary>
@@ -45,7 +48,7 @@ internal static class RunCompletion
 
         outcome ??= await RunCancellableAsync(() => StoredRun.Analyse(folder, withSeries: false), stop);
         OutcomePrinter.Print(outcome, GetShortPath(folder), output, terminal);
-        return ExitCode.FromStatus(new ReportData(outcome).Assessment.Status);
+        return ExitCode.FromStatus(outcome.Assessment.Status);
     }
 
     /// <summary>Prints the locations of the report and the forum post, or how to query a large run.</summary>

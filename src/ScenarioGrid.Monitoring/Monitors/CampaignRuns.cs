@@ -84,10 +84,11 @@ internal sealed class CampaignRuns(
             return new RunProgress.Failed("the evidence for the verdict of the run is missing or damaged");
         }
 
-        var state = SweepDecision.Create(folder.Campaign, folder.Read()).GetState(evidence);
+        var decision = SweepDecision.Create(folder.Campaign, folder.Read());
+        var state = decision.GetState(evidence);
         return run.IsSweep
             ? new RunProgress.Completed(status.Status, RunSummaries.DescribeRecommendation(state), [])
-            : RunSummaries.DescribeEvaluation(status.Status, state);
+            : RunSummaries.DescribeEvaluation(decision.Assess(evidence, isFinished: true, status.DisputedCells), state);
     }
 
     private static bool IsPermanent(Exception exception) => exception is GridException

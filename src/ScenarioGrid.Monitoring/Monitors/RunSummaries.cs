@@ -1,4 +1,4 @@
-using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -16,10 +16,11 @@ internal static class RunSummaries
     private const int MaxTextLength = 200;
 
     /// <summary>Describes a run of the current configuration.</summary>
-    /// <param name="status">The status that the audit of the run recorded.</param>
+    /// <param name="assessment">The verdict of the run and its findings.</param>
     /// <param name="state">The results of the run with the evidence for its decision.</param>
-    public static RunProgress.Completed DescribeEvaluation(RunStatus status, DecisionState state)
+    public static RunProgress.Completed DescribeEvaluation(RunAssessment assessment, DecisionState state)
     {
+        var status = assessment.Status;
         var campaign = state.Campaign;
         var cell = state.Frontier.Cells.Single(cell => cell.Index == (campaign.Current ?? 0));
         var cases = ListCases(campaign, cell, state.Results.Single(result => result.Cell == cell.Index));
@@ -28,7 +29,7 @@ internal static class RunSummaries
         var problems = string.Join("; ", limits.Where(limit => limit.Verdict == decisive).Select(Describe));
         var summary = status switch
         {
-            RunStatus.Pass => DescribePass(campaign, cell),
+            RunStatus.Pass => DescribePass(assessment, cell),
             RunStatus.NotTested =>
                 $"the scenario does not let these attacks take effect: {string.Join(", ", cell.InfeasibleAttacks)}",
             _ when problems.Length > 0 => problems,
@@ -64,7 +65,7 @@ internal static class RunSummaries
     }
 
     /// <summary>Describes a pass together with the reservations that do not change its status.</summary>
-    private static string DescribePass(Campaign campaign, EvaluatedCell cell)
+    private static string DescribePass(RunAssessment assessment, EvaluatedCell cell)
     {
         var text = "the current configuration meets every limit";
         if (cell.BrokenCases.Count() is > 0 and var failed)
@@ -73,9 +74,15 @@ internal static class RunSummaries
                 $" in the base case, but fails {failed} of {cell.StressCases.Count} stress cases");
         }
 
-        return PassiveBorrowers.FindUncalibrated(campaign, cell.Settings).Count == 0
-            ? text
-            : text + "; this assumes that borrowers defend their positions, which is not calibrated";
+        bool Has(FindingCode code) => assessment.Findings.Any(finding => finding.Code == code);
+        if (Has(FindingCode.LimitReliesOnBehaviour) || Has(FindingCode.StressCaseReliesOnBehaviour))
+        {
+            return text + "; it does not pass with passive borrowers, and their behaviour is not calibrated";
+        }
+
+        return Has(FindingCode.UncalibratedBehaviour)
+            ? text + "; this assumes that borrowers defend their positions, which is not calibrated"
+            : text;
     }
 
     /// <summary>Lists the base case, followed by the stress cases and tactics that prevent a pass.</summary>

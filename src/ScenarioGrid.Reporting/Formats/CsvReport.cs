@@ -18,12 +18,11 @@ public sealed class CsvReport : ReportFormat
 {
     public override string FileName => "cells.csv";
 
-    public override void Write(RunOutcome outcome, Stream to)
+    public override void Write(ReportData data, Stream to)
     {
-        var data = new ReportData(outcome);
         using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
         WriteRow(writer, GetHeadings(data));
-        foreach (var result in outcome.Results.OrderBy(r => r.Cell))
+        foreach (var result in data.Outcome.Results.OrderBy(r => r.Cell))
         {
             WriteRow(writer, GetFields(data, result));
         }

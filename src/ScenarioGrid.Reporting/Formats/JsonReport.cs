@@ -23,9 +23,8 @@ internal sealed class JsonReport : ReportFormat
 
     public override string FileName => "report.json";
 
-    public override void Write(RunOutcome outcome, Stream to)
+    public override void Write(ReportData data, Stream to)
     {
-        var data = new ReportData(outcome);
         using var writer = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         writer.WriteStartObject();
         foreach (var (name, value) in CreateHeader(data, new CampaignInputs(data.Campaign)))
@@ -45,7 +44,7 @@ internal sealed class JsonReport : ReportFormat
 
         // Cells are written one at a time, so that the whole document is never in memory.
         writer.WriteStartArray("cells");
-        foreach (var result in outcome.Results.OrderBy(r => r.Cell))
+        foreach (var result in data.Outcome.Results.OrderBy(r => r.Cell))
         {
             Cell(data, result).WriteTo(writer);
             writer.Flush();

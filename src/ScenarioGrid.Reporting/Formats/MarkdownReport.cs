@@ -12,9 +12,8 @@ internal sealed class MarkdownReport : ReportFormat
 {
     public override string FileName => "summary.md";
 
-    public override void Write(RunOutcome outcome, Stream to)
+    public override void Write(ReportData data, Stream to)
     {
-        var data = new ReportData(outcome);
         var memo = DecisionMemo.Create(data);
         string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
         List<string> paragraphs =

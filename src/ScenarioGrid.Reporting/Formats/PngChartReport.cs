@@ -14,6 +14,6 @@ internal sealed class PngChartReport : ReportFormat
 
     public override bool IsIllustration => true;
 
-    public override void Write(RunOutcome outcome, Stream to) =>
-        to.Write(PngWriter.Write(DecisionChart.Create(new ReportData(outcome))));
+    public override void Write(ReportData data, Stream to) =>
+        to.Write(PngWriter.Write(DecisionChart.Create(data)));
 }

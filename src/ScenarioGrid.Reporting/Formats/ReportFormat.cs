@@ -1,5 +1,6 @@
 using System.Reflection;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -22,7 +23,7 @@ public abstract class ReportFormat
     public virtual bool IsIllustration => false;
 
     /// <summary>Writes the report and leaves the stream open.</summary>
-    public abstract void Write(RunOutcome outcome, Stream to);
+    public abstract void Write(ReportData data, Stream to);
 }
 
 /// <summary>All report formats of this assembly, by name.</summary>

@@ -3,12 +3,13 @@ using Parquet.Schema;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Reporting.DecisionCharts;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>Writes the derived files of a finished run.</summary>
-internal static class RunWriter
+public static class RunWriter
 {
     private const int MaxFailuresListed = 1000;
 
@@ -27,28 +28,24 @@ internal static class RunWriter
             FeedbackTable.Write(folder, outcome.Feedback);
         }
 
-        foreach (var comparison in outcome.Passive)
-        {
-            PassiveResults.Write(folder, comparison.Result);
-        }
-
+        var data = new ReportData(outcome);
         var warnings = ReportFormats.All.Values.Where(format => format.IsIllustration)
-            .Select(format => WriteIllustration(folder.FullPath, format, outcome)).OfType<string>().ToList();
+            .Select(format => WriteIllustration(folder.FullPath, format, data)).OfType<string>().ToList();
         AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome, warnings));
         foreach (var format in ReportFormats.All.Values.Where(format => !format.IsIllustration))
         {
-            AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(outcome, s));
+            AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
         }
     }
 
     /// <summary>Writes an image. If it cannot be drawn, removes any older image and returns a warning.</summary>
-    internal static string? WriteIllustration(string folder, ReportFormat format, RunOutcome outcome)
+    internal static string? WriteIllustration(string folder, ReportFormat format, ReportData data)
     {
         var path = Path.Combine(folder, format.FileName);
         var (bytes, error) = DecisionChart.TryDraw(() =>
         {
             using var image = new MemoryStream();
-            format.Write(outcome, image);
+            format.Write(data, image);
             return image.ToArray();
         });
         if (bytes is null)

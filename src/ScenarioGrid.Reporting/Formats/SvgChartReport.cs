@@ -15,6 +15,6 @@ internal sealed class SvgChartReport : ReportFormat
 
     public override bool IsIllustration => true;
 
-    public override void Write(RunOutcome outcome, Stream to) =>
-        to.Write(Encoding.UTF8.GetBytes(SvgWriter.Write(DecisionChart.Create(new ReportData(outcome))) + "\n"));
+    public override void Write(ReportData data, Stream to) =>
+        to.Write(Encoding.UTF8.GetBytes(SvgWriter.Write(DecisionChart.Create(data)) + "\n"));
 }

@@ -15,14 +15,14 @@ internal sealed class HtmlReport : ReportFormat
 {
     public override string FileName => "report.html";
 
-    public override void Write(RunOutcome outcome, Stream to)
+    public override void Write(ReportData data, Stream to)
     {
         // The view models format numbers with the current culture, and the report must not depend on the machine.
         var culture = CultureInfo.CurrentCulture;
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         try
         {
-            var view = new ReportView(new ReportData(outcome));
+            var view = new ReportView(data);
             to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(view)));
         }
         finally

@@ -10,14 +10,13 @@ using ScenarioGrid.Reporting.Formatting;
 namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>A <see cref="RunOutcome"/> with the units, labels and lookups that every report format needs.</summary>
-public sealed class ReportData
+public sealed class ReportData : ResultLookup
 {
     private readonly Dictionary<long, int> _rowByCell = [];
-    private readonly AssessmentContext _context;
 
     public ReportData(RunOutcome outcome)
+        : base(outcome.Campaign, outcome.Results)
     {
-        ArgumentNullException.ThrowIfNull(outcome);
         Outcome = outcome;
         Stress = StressTimes.Of(outcome.Campaign);
         for (var row = 0; row < Cells.Count; row++)
@@ -25,11 +24,7 @@ public sealed class ReportData
             _rowByCell[Cells[row].Index] = row;
         }
 
-        _context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results)
-        {
-            Passive = outcome.Passive,
-            Evidence = outcome.Evidence,
-        };
+        Reported = Frontier.FindReported(Campaign.Current);
         ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
             Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
         ObjectiveLabels = [.. Frontier.Objectives.Select(o => o.Label)];
@@ -38,8 +33,6 @@ public sealed class ReportData
     }
 
     public RunOutcome Outcome { get; }
-
-    public Campaign Campaign => Outcome.Campaign;
 
     public Frontier Frontier => Outcome.Frontier;
 
@@ -50,20 +43,16 @@ public sealed class ReportData
 
     public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;
 
-    /// <summary>Results by cell number.</summary>
-    public IReadOnlyDictionary<long, CellResult> Results => _context.Results;
-
-    /// <inheritdoc cref="AssessmentContext.Reported"/>
-    public EvaluatedCell? Reported => _context.Reported;
+    /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
+    public EvaluatedCell? Reported { get; }
 
     /// <summary>The cells whose limits are tabulated: the current configuration and the proposal if they do not pass,
     /// because they then decide the status, and the reported configuration.</summary>
     public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        _context.AssessedCells.Where(cell => !cell.Passes || cell.Index == Reported!.Index);
+        Frontier.FindAssessed(Campaign).Where(cell => !cell.Passes || cell.Index == Reported!.Index);
 
     /// <summary>The verdict of the run and its findings.</summary>
-    public RunAssessment Assessment =>
-        field ??= RunAssessor.Assess(_context, isFinished: !Outcome.IsInProgress, Outcome.DisputedCells);
+    public RunAssessment Assessment => Outcome.Assessment;
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
@@ -126,13 +115,6 @@ public sealed class ReportData
         };
         return Campaign.GetCellName(cell) is { } name ? $"{standing}, {name}" : standing;
     }
-
-    /// <summary>Returns a statistic of a measure in a cell, or null if the cell could not be computed.</summary>
-    public Estimate? GetEstimate(long cell, int measure, string statistic) =>
-        _context.GetEstimate(cell, measure, statistic);
-
-    /// <summary>Returns the value of a statistic by name, or null if there is no such measure or no data.</summary>
-    public double? GetValue(long cell, string measure, string statistic) => _context.GetValue(cell, measure, statistic);
 
     /// <summary>Returns "; effective sample size 2.1M" for a probability estimated by importance splitting, and
     /// otherwise an empty string. Crude Monte Carlo would need that many paths for the same standard error.</summary>

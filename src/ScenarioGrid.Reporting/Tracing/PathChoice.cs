@@ -38,17 +38,14 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
     }
 
     /// <summary>Selects a path.</summary>
-    /// <param name="plan">The plan of the campaign.</param>
+    /// <param name="campaign">The campaign.</param>
     /// <param name="cell">The number of the cell.</param>
     /// <param name="text">A path number, <see cref="Worst"/> or <see cref="Median"/>.</param>
-    /// <param name="known">The first objective's measure on every path, or null to simulate the paths again.</param>
-    /// <param name="maxPaths">The maximum number of paths to simulate again, starting from the first.</param>
+    /// <param name="find">Finds the path of the cell that has a given rank.</param>
     /// <returns>The selection, or null if there is no such path.</returns>
-    public static PathChoice? Select(
-        ScenarioPlan plan, long cell, string text, double[]? known = null, int maxPaths = int.MaxValue)
+    public static PathChoice? Select(Campaign campaign, long cell, string text, Func<PathRank, RankedPath> find)
     {
-        ArgumentNullException.ThrowIfNull(plan);
-        if (!Exists(plan.Campaign, text))
+        if (!Exists(campaign, text))
         {
             return null;
         }
@@ -61,7 +58,7 @@ public sealed record PathChoice(int Path, string Reason = "", string? Note = nul
         try
         {
             var rank = text == Worst ? PathRank.Worst : PathRank.Median;
-            return Describe(plan.Campaign, text, RankedPath.Find(plan, cell, rank, known, maxPaths));
+            return Describe(campaign, text, find(rank));
         }
         catch (ScenarioFaultException fault)
         {

@@ -1,9 +1,7 @@
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Reporting.Tracing;
 
@@ -17,16 +15,16 @@ public sealed class PathSeries
     /// <summary>Maximum number of sample times, excluding those of events.</summary>
     private const int MaxSamples = 384;
 
-    /// <summary>Maximum product of paths and ticks that is simulated for a page. That takes a few seconds.</summary>
-    private const double MaxPathTicks = 1e7;
-
-    private PathSeries(ScenarioPlan plan, long cell, PathChoice choice, PathTimeline timeline)
+    /// <summary>Samples a replayed path.</summary>
+    public PathSeries(PathRecording recording, PathChoice choice)
     {
-        Cell = cell;
+        var plan = recording.Plan;
+        var timeline = new PathTimeline(recording);
+        Cell = recording.Cell;
         Choice = choice;
         Timeline = timeline.Entries;
         Fault = timeline.Fault?.Message;
-        var settings = plan.Cells.Settings(cell);
+        var settings = plan.Cells.Settings(Cell);
         System = plan.WiringVariants.ResolveSlots(settings);
         Horizon = plan.Campaign.Grid.Horizon;
         var recordedTicks = timeline.Prices.Concat(timeline.Losses).Select(t => t.Track.RecordedTicks)
@@ -74,57 +72,11 @@ public sealed class PathSeries
     public IReadOnlyList<SampledState> States { get; }
 
     /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
-    public IReadOnlyList<double>? MeanLosses { get; private init; }
+    public IReadOnlyList<double>? MeanLosses { get; init; }
 
     /// <summary>The price of the market that the most instances refer to, or null if there is no market.</summary>
     public SampledTrack? MainPrice => Prices.MaxBy(
         p => System.Sum(i => i.Slots.Values.Count(names => names.Contains(System[p.Instance].Name))));
-
-    /// <summary>Replays an existing path of a run.</summary>
-    /// <param name="folder">The run.</param>
-    /// <param name="cell">Number of the cell.</param>
-    /// <param name="path">See <see cref="PathChoice.Select"/>.</param>
-    /// <exception cref="RunFolderException">The replay would take too long.</exception>
-    public static PathSeries Replay(RunFolder folder, long cell, string path)
-    {
-        ArgumentNullException.ThrowIfNull(folder);
-        var campaign = StoredDecision.GetCampaign(folder, cell);
-        var storedValues = PathTable.ReadFirstObjective(folder, cell);
-        var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
-        if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
-        {
-            throw new RunFolderException("this would take too long for a page; "
-                + $"use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
-        }
-
-        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths);
-        var choice = PathChoice.Select(plan, cell, path, storedValues, paths)
-            ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
-        return new PathSeries(plan, cell, choice, PathTimeline.Replay(plan, cell, choice.Path))
-        {
-            MeanLosses = GetMeanLosses(folder, cell),
-        };
-    }
-
-    private static double[]? GetMeanLosses(RunFolder folder, long cell)
-    {
-        var campaign = folder.Campaign;
-        var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
-        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
-        if (meanIndex < 0 || results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
-        {
-            return null;
-        }
-
-        var losses = new double[campaign.Instances.Count];
-        foreach (var (m, measure) in campaign.Measures.Index().Where(m =>
-            m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } }))
-        {
-            losses[measure.Instance] += Math.Max(0, result.At(m, meanIndex, campaign.Statistics.Count).Value);
-        }
-
-        return losses;
-    }
 
     /// <summary>Returns the ticks to show, including those on both sides of each event.</summary>
     private static int[] SelectSampleTicks(TimeGrid grid, int ticks, IEnumerable<TimelineEntry> entries)
@@ -166,29 +118,3 @@ public sealed record SampledTrack(int Instance, PortInfo Port, IReadOnlyList<dou
 /// <remarks><c>IsClosed</c> is true for an outage, and false if the instance is only under stress.</remarks>
 public sealed record SampledState(
     int Instance, string Label, bool IsClosed, IReadOnlyList<(double From, double Until)> Spans);
-
-/// <summary>The cells of a run whose paths can be traced.</summary>
-/// <param name="Campaign">The campaign.</param>
-/// <param name="Grid">Its cells.</param>
-/// <param name="Recommendation">The recommendation from the results so far, or null if there is none.</param>
-public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommendation? Recommendation)
-{
-    /// <summary>The cell that is shown by default.</summary>
-    public long DefaultCell => Recommendation?.Cell.Index ?? Campaign.Current ?? 0;
-
-    /// <summary>The path that is shown by default.</summary>
-    public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
-
-    /// <summary>Reads the cells and the recommendation of a run.</summary>
-    public static TraceableCells Read(RunFolder folder)
-    {
-        ArgumentNullException.ThrowIfNull(folder);
-        if (folder.IsLarge)
-        {
-            return new TraceableCells(folder.Campaign, folder.Grid, null);
-        }
-
-        var state = StoredDecision.GetState(folder);
-        return new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation);
-    }
-}

@@ -32,18 +32,13 @@ public sealed class PathTimeline
     private const string IsUp = WellKnownNames.Ports.IsUp;
     private const string ShareOfTime = "share of time ";
 
-    private readonly ScenarioPlan _plan;
     private readonly Campaign _campaign;
-    private readonly long _cell;
-    private readonly int _path;
     private readonly PathRecording _recording;
 
-    private PathTimeline(ScenarioPlan plan, long cell, int path, PathRecording recording)
+    /// <summary>Builds the timeline of a replayed path.</summary>
+    public PathTimeline(PathRecording recording)
     {
-        _plan = plan;
-        _campaign = plan.Campaign;
-        _cell = cell;
-        _path = path;
+        _campaign = recording.Plan.Campaign;
         _recording = recording;
         Entries = BuildEntries();
     }
@@ -89,20 +84,10 @@ public sealed class PathTimeline
 
     private bool ShowsSeconds => _campaign.Grid.Horizon < 7200;
 
-    /// <summary>Replays a path and builds its timeline.</summary>
-    /// <param name="plan">The plan of the campaign.</param>
-    /// <param name="cell">Number of the cell.</param>
-    /// <param name="path">Number of the path.</param>
-    /// <param name="stop">Cancels the replay.</param>
-    public static PathTimeline Replay(ScenarioPlan plan, long cell, int path, CancellationToken stop = default)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return new PathTimeline(plan, cell, path, PathRecording.Record(plan, cell, path, stop));
-    }
-
     private List<TimelineEntry> BuildEntries()
     {
-        var stress = PathStress.Describe(_plan, _cell, _path).Where(s => s.Onset < _recording.SimulatedSeconds)
+        var stress = PathStress.Describe(_recording.Plan, _recording.Cell, _recording.Path)
+            .Where(s => s.Onset < _recording.SimulatedSeconds)
             .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, Weight: 1));
         var merged = MergeStates(stress.Concat(_recording.Ports.SelectMany(FindEvents)));
         var selected = merged.OrderBy(e => e.Rank).ThenByDescending(e => e.Weight).Take(MaxEvents);
@@ -270,7 +255,7 @@ public sealed class PathTimeline
         if (source.Port.Kind == LaneKind.StressInput)
         {
             return _campaign.Shocks.FirstOrDefault(s => s.Kind.Shock!.StressInput == source.Port.Name
-                && _plan.WiringVariants.ResolveInstance(s.Target, _plan.Cells.Settings(_cell)) == Name(source))
+                && _recording.Plan.WiringVariants.ResolveInstance(s.Target, _recording.Plan.Cells.Settings(_recording.Cell)) == Name(source))
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
         }
 

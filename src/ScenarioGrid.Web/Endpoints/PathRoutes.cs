@@ -1,7 +1,6 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -33,7 +32,7 @@ internal static class PathRoutes
 
         // The path is replayed once for both pages and all users.
         var series = await cache.GetOrComputeAsync(
-            run, $"path {cell} {path}", caller, folder => PathSeries.Replay(folder, cell, path), http.RequestAborted);
+            run, $"path {cell} {path}", caller, folder => PathReplay.Run(folder, cell, path), http.RequestAborted);
         return page == PageUrls.Path
             ? http.Page<PathPage, PathView>(new PathView(selection, series))
             : http.Page<SystemMapPage, SystemMapView>(new SystemMapView(selection, configurations.Campaign, series));

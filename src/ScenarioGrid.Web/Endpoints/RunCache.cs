@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
@@ -134,7 +134,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             }
 
             using var page = new MemoryStream();
-            writer.Write(StoredRun.Analyse(folder, withSeries: isCompleted), page);
+            writer.Write(new ReportData(StoredRun.Analyse(folder, withSeries: isCompleted)), page);
             return page.ToArray();
         }, cancellationToken);
 

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Web.Pages;
@@ -20,7 +21,7 @@ internal sealed record ComparedRun(
     public static ComparedRun Read(RunFolder folder)
     {
         var state = StoredDecision.GetState(folder);
-        var data = ExplorerModel.CreateData(folder, state, state.Results);
+        var data = new ReportData(StoredRun.Assess(folder, state));
         var number = ComparedCell.FindDefault(state);
         var result = state.Results.FirstOrDefault(candidate => candidate.Cell == number && candidate.Error is null);
         var cell = result is null ? null : new ComparedCell(state.Campaign, state.Grid, result);

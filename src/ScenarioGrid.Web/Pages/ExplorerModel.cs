@@ -60,22 +60,8 @@ internal sealed class ExplorerModel
     }
 
     /// <summary>Returns report data that contains the frontier but does not retain the full results.</summary>
-    private static ReportData Summarise(RunFolder folder, DecisionState state) => CreateData(folder, state, []);
-
-    /// <summary>Returns the report data of a run, with the given results.</summary>
-    public static ReportData CreateData(RunFolder folder, DecisionState state, IReadOnlyList<CellResult> results)
-    {
-        var manifest = folder.Manifest;
-        var engine = EngineVersion.Extract(manifest.Engine);
-        var provenance = new Provenance(
-            folder.Id, engine, manifest.InputHash, manifest.ResultHash ?? "", manifest.Machine);
-        return new ReportData(new RunOutcome(state.Campaign, state.Grid, results, state.Frontier, [], provenance)
-        {
-            Evidence = state.Evidence,
-            DisputedCells = manifest.DisputedCells,
-            IsInProgress = !manifest.IsFinished,
-        });
-    }
+    private static ReportData Summarise(RunFolder folder, DecisionState state) =>
+        new(StoredRun.Assess(folder, state) with { Results = [] });
 
     /// <summary>Returns the mean of a measure in every configuration as JSON, or null if it has no mean.</summary>
     public byte[]? FindMeans(int measure)

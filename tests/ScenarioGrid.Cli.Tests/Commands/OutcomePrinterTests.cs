@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting;
+using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Tests.Commands;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -23,7 +24,7 @@ public class TraceCommandTests(SmallRun run)
         Assert.Equal(
             [
                 $"cell 8 (twap.window = 30m, pool.fee = 5 bps), path {worst}: the worst of 64 by oracle lag",
-                .. PathTimeline.Replay(plan, 8, worst).Lines,
+                .. new PathTimeline(PathRecording.Record(plan, 8, worst)).Lines,
             ],
             ended.OutLines);
         Assert.Empty(ended.ErrorLines);

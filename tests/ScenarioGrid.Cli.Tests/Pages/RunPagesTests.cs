@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.Playwright;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
@@ -90,7 +91,9 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         using var run = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
 
-        var choice = PathChoice.Select(new ScenarioPlan(run.Campaign), 0, "worst", maxPaths: 5)!;
+        var plan = new ScenarioPlan(run.Campaign);
+        var choice = PathChoice.Select(
+            run.Campaign, 0, "worst", rank => RankedPath.Find(plan, 0, rank, known: null, maxPaths: 5))!;
 
         Assert.InRange(choice.Path, 0, 4);
         Assert.Contains($"a subset of the {run.Campaign.Paths} paths", choice.Reason, StringComparison.Ordinal);

@@ -9,6 +9,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Tests.Bands;
 
@@ -41,13 +42,8 @@ internal static class CampaignRuns
     }
 
     /// <summary>Runs every cell of the campaign, without recording time series.</summary>
-    public static RunOutcome RunAllCells(Campaign campaign)
-    {
-        var plan = new ScenarioPlan(campaign);
-        var results = CellRunner.Run(plan);
-        return new RunOutcome(campaign, plan.Cells, results, Frontier.Compute(campaign, plan.Cells, results), [],
-            new Provenance("", "", "", "", ""));
-    }
+    public static RunOutcome RunAllCells(Campaign campaign) =>
+        SampleAssessment.CreateOutcome(campaign, CellRunner.Run(new ScenarioPlan(campaign)));
 
     /// <summary>Runs the cell with the given settings and records the given ports at every tick.</summary>
     /// <returns>The values, indexed by port ("instance.port"), tick and path.</returns>

@@ -44,7 +44,7 @@ public class AdjacentFailureTests
 
         var choice = WithVerdict(0, choicePasses ? Verdict.Pass : Verdict.Fail);
         var neighbour = WithVerdict(1, neighbourVerdict);
-        return new ReportData(outcome with
+        outcome = outcome with
         {
             Frontier = outcome.Frontier with
             {
@@ -55,7 +55,8 @@ public class AdjacentFailureTests
                     Steps = [new ParameterStep(outcome.Grid.Axes[1].Name, neighbour, [])],
                 },
             },
-        });
+        };
+        return new ReportData(outcome.Reassess());
     }
 
     private static List<string> GetSentences(ReportData data) =>

@@ -18,9 +18,9 @@ public class BoundaryOptimumTests
         var frontier = outcome.Frontier;
         var recommendation = frontier.Recommendation! with { Cell = frontier.Cells[cell], ProvisionalAxes = [1] };
         outcome = outcome with { Frontier = frontier with { Recommendation = recommendation } };
-        var context = new AssessmentContext(outcome.Campaign, outcome.Grid, outcome.Frontier, outcome.Results);
+        outcome = outcome.Reassess();
 
-        var finding = Assert.Single(new BoundaryOptimumRule().Apply(context));
+        var finding = Assert.Single(outcome.Assessment.Findings, f => f.Code == FindingCode.BoundaryOptimum);
 
         Assert.Equal((expected, "vaults.liquidationThreshold"), (finding.Code, finding.Subject));
         Assert.Single(new ReportData(outcome).GetSentences(expected));

@@ -52,7 +52,7 @@ internal static class SampleOutcome
                 choice.Cell.Limits[1],
             ], c.Margin >= 0))],
         };
-        return outcome with
+        outcome = outcome with
         {
             Frontier = outcome.Frontier with
             {
@@ -65,6 +65,7 @@ internal static class SampleOutcome
                     [], [], [.. cases.Select(c => new StressCase(c.Name, []))], IsUserDefined: false),
             },
         };
+        return outcome.Reassess();
     }
 
     /// <summary>80 x 80 = 6,400 cells.</summary>
@@ -120,12 +121,13 @@ internal static class SampleOutcome
                 ? new CellResult(c, [], $"{owner}: equity is not a number on path 17 at tick 204")
                 : new CellResult(c, Estimates(campaign, grid, c), null)),
         ];
-        var frontier = Frontier.Compute(campaign, grid, results);
-        return new RunOutcome(
-            campaign, grid, results, frontier, Series(campaign, frontier, owner),
-            new Provenance(
-                "oracle-window-03", "0.1.0", new string('a', 64), CellResult.Hash(results),
-                "linux-x64, 8 cores, avx2"));
+        var outcome = SampleAssessment.CreateOutcome(campaign, results);
+        return outcome with
+        {
+            Series = Series(campaign, outcome.Frontier, owner),
+            Provenance = new Provenance(
+                "oracle-window-03", "0.1.0", new string('a', 64), CellResult.Hash(results), "linux-x64, 8 cores, avx2"),
+        };
     }
 
     private static Campaign Campaign(

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting;
 
@@ -23,7 +24,7 @@ internal static class Samples
     public static byte[] Bytes(ReportFormat format, RunOutcome outcome)
     {
         using var stream = new MemoryStream();
-        format.Write(outcome, stream);
+        format.Write(new ReportData(outcome), stream);
         return stream.ToArray();
     }
 }

@@ -7,7 +7,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -116,7 +116,7 @@ internal static class SubmitCommand
             var silos = new SiloCount(link);
             var run = new RemoteRun(link.Client, folder);
             var status = await run.FollowAsync(
-                StoredRun.WriteReports, async s => progress.Show(s, await silos.GetAsync()), stop);
+                RunWriter.Write, async s => progress.Show(s, await silos.GetAsync()), stop);
             terminal.HideProgress();
             var exit = await RunCompletion.ShowAsync(folder, run.Outcome, output, terminal, stop);
             RunCompletion.PrintNextSteps(folder, ClusterProgress.Summarise(status), terminal);

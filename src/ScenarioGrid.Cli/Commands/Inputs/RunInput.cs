@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Reporting;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -85,7 +85,7 @@ internal sealed class RunInput
             new ClusterProgress(terminal).ReportProblem(status);
         }
 
-        var folder = await RemoteRun.FetchAsync(cluster, status, root, StoredRun.WriteReports, cells =>
+        var folder = await RemoteRun.FetchAsync(cluster, status, root, RunWriter.Write, cells =>
         {
             if (cells > 0)
             {

@@ -2,8 +2,8 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -41,7 +41,7 @@ internal static class ReportCommand
             var outcome = await RunCompletion.RunCancellableAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder, withSeries: true)), stop);
             var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
-            OutputFile.Write(file, stream => writer.Write(outcome, stream));
+            OutputFile.Write(file, stream => writer.Write(new ReportData(outcome), stream));
             ShowCommand.WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });

@@ -6,7 +6,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Storage;
 
@@ -111,7 +110,8 @@ internal static class RunCommand
             ICellSource cells = SingleThreadCellSource.IsSuitable(folder.Campaign, folder.Grid.Count)
                 ? new SingleThreadCellSource(paths)
                 : new EmbeddedCellSource(folder.Campaign.Catalog, folder.Id, workers, paths);
-            await StoredRun.RunMissingCellsAsync(folder, cells, progress, stop);
+            var plan = new ScenarioPlan(folder.Campaign, folder.Manifest.BlockPaths);
+            await cells.RunAsync(plan, folder.Results, folder.Add, progress, stop);
             var outcome = await RunCompletion.WriteAsync(folder, workers, stop);
             folder.End("completed", clock.Elapsed.TotalSeconds);
             return outcome;

@@ -3,7 +3,6 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;

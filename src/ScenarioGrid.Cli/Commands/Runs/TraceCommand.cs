@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -112,7 +113,7 @@ public static class TraceCommand
         var settings = OutcomePrinter.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
         terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"cell {cell}"))
             + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Reason}"));
-        var timeline = PathTimeline.Replay(plan, cell, traced.Path, stop);
+        var timeline = new PathTimeline(PathRecording.Record(plan, cell, traced.Path, stop));
         foreach (var line in timeline.Lines)
         {
             terminal.WriteParagraph(line);
@@ -189,7 +190,8 @@ public static class TraceCommand
     {
         CommonOptions.Require(text is not (PathChoice.Worst or PathChoice.Median) || PathChoice.CanRank(plan.Campaign),
             $"the campaign has no objective by which to choose the {text} path; specify a path number");
-        return PathChoice.Select(plan, cell, text, ranking) ?? throw new CommandException(ExitCode.NotFound,
+        RankedPath Find(PathRank rank) => RankedPath.Find(plan, cell, rank, ranking, int.MaxValue);
+        return PathChoice.Select(plan.Campaign, cell, text, Find) ?? throw new CommandException(ExitCode.NotFound,
             FormattableString.Invariant(
                 $"there is no path '{text}'; paths are 0 to {plan.Campaign.Paths - 1}, worst or median"));
     }

@@ -46,10 +46,7 @@ public class AssumptionStepTests
     private static Finding[] GetFindings(DecisionState state) =>
     [
         .. new AssumptionRule().Apply(
-            new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
-            {
-                Evidence = state.Evidence,
-            }),
+            new AssessmentContext(state)),
     ];
 
     [Fact]

@@ -62,14 +62,8 @@ public sealed class MissingCellsStepTests
         Assert.InRange(costs[step.Index], 1, costs[0] - 1);
     }
 
-    private static RunAssessment Assess(DecisionState state)
-    {
-        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
-        {
-            Evidence = state.Evidence,
-        };
-        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0);
-    }
+    private static RunAssessment Assess(DecisionState state) =>
+        RunAssessor.Assess(state, isFinished: true, disputedCells: 0);
 
     private static Campaign Create(string rest) => TestCampaigns.Parse($$"""
         version: 1

@@ -104,10 +104,9 @@ public sealed class LosingAttackStepTests
 
         Assert.All(harmless.Frontier.Cells, cell => Assert.True(cell.Passes));
         Assert.All(state.Frontier.Cells, cell => Assert.True(cell is { Passes: true, StressCases.Count: 3 }));
-        var plan = new ScenarioPlan(state.Campaign);
-        var excluded = state.Evidence.ExcludedAttacks;
-        var passive = PassiveBorrowers.Simulate(plan, state.Frontier.Cells[1], state.Results[1], excluded);
-        Assert.True(Frontier.EvaluateCell(state.Campaign, state.Grid, passive).Passes);
+        state = DecisionProcess.Apply(
+            [new PassiveBorrowersStep()], state, CreateRunner(state.Campaign), CancellationToken.None);
+        Assert.True(PassiveComparison.FindAll(state)[^1].Passive is { Passes: true, StressCases.Count: 3 });
     }
 
     [Fact]

@@ -70,14 +70,8 @@ internal static class TacticCampaigns
         return state;
     }
 
-    public static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null)
-    {
-        var context = new AssessmentContext(state.Campaign, state.Grid, state.Frontier, state.Results)
-        {
-            Evidence = state.Evidence,
-        };
-        return RunAssessor.Assess(context, isFinished: true, disputedCells: 0, omitted);
-    }
+    public static RunAssessment Assess(DecisionState state, RunAssessor? omitted = null) =>
+        RunAssessor.Assess(state, isFinished: true, disputedCells: 0, omitted);
 
     public static ICaseRunner CreateRunner(Campaign campaign, int workers = 2) =>
         new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = workers });

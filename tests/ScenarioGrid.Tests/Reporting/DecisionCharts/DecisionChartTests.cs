@@ -138,7 +138,8 @@ public class DecisionChartTests
         var folder = Directory.CreateTempSubdirectory();
         File.WriteAllText(Path.Combine(folder.FullName, "chart.png"), "old");
 
-        var warning = RunWriter.WriteIllustration(folder.FullName, new FaultyFormat(), SampleOutcome.NothingSwept());
+        var data = new ReportData(SampleOutcome.NothingSwept());
+        var warning = RunWriter.WriteIllustration(folder.FullName, new FaultyFormat(), data);
 
         Assert.Equal("chart.png: The chart could not be drawn: no font", warning);
         Assert.Empty(folder.GetFiles());
@@ -154,6 +155,6 @@ public class DecisionChartTests
     {
         public override string FileName => "chart.png";
 
-        public override void Write(RunOutcome outcome, Stream to) => throw new InvalidDataException("no font");
+        public override void Write(ReportData data, Stream to) => throw new InvalidDataException("no font");
     }
 }

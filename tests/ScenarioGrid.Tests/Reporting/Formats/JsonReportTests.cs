@@ -75,7 +75,8 @@ public class JsonReportTests
         var current = outcome.Frontier.Cells.Last(cell => cell.Passes);
         var campaign = outcome.Campaign with { Current = current.Index };
         var frontier = Frontier.Compute(campaign, outcome.Grid, outcome.Results);
-        var node = Json(outcome with { Campaign = campaign, Frontier = frontier })["recommendation"]!;
+        outcome = outcome with { Campaign = campaign, Frontier = frontier };
+        var node = Json(outcome.Reassess())["recommendation"]!;
         Assert.Equal("keep", (string)node["action"]!);
         Assert.Equal(current.Settings[0], (double)node["parameters"]!["vaults.window"]!);
         Assert.Empty(node["changes"]!.AsArray());
@@ -87,7 +88,9 @@ public class JsonReportTests
     public void A_failing_or_disputed_run_recommends_nothing(bool isDisputed)
     {
         var root = Json(
-            isDisputed ? SampleOutcome.TwoAxes() with { DisputedCells = 1 } : SampleOutcome.FailingWithoutErrors());
+            isDisputed
+                ? SampleOutcome.TwoAxes().Reassess(disputedCells: 1)
+                : SampleOutcome.FailingWithoutErrors());
         Assert.Equal("none", (string)root["recommendation"]!["action"]!);
         Assert.Null(root["recommendation"]!["parameters"]);
         Assert.DoesNotContain(root["cells"]!.AsArray(), cell => (bool?)cell!["isRecommended"] == true);

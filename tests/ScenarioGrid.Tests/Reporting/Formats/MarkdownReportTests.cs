@@ -47,7 +47,8 @@ public class MarkdownReportTests
         var undecided = LimitVerdict.Evaluate("x < 2", estimate, Comparison.Less, 2);
         EvaluatedCell[] cells = [.. outcome.Frontier.Cells.Select(c => c with { Limits = [undecided, undecided] })];
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Reason = DecisionReason.NonePasses };
-        var text = Text(outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } });
+        outcome = outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } };
+        var text = Text(outcome.Reassess());
         Assert.Contains("**? Undecided: ", text, StringComparison.Ordinal);
     }
 

@@ -74,7 +74,7 @@ public class DecisionMemoTests
     public void A_run_without_a_firm_status_recommends_nothing(
         double loss, bool isInProgress, long disputed, RunStatus status)
     {
-        var memo = CreateMemo(Create([1e6, 2e6, loss]) with { IsInProgress = isInProgress, DisputedCells = disputed });
+        var memo = CreateMemo(Create([1e6, 2e6, loss]).Reassess(isFinished: !isInProgress, disputed));
 
         Assert.Equal(status, memo.Status);
         Assert.DoesNotMatch("Recommended|keep|No change|: Change", string.Join('\n', MemoLimits.GetSummary(memo)));
@@ -345,7 +345,6 @@ public class DecisionMemoTests
             objectives: {loss: {{objective}} vaults.badDebt.mean}
             limits: [vaults.badDebt.mean < 8M USD]
             """);
-        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
         var count = campaign.Measures.Count * campaign.Statistics.Count;
         var badDebt = campaign.IndexOfMeasure("vaults.badDebt");
         Estimate[] Fill(double loss) =>
@@ -357,10 +356,6 @@ public class DecisionMemoTests
         }).ToList();
         var downtime = campaign.IndexOfMeasure("chain.downtime") * campaign.Statistics.Count;
         results.FirstOrDefault()?.Estimates.AsSpan(downtime, campaign.Statistics.Count).Fill(Known(firstCellDowntime));
-        var frontier = Frontier.Compute(campaign, grid, results, evidence?.AttackCases);
-        return new RunOutcome(campaign, grid, results, frontier, [], new Provenance("memo-01", "", "", "", ""))
-        {
-            Evidence = evidence ?? DecisionEvidence.None,
-        };
+        return SampleAssessment.CreateOutcome(campaign, results, evidence);
     }
 }

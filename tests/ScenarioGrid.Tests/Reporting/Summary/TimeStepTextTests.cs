@@ -15,7 +15,7 @@ public class TimeStepTextTests
         var outcome = CampaignRuns.RunAllCells(Read("10m"));
         var mean = new MeanComparison("perps.badDebt", 3e6, 1e6, 1e4, 2e8);
         var check = new TimeStepCheck(60, 60, 8, [new CheckedCase(0, null, [mean], [], null)]);
-        return outcome with { Evidence = outcome.Evidence with { TimeStep = check } };
+        return (outcome with { Evidence = outcome.Evidence with { TimeStep = check } }).Reassess();
     });
 
     [Fact]

@@ -1,0 +1,73 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Storage;
+
+/// <summary>The analysis of a run that is stored in a folder.</summary>
+/// <remarks>For a large run, use <see cref="LargeRunSummary"/> instead.</remarks>
+public static class StoredRun
+{
+    /// <summary>Analyses the results that a run has so far.</summary>
+    /// <param name="folder">The run.</param>
+    /// <param name="withSeries">
+    /// True to simulate a few cells again for their time series. The effect of the liquidation feedback loop is then
+    /// simulated too, unless the run has stored it. Neither affects the assessment.
+    /// </param>
+    public static RunOutcome Analyse(RunFolder folder, bool withSeries) =>
+        AddDetails(folder, Assess(folder, StoredDecision.GetState(folder)), withSeries);
+
+    /// <summary>Analyses a run that has just completed, before its manifest records that.</summary>
+    /// <param name="folder">The run, with all its results.</param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    public static RunOutcome AnalyseCompleted(RunFolder folder, long disputedCells)
+    {
+        var outcome = Assess(folder, StoredDecision.GetState(folder), isFinished: true, disputedCells);
+        return AddDetails(folder, outcome, withSeries: true);
+    }
+
+    /// <summary>Returns the verdict and the recommendation, without the Pareto frontier or any diagnostics.</summary>
+    /// <param name="folder">The run.</param>
+    /// <param name="state">Its results and evidence, from <see cref="StoredDecision.GetState"/>.</param>
+    public static RunOutcome Assess(RunFolder folder, DecisionState state) =>
+        Assess(folder, state, folder.Manifest.IsFinished, folder.Manifest.DisputedCells);
+
+    private static RunOutcome Assess(RunFolder folder, DecisionState state, bool isFinished, long disputedCells)
+    {
+        var assessment = SweepDecision.Create(folder.Campaign, state.SweepResults)
+            .Assess(state.Evidence, isFinished, disputedCells);
+        var manifest = folder.Manifest;
+        var resultHash = CellResult.Hash(state.SweepResults);
+        var provenance = new Provenance(
+            folder.Id, EngineVersion.Extract(manifest.Engine), manifest.InputHash, resultHash, manifest.Machine);
+        return new RunOutcome(state.Campaign, state.Grid, state.Results, state.Frontier, assessment, provenance)
+        {
+            Evidence = state.Evidence,
+            Passive = PassiveComparison.FindAll(state),
+        };
+    }
+
+    private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome, bool withSeries)
+    {
+        var plan = new ScenarioPlan(outcome.Campaign, folder.Manifest.BlockPaths);
+        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence.AttackCases);
+        var feedbackCells = DiagnosticReruns.SelectFeedbackCells(outcome.Campaign, frontier);
+        var storedFeedback = FeedbackTable.Read(folder, feedbackCells);
+        var missingFeedback = storedFeedback is null ? feedbackCells : [];
+        var reruns = withSeries ? DiagnosticReruns.Run(plan, frontier, missingFeedback) : DiagnosticResults.None;
+        return outcome with
+        {
+            Frontier = frontier,
+            Series = reruns.Series,
+            Feedback = storedFeedback ?? reruns.Feedback,
+            CostBenefits = reruns.CostBenefits,
+            Service = reruns.Service,
+            ReverseStressNotes = RunNotes.Read(folder),
+        };
+    }
+}

@@ -1,0 +1,60 @@
+using ScenarioGrid.Analysis.Tracing;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Reporting.Tracing;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Web.Endpoints;
+
+/// <summary>The replay of one path of a run for a page.</summary>
+internal static class PathReplay
+{
+    /// <summary>Maximum product of paths and ticks that is simulated for a page. That takes a few seconds.</summary>
+    private const double MaxPathTicks = 1e7;
+
+    /// <summary>Replays an existing path of a run.</summary>
+    /// <param name="folder">The run.</param>
+    /// <param name="cell">Number of the cell.</param>
+    /// <param name="path">See <see cref="PathChoice.Select"/>.</param>
+    /// <exception cref="RunFolderException">The replay would take too long.</exception>
+    public static PathSeries Run(RunFolder folder, long cell, string path)
+    {
+        ArgumentNullException.ThrowIfNull(folder);
+        var campaign = StoredDecision.GetCampaign(folder, cell);
+        var storedValues = PathTable.ReadFirstObjective(folder, cell);
+        var paths = (int)Math.Min(campaign.Paths, MaxPathTicks / campaign.Ticks);
+        if (paths < Math.Min(campaign.Paths, PathRecording.SimulatedPaths))
+        {
+            throw new RunFolderException("this would take too long for a page; "
+                + $"use: scenariogrid trace {folder.Id} --cell {cell} --path {path}");
+        }
+
+        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths);
+        RankedPath Find(PathRank rank) => RankedPath.Find(plan, cell, rank, storedValues, paths);
+        var choice = PathChoice.Select(campaign, cell, path, Find)
+            ?? throw new ArgumentException($"there is no path '{path}'", nameof(path));
+        return new PathSeries(PathRecording.Record(plan, cell, choice.Path), choice)
+        {
+            MeanLosses = GetMeanLosses(folder, cell),
+        };
+    }
+
+    private static double[]? GetMeanLosses(RunFolder folder, long cell)
+    {
+        var campaign = folder.Campaign;
+        var meanIndex = campaign.Statistics.ToList().IndexOf("mean");
+        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
+        if (meanIndex < 0 || results.FirstOrDefault(r => r.Cell == cell) is not { Error: null } result)
+        {
+            return null;
+        }
+
+        var losses = new double[campaign.Instances.Count];
+        foreach (var (m, measure) in campaign.Measures.Index().Where(m =>
+            m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } }))
+        {
+            losses[measure.Instance] += Math.Max(0, result.At(m, meanIndex, campaign.Statistics.Count).Value);
+        }
+
+        return losses;
+    }
+}
