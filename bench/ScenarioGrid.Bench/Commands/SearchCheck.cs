@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Bench.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;

@@ -1,4 +1,6 @@
-namespace ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Pareto;
+
+namespace ScenarioGrid.Bench.Search;
 
 /// <summary>
 /// The hypervolume indicator of a frontier's quality: the volume that its points dominate, up to a reference point.

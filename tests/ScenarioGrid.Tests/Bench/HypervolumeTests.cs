@@ -1,7 +1,8 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Bench.Search;
 using static ScenarioGrid.Analysis.Pareto.Direction;
 
-namespace ScenarioGrid.Tests.Analysis.Pareto;
+namespace ScenarioGrid.Tests.Bench;
 
 /// <summary>
 /// The expected values come from the optimisation libraries pygmo and moocore, as the test names state.

@@ -1,12 +1,13 @@
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 
-namespace ScenarioGrid.Analysis.Tactics;
+namespace ScenarioGrid.Bench.Survival;
 
 /// <summary>A search of attackers' tactics that is independent of the one in a run, and by default denser.</summary>
 /// <param name="Paths">The number of paths on which the tactics found are confirmed.</param>
-public sealed record TacticAudit(int Paths)
+internal sealed record TacticAudit(int Paths)
 {
     /// <summary>The number of tactics per attack. A run tries about 120 at most.</summary>
     public int Tactics { get; init; } = 400;
