@@ -43,7 +43,7 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
             if (instance.TryGet(input.Name, out var node))
             {
                 var table = tables.Find(Table.ParseReference(((SpecScalar)node).Text)!)!;
-                var summary = DataFormats.Find(input)!.Describe(table);
+                var summary = DataFormatCatalog.Find(input)!.Describe(table);
                 foreach (var warning in summary.Warnings)
                 {
                     problems.Warn(instance, "INPUT_DATA", $"{name}.{input.Name}: {warning}");
@@ -58,7 +58,7 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
 
     private IInputData? Decode(DataInputInfo input, SpecNode node)
     {
-        if (DataFormats.Find(input) is not { } format)
+        if (DataFormatCatalog.Find(input) is not { } format)
         {
             problems.Add(node, "TABLE", $"{input.Name} has the type {input.Property.PropertyType.Name}, which cannot "
                 + "be read from files; the component must use one of the built-in types of input data");

@@ -48,7 +48,7 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
     private CachedImport? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
     {
         var isReference = value is SpecScalar scalar && Table.ParseReference(scalar.Text) is not null;
-        if (isReference || DataFormats.Find(input) is not { } format)
+        if (isReference || DataFormatCatalog.Find(input) is not { } format)
         {
             return null;
         }

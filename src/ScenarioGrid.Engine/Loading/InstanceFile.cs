@@ -85,7 +85,7 @@ public sealed record InstanceFile(
     private static SpecNode AcceptUnderwater(DataInputInfo input, SpecNode value)
     {
         const string Key = "acceptUnderwater";
-        var isBook = DataFormats.Find(input) is PositionBookFormat or PerpetualBookFormat;
+        var isBook = DataFormatCatalog.Find(input) is PositionBookFormat or PerpetualBookFormat;
         if (!isBook || value is not SpecMap map || map.TryGet(Key, out _))
         {
             return value;
@@ -99,7 +99,7 @@ public sealed record InstanceFile(
     {
         if (value is not SpecScalar scalar || Table.ParseReference(scalar.Text) is not { } hash)
         {
-            return DataFormats.Find(input)?.Import(value, folders, problems)?.Table;
+            return DataFormatCatalog.Find(input)?.Import(value, folders, problems)?.Table;
         }
 
         try

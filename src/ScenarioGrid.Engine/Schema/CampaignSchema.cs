@@ -185,7 +185,7 @@ public sealed partial class CampaignSchema
 
         foreach (var input in kind.DataInputs)
         {
-            var schema = DataFormats.Find(input)?.CreateSchema() ?? [];
+            var schema = DataFormatCatalog.Find(input)?.CreateSchema() ?? [];
             schema["description"] = _describe(input.Property);
             properties[input.Name] = schema;
         }

@@ -395,7 +395,7 @@ public sealed class CdpLending : Component, IPositionHolder
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetLoanLimit(_p.Loans)];
+        [LoanTicks.GetLimit(_p.Loans)];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;

@@ -275,7 +275,7 @@ public sealed class CompoundLending : Component, IPositionHolder
 
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetLoanLimit(_p.Loans)];
+        [LoanTicks.GetLimit(_p.Loans)];
 
     /// <inheritdoc/>
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;

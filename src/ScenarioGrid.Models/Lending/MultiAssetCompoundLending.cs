@@ -70,7 +70,7 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
     public override IEnumerable<string> CheckStart() => MultiAssetLoans.CheckStart();
 
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
-        [LiquidationTicks.GetLoanLimit(_p.Loans)];
+        [LoanTicks.GetLimit(_p.Loans)];
 
     public override double GetResponseTime(double blockSeconds) => LiquidationTicks.CascadeTime;
 

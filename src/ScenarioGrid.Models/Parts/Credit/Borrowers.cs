@@ -18,7 +18,7 @@ public readonly record struct CohortBalances(Vec Collateral, Vec Debt, Vec Size)
 /// collateral ratio    C * P / D
 /// health factor       C * P * LT / D
 /// target ratio        t = targetHealth / LT
-/// policy topUp        adds collateral worth t * D - C * P
+/// policy top-up       adds collateral worth t * D - C * P
 /// policy repay        repays D - C * P / t
 /// policy sell         repays R = (t * D - C * P) / (t - saleShare * P / venue price)
 ///                     with the cash (1 - saleShare) * R, and sells collateral at the venue for the rest

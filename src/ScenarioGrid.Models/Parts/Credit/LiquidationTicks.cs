@@ -14,11 +14,6 @@ internal static class LiquidationTicks
     public static TickLimit StagedLoans { get; } =
         new(60, "loans are liquidated at the price at the end of a tick") { AppliesOnlyUnderStress = true };
 
-    /// <summary>Returns the limit for other loans.</summary>
-    public static TickLimit GetLoanLimit(Loans.Parameters loans) => loans.Borrowers.Policy == BorrowerPolicy.Band
-        ? StagedLoans with { Reason = "borrowers' bots rebalance at most once per tick" }
-        : StagedLoans with { LongestTick = 300 };
-
     /// <summary>Returns the limit for leveraged positions.</summary>
     public static TickLimit GetMarginLimit(double blockSeconds) =>
         new(blockSeconds, "a fast fall uses up the maintenance margin within a few blocks")

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// by the proceeds of all collateral at market prices, after botCost:
 /// </para>
 /// <code>
-/// policy topUp          adds the share h * D / L - 1 of the collateral
+/// policy top-up         adds the share h * D / L - 1 of the collateral
 /// policy repay          repays the share 1 - L / (h * D) of the debt
 /// policies sell, band   repay the share k = (h * D - L) / (h * D - r * L) by selling the share r * k
 /// </code>

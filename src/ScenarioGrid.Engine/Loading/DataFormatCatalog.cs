@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The supported types of input data.</summary>
-internal static class DataFormats
+internal static class DataFormatCatalog
 {
     private static readonly IDataFormat[] All =
     [
