@@ -99,7 +99,7 @@ public partial class ReferenceCaseTests
         var kind = BuiltInComponents.Catalog.Components[kindName];
         var own = Product.Single(file => file.Path == $"{Models}/{kind.Family}/{kind.Type.Name}.cs");
         var engine = SourceFile.Read(Engine);
-        var shared = Product.Where(file => file.Path.Split('/')[2] is "Parts" or "Formulas" or "Numerics");
+        var shared = Product.Where(file => file.Path.Split('/').Intersect(["Parts", "Formulas", "Numerics"]).Any());
         var bases = Product.Where(file => file.Name == kind.Type.BaseType!.Name);
         return Reach([own, engine, .. bases], [.. shared]);
     }

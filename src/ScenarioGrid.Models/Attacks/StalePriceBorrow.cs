@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Attacks;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Attacks.Parts;
 
 namespace ScenarioGrid.Models.Attacks;
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ScenarioGrid.Models.Balancers.Parts;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Blocks;
+using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges;

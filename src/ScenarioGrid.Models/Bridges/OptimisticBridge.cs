@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
 

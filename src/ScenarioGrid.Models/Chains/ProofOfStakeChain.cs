@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Chains.Parts;
 using ScenarioGrid.Models.Formulas.Fees;
 using ScenarioGrid.Models.Parts.Blocks;
 

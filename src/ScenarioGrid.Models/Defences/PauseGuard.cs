@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Response;
+using ScenarioGrid.Models.Defences.Parts;
 
 namespace ScenarioGrid.Models.Defences;
 

@@ -1,4 +1,5 @@
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
+using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending;
 

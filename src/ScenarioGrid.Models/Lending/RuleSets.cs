@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
+using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending;
 

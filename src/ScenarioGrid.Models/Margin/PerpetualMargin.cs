@@ -1,6 +1,7 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;

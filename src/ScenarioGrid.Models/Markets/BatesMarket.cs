@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.MarketData;
+using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;

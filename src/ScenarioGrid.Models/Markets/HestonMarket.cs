@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Markets;

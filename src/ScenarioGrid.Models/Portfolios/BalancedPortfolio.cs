@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
 

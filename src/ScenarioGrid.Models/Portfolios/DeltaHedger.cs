@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
 

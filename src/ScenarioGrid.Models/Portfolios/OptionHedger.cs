@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
 

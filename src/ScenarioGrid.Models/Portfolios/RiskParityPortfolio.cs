@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Formulas.Risk;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Routing;
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Rollups.Parts;
 
 namespace ScenarioGrid.Models.Rollups;
 

@@ -1,5 +1,5 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
-using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Services.Parts;
 
 namespace ScenarioGrid.Models.Services;
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Staking.Parts;
 
 namespace ScenarioGrid.Models.Staking;
 

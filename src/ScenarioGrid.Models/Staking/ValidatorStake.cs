@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Staking.Parts;
 
 namespace ScenarioGrid.Models.Staking;
 

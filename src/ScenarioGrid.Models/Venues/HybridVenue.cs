@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Venues.Parts;
 
 namespace ScenarioGrid.Models.Venues;
 

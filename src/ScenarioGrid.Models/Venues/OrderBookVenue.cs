@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Venues.Parts;
 
 namespace ScenarioGrid.Models.Venues;
 

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Oracles;
-using ScenarioGrid.Models.Parts.Trading;
 using Formula = ScenarioGrid.Models.Tests.References.ManipulationCost;
 
 namespace ScenarioGrid.Models.Tests.Attacks;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Formulas.Security;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Routing;
+using ScenarioGrid.Models.Balancers.Parts;
 using static ScenarioGrid.Models.Tests.Balancers.RouterRig;
 
 namespace ScenarioGrid.Models.Tests.Balancers;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Balancers;
+using ScenarioGrid.Models.Balancers.Parts;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
-using ScenarioGrid.Models.Parts.Routing;
 using Parameters = ScenarioGrid.Models.Balancers.OptimalRouter.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Balancers;

@@ -1,5 +1,5 @@
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

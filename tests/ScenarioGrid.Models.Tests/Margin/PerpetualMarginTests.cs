@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Margin;
+using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 

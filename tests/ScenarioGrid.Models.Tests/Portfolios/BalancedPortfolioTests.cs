@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 

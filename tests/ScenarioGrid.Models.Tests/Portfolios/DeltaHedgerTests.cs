@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
+using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Tests.Portfolios;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Blocks;
+using ScenarioGrid.Models.Rollups.Parts;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,5 +1,5 @@
-using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Services;
+using ScenarioGrid.Models.Services.Parts;
 using static ScenarioGrid.Models.Tests.Services.PoolRig;
 
 namespace ScenarioGrid.Models.Tests.Services;

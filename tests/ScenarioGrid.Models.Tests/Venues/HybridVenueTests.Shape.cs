@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Parts.Trading;
+using ScenarioGrid.Models.Venues.Parts;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;

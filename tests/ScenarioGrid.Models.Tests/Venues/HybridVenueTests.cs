@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
+using ScenarioGrid.Models.Venues.Parts;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
+using ScenarioGrid.Models.Venues.Parts;
 using Parameters = ScenarioGrid.Models.Venues.OrderBookVenue.Parameters;
 
 namespace ScenarioGrid.Models.Tests.Venues;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
 
 namespace ScenarioGrid.Tests.Lending;
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
-using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Lending.Parts;
+using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Testing;
 
 namespace ScenarioGrid.Tests.Lending;

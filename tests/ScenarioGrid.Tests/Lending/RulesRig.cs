@@ -2,6 +2,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
 using ScenarioGrid.Models.Lending;
+using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Testing;
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Venues.Parts;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 

@@ -1,6 +1,6 @@
+using ScenarioGrid.Models.Balancers.Parts;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.Routing;
-using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Tests.Formulas.Routing;
 

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Tests.Chains.Parts;
+
 namespace ScenarioGrid.Models.Tests.Parts.Blocks;
 
 /// <summary>Properties of the ports that every chain provides.</summary>

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Lending;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;

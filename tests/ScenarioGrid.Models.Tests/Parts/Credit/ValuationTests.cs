@@ -1,5 +1,7 @@
+using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Lending;
+using ScenarioGrid.Models.Tests.Lending.Parts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Credit;
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
+using ScenarioGrid.Models.Venues.Parts;
 
 namespace ScenarioGrid.Models.Tests.Parts.Trading;
 

@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models;
+using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Tests.Analysis.Refinement;
 
@@ -160,7 +161,7 @@ public sealed class ChangeCostStepTests : IDisposable
 
         var before = Start(0);
         var after = Start(1);
-        var traders = new Models.Parts.Options.OptionTraders(new(), new(), isIsolated: false);
+        var traders = new OptionTraders(new(), new(), isIsolated: false);
         var expected = Enumerable.Range(0, after.Maintenance.Rows)
             .Where(account => before.OptionAccounts.Equity(0, account)[0] < after.Maintenance[account, 0][0])
             .Sum(account => traders.Size(account / 4));

@@ -1,0 +1,66 @@
+using ScenarioGrid.Models.Chains.Parts;
+
+namespace ScenarioGrid.Models.Bridges.Parts;
+
+/// <summary>Parameters of <see cref="Confirmations"/>.</summary>
+public sealed record ConfirmationParameters : PartParameters
+{
+    /// <summary>
+    /// Number of blocks, including the deposit's own, after which a deposit on the source chain is credited. A final
+    /// deposit is credited immediately, so a large number means waiting for finality.
+    /// </summary>
+    [Bounds(1, 100_000, IsInteger = true)] public Quantity<Block> Confirmations { get; init; } = new(100_000);
+
+    /// <summary>
+    /// Value that an attacker deposits and then spends again on the branch that replaces the deposit (Ethereum Classic,
+    /// August 2020: 5.6M USD).
+    /// </summary>
+    [Sourced("Ethereum Classic, August 2020", IsEstimate = true)]
+    [Bounds(0, 1e12), Uncertain("larger double spends", AdverseDirection.Higher)]
+    public Quantity<Usd> DoubleSpendAmount { get; init; } = new(5.6e6);
+}
+
+/// <summary>
+/// Confirmation rule for deposits, and the loss when a reorg is deeper than the required confirmations.
+/// </summary>
+/// <remarks>
+/// <code>
+/// wait   = min((confirmations - 1) * block interval, time until a block is final)
+/// loss   = min(doubleSpendAmount, value accessible)      if the reorganised blocks span more time than the wait
+/// </code>
+/// <para>
+/// Honest deposits that a reorg removes are resubmitted. An attacker who sees both branches deposits on one and spends
+/// the same funds on the other.
+/// </para>
+/// <para>Source: see <see cref="Reorgs"/>. The loss formula is derived for this model.</para>
+/// </remarks>
+public sealed class Confirmations(ConfirmationParameters p) : Part
+{
+    /// <summary>Time until a block of the source chain is final. Without a chain it is 2.5 Ethereum epochs.</summary>
+    public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay", fallback: 960);
+
+    /// <summary>Block time of the source chain.</summary>
+    public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval", fallback: 12);
+
+    /// <summary>Number of source chain blocks reorganised in the tick.</summary>
+    public Lane<Block> ReorgDepth { get; } = Lane.Input<Block>("chain.reorgDepth", fallback: 0);
+
+    /// <summary>Cumulative value paid out for credited deposits that a reorg later removed.</summary>
+    [Loss] [DisplayName("value lost to reorgs")] [Bounds(0)]
+    public Lane<Usd> ReorgLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Returns the time until a deposit is credited.</summary>
+    public Vec ConfirmationTime(int i) => Vec.Min((p.Confirmations - 1) * BlockInterval[i], ChainFinality[i]);
+
+    /// <summary>
+    /// Records and returns the tick's reorg loss on paths where deposits are accepted. The loss is capped at
+    /// <paramref name="maxPayout"/>.
+    /// </summary>
+    public Vec ApplyReorg(int i, Mask isOpen, Vec maxPayout)
+    {
+        var isReorganised = isOpen & (ReorgDepth[i] * BlockInterval[i] > ConfirmationTime(i));
+        var lost = Vec.Where(isReorganised, Vec.Min(maxPayout, p.DoubleSpendAmount));
+        ReorgLoss[i] += lost;
+        return lost;
+    }
+}

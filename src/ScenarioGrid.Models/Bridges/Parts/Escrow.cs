@@ -1,0 +1,393 @@
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Parts.Time;
+
+namespace ScenarioGrid.Models.Bridges.Parts;
+
+/// <summary>Rule that allocates the shortfall after a theft.</summary>
+public enum LossAllocation
+{
+    /// <summary>
+    /// First come, first served. Withdrawals are paid in full until the funds run out, so the last holders bear the
+    /// loss.
+    /// </summary>
+    FirstComeFirstServed,
+
+    /// <summary>Pro rata. Each claim is paid at the publicly known backing ratio.</summary>
+    ProRata,
+}
+
+/// <summary>Parameters of <see cref="Escrow"/>.</summary>
+public sealed record EscrowParameters : PartParameters
+{
+    /// <summary>Rate limits on the value that leaves the bridge.</summary>
+    public OutflowLimitParameters Limits { get; init; } = new();
+
+    /// <summary>Duration of the pause after a theft (unverified).</summary>
+    [Bounds(0, 315_360_000)] public Quantity<Second> PauseTime { get; init; } = new(604_800);
+
+    /// <summary>
+    /// Share of outgoing value in transfers so large that the daily limiter (governor) holds them for 24 h
+    /// (unverified).
+    /// </summary>
+    [DisplayName("share of large transfers")]
+    [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
+
+    /// <summary>Value locked at the start, fully minted on the other chain.</summary>
+    [DisplayName("value locked")]
+    [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(300_000_000);
+
+    /// <summary>Mean value deposited per second (unverified).</summary>
+    [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
+    public Quantity<UsdPerSecond> Inflow { get; init; } = new(50);
+
+    /// <summary>Mean value of withdrawal requests per second (unverified).</summary>
+    [Bounds(0, 1e9), Uncertain("more traffic", AdverseDirection.Higher)]
+    public Quantity<UsdPerSecond> Outflow { get; init; } = new(50);
+
+    /// <summary>
+    /// Additional withdrawal demand in a run, as a multiple of the normal outflow, when the known backing is zero. It
+    /// scales in proportion to the known shortfall (assumed, not calibrated).
+    /// </summary>
+    [Bounds(0, 1e4)] public Quantity<Number> RunMultiplier { get; init; } = new(20);
+
+    /// <summary>Rule that allocates the shortfall after a theft.</summary>
+    public LossAllocation LossAllocation { get; init; }
+
+    /// <summary>Mean size of a transfer (unverified).</summary>
+    [Bounds(1, 1e12)] public Quantity<Usd> TransferSize { get; init; } = new(20_000);
+
+    /// <summary>Confirmation rule for deposits on the source chain.</summary>
+    public ConfirmationParameters Confirmations { get; init; } = new();
+
+    /// <summary>Annual cost of capital for value waiting in transfers (unverified).</summary>
+    [DisplayName("cost of capital")]
+    [Bounds(0, 2)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.05);
+}
+
+/// <summary>
+/// Lock-and-mint escrow of a bridge: the value locked on one chain, the claims minted on another, and the transfers
+/// between them. It is independent of how the bridge verifies transfers.
+/// </summary>
+/// <remarks>
+/// <para>
+/// Deposits and withdrawal requests arrive in Poisson numbers. Requests are capped at the minted value that is not yet
+/// requested. Claims minted for deposits that a reorg removes after confirmation are still paid. Until a theft is
+/// detected, the known backing is that from before the theft.
+/// </para>
+/// <code>
+/// paid        = min(queue, allowance of the outflow limits, V)         while the bridge is up
+/// backing     = V / minted
+/// requests    = outflow * (1 + runMultiplier * (1 - known backing - insured share))
+/// runLoopGain = runMultiplier * outflow * transfer delay * (1 - backing) / minted
+/// </code>
+/// <para>
+/// In a run, requests are paid at par, so each dollar withdrawn lowers the backing by (1 - backing) / minted. With pro
+/// rata loss allocation, a dollar is paid at the known backing, and there is no run.
+/// </para>
+/// <para>
+/// V is the value locked. Locked and minted value are the same asset, so its price moves both. Requested transfers keep
+/// their dollar value. The governor is a limit per 24 hours that also holds large transfers for 24 hours. Its window
+/// advances in whole hours, rounded so that the limit is stricter.
+/// </para>
+/// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
+/// </remarks>
+public sealed class Escrow(EscrowParameters p) : Part
+{
+    // With pro rata loss allocation, withdrawing early gains nothing, so there is no run.
+    private readonly double _runMultiplier =
+        p.LossAllocation == LossAllocation.FirstComeFirstServed ? p.RunMultiplier : 0;
+
+    /// <summary>Rate limits on the value that leaves the bridge.</summary>
+    public OutflowLimit OutflowLimit { get; } = new(p.Limits);
+
+    /// <summary>Normal-sized transfers requested in the last 24 hours.</summary>
+    public DayWindow RecentRequests { get; } = new();
+
+    /// <summary>Large transfers that the governor is holding.</summary>
+    public DayWindow Large { get; } = new();
+
+    /// <summary>The nodes through which the bridge observes the chains.</summary>
+    public Hosting Hosting { get; } = new();
+
+    /// <summary>Deposits on the source chain.</summary>
+    public Confirmations Confirmations { get; } = new(p.Confirmations);
+
+    /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
+    public InsuranceCover InsuranceCover { get; } = new();
+
+    /// <summary>True while the source chain produces blocks.</summary>
+    public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
+
+    /// <summary>Price of the locked asset. Only its changes matter.</summary>
+    public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", 1);
+
+    /// <summary>Time to finality of the source rollup, if the source is a rollup.</summary>
+    public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
+
+    /// <summary>Switch with which a shock or a guardian pauses the bridge.</summary>
+    public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
+
+    /// <summary>Multiplier on withdrawal demand, used to model a run on the bridge.</summary>
+    public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
+
+    /// <summary>Time until the pause ends.</summary>
+    public Lane<Second> PauseRemaining { get; } = Lane.State<Second>();
+
+    /// <summary>Requested transfers that are waiting for the rate limiter.</summary>
+    public Lane<Usd> AwaitingLimiter { get; } = Lane.State<Usd>();
+
+    /// <summary>Transfers whose hold is over.</summary>
+    public Lane<Usd> Ready { get; } = Lane.State<Usd>();
+
+    /// <summary>Price of the locked asset in the previous tick.</summary>
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>
+    /// Value lost in the tick that no rate accounts for: reorganised deposits, and thefts by the scenario's attacks and
+    /// shocks. The bridge adds it to its expected loss.
+    /// </summary>
+    public Lane<Usd> ScenarioLoss { get; } = Lane.State<Usd>();
+
+    /// <summary>Inflow during the tick: deposits, and the revaluation of the locked asset.</summary>
+    [Inflow("usd")] public Lane<Usd> Entered { get; } = Lane.State<Usd>();
+
+    /// <summary>Outflow during the tick: transfers, stolen funds and reorg losses.</summary>
+    [Outflow("usd")] [Bounds(0)] public Lane<Usd> Outgoing { get; } = Lane.Output<Usd>();
+
+    /// <summary>Value locked.</summary>
+    [Balance("usd")]
+    [Bounds(0)] public Lane<Usd> Locked { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Value of the claims minted on the other chain.</summary>
+    [Bounds(0)] public Lane<Usd> Minted { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Locked value divided by minted value. It is 1 while every claim is fully backed.</summary>
+    [Reserve] [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
+
+    /// <summary>Publicly known backing ratio. It reflects a theft only after the theft is detected.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
+
+    /// <summary>
+    /// Loop gain of a run: the further loss of backing, per unit of initial loss, that informed holders cause by
+    /// withdrawing at par during one transfer delay.
+    /// </summary>
+    [Bounds(0)] public Lane<Number> RunLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+
+    /// <summary>Stolen value divided by the value locked at the start.</summary>
+    [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Time until a transfer requested now arrives, including finality, signing and queueing.</summary>
+    [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
+
+    /// <summary>Longest transfer delay on the path.</summary>
+    [DisplayName("longest delay")]
+    [Bounds(0)] public Lane<Second> DelayMax { get; } = Lane.Output<Second>(0, Aggregation.Max);
+
+    /// <summary>Value of waiting transfers, including large transfers on hold.</summary>
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Value of large transfers on hold.</summary>
+    [Bounds(0)] public Lane<Usd> Held { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>Seconds of the tick in which no transfer could leave.</summary>
+    [Bounds(0)] public Lane<Second> Downtime { get; } = Lane.Output<Second>(0, Aggregation.Total);
+
+    /// <summary>True while the bridge is paused.</summary>
+    [DisplayName("share of time paused")]
+    public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
+
+    /// <summary>Cumulative capital cost of waiting transfers.</summary>
+    [DisplayName("cost of waiting capital")]
+    [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Cost of verifying transfers, such as keys, block headers and proofs.</summary>
+    [DisplayName("cost of running the bridge")]
+    [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Sets the initial locked and minted value.</summary>
+    public void Start(int i)
+    {
+        Locked[i] = p.Tvl;
+        Minted[i] = p.Tvl;
+        PreviousPrice[i] = Price[i];
+    }
+
+    /// <summary>Prepares the rolling windows and rate limits for the tick.</summary>
+    public void Begin(in Tick tick)
+    {
+        RecentRequests.Begin(tick);
+        Large.Begin(tick);
+        OutflowLimit.Begin(tick);
+    }
+
+    /// <summary>Starts the accounting of a tick. Returns the paths on which the bridge is not paused.</summary>
+    public Mask Open(in Tick tick, int i)
+    {
+        Entered[i] = InsuranceCover.CoverPaid[i];
+        Outgoing[i] = 0;
+        ScenarioLoss[i] = 0;
+        Locked[i] += InsuranceCover.CoverPaid[i];
+        RecentRequests.RemoveExpired(i);
+        Ready[i] += Large.RemoveExpired(i);
+        Revalue(i);
+        OutflowLimit.Refill(i);
+        var isOpen = !(PauseRemaining[i] > 0) & !Halted.IsOn(i);
+        PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
+        return isOpen;
+    }
+
+    /// <summary>Raises the longest delay to that of a transfer that waited for a stall within the tick.</summary>
+    public void RecordStall(int i, Vec verificationTime, Vec stall) => DelayMax[i] =
+        Vec.Max(DelayMax[i], Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + stall);
+
+    /// <summary>Removes lost value from the escrow.</summary>
+    public void RealiseLoss(int i, Vec value)
+    {
+        Locked[i] -= value;
+        Outgoing[i] += value;
+    }
+
+    /// <summary>Returns the most that one forged message can steal, before the tick's transfers.</summary>
+    public Vec MaxTheft(in Tick tick, int i)
+    {
+        var available = Vec.Min(OutflowLimit.BucketAllowance(i, 0, tick.Seconds), OutflowLimit.DailyAllowance(i, 0));
+        return Vec.Min(Locked[i], Vec.Max(available, 0));
+    }
+
+    /// <summary>Applies a theft by a forged message and pauses the bridge. Returns the value stolen.</summary>
+    public Vec Steal(in Tick tick, int i, Mask where, Vec value)
+    {
+        if (where.None)
+        {
+            return 0;
+        }
+
+        var taken = Vec.Where(where, Vec.Min(value, MaxTheft(tick, i)));
+        OutflowLimit.Tokens[i] -= taken;
+        OutflowLimit.RecordOutflow(i, taken);
+        RealiseLoss(i, taken);
+        Pause(i, where);
+        return taken;
+    }
+
+    /// <summary>
+    /// Applies a theft on paths where all of the verifiers' nodes are compromised and report transfers that never
+    /// happened. Returns the value stolen.
+    /// </summary>
+    public Vec StealViaCompromisedNodes(in Tick tick, int i, Mask isOpen)
+    {
+        var stolen = Steal(tick, i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Locked[i]);
+        ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
+        return stolen;
+    }
+
+    /// <summary>Pauses the bridge after a theft.</summary>
+    public void Pause(int i, Mask where) => PauseRemaining[i] = Vec.Select(where, p.PauseTime, PauseRemaining[i]);
+
+    /// <summary>
+    /// Processes the tick's transfers on paths where they can be verified. Arrivals use one random draw.
+    /// </summary>
+    /// <param name="tick">The current tick.</param>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="draw">Draw number of the arrivals.</param>
+    /// <param name="isServed">Paths on which transfers can be verified at some time in the tick.</param>
+    /// <param name="stalled">Seconds of the tick in which they nevertheless cannot be verified.</param>
+    /// <param name="stallAge">Time since they could last be verified. Requests made since then wait.</param>
+    public void Transfer(in Tick tick, int i, int draw, Mask isServed, Vec stalled = default, Vec stallAge = default)
+    {
+        var isPaused = (PauseRemaining[i] > 0) | Halted.IsOn(i);
+        var up = !isPaused & ChainIsUp[i] & isServed;
+        IsPaused[i] = isPaused;
+        Downtime[i] = Vec.Select(up, Vec.Min(stalled, tick.Seconds), tick.Seconds);
+        var arrivals = tick.Words(draw, i);
+        var expectedDeposits = (tick.Seconds - Downtime[i]) * p.Inflow / p.TransferSize;
+        var arrived = Vec.Where(up, Counts.Poisson(expectedDeposits, arrivals.Uniform0) * p.TransferSize);
+        Locked[i] += arrived;
+        Minted[i] += arrived;
+        Entered[i] += arrived;
+        var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
+        var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
+        var normalRequests = p.Outflow * tick.Seconds / p.TransferSize;
+        var expectedRequests = normalRequests * demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
+        var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
+        var requested = Vec.Min(Counts.Poisson(expectedRequests, arrivals.Uniform1) * p.TransferSize, notRequested);
+        Pay(i, up, Enqueue(i, requested), Vec.Min(stallAge * (1 / tick.Seconds), 1));
+        var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
+        RealiseLoss(i, reorgLoss);
+        ScenarioLoss[i] += reorgLoss;
+    }
+
+    /// <summary>
+    /// Publishes the tick's results, given the time to verify a transfer and the cumulative value stolen. A hidden
+    /// theft does not change the publicly known backing.
+    /// </summary>
+    public void Publish(in Tick tick, int i, Vec verificationTime, Vec stolen, Mask isHidden = default)
+    {
+        var minted = Vec.Max(Minted[i], 1e-300);
+        Backing[i] = Vec.Select(Minted[i] > 0, Vec.Min(Locked[i] / minted, 1), 1);
+        KnownBacking[i] = Vec.Select(isHidden, KnownBacking[i], Backing[i]);
+        InsuranceCover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
+        Held[i] = Large.Sum[i];
+        Queue[i] = AwaitingLimiter[i] + Ready[i] + Held[i];
+        var secondsPerDollar = p.Outflow > 0 ? 1 / p.Outflow : 0;
+        var wait = Vec.Max((AwaitingLimiter[i] + Ready[i]) * secondsPerDollar, PauseRemaining[i]);
+        Delay[i] = Confirmations.ConfirmationTime(i) + RollupFinality[i] + verificationTime + wait;
+        DelayMax[i] = Delay[i];
+        RunLoopGain[i] = Vec.Where(Minted[i] > 0, _runMultiplier * p.Outflow * Delay[i] * (1 - Backing[i]) / minted);
+        LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
+        RunningCost[i] = Hosting.Pay(i);
+        LivenessCost[i] += Queue[i] * (p.CapitalCost * tick.Years);
+    }
+
+    private void Revalue(int i)
+    {
+        var priceReturn = Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1;
+        var change = Locked[i] * priceReturn;
+        Locked[i] += change;
+        Minted[i] += Minted[i] * priceReturn;
+        Entered[i] += change;
+        PreviousPrice[i] = Price[i];
+    }
+
+    /// <summary>Queues the tick's requests, and returns the value of those that are not held as large.</summary>
+    private Vec Enqueue(int i, Vec requested)
+    {
+        if (!OutflowLimit.HasGovernor)
+        {
+            AwaitingLimiter[i] += requested;
+            return requested;
+        }
+
+        var large = requested * p.LargeShare;
+        var small = requested - large;
+        Ready[i] += Large.Add(i, large);
+        RecentRequests.Add(i, small);
+
+        // Transfers are served in order, so any queue beyond the last 24 hours of demand is over 24 hours old.
+        var overdue = Vec.Max(AwaitingLimiter[i] + small - RecentRequests.Sum[i], 0);
+        AwaitingLimiter[i] += small - overdue;
+        Ready[i] += overdue;
+        return small;
+    }
+
+    /// <summary>Pays the waiting transfers, except for the given last share of those requested in the tick.</summary>
+    private void Pay(int i, Mask up, Vec requested, Vec unverifiedShare)
+    {
+        var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
+        var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
+        var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], payable));
+        var paidAfterHold = Vec.Min(Ready[i], available);
+        var verified = Vec.Max(AwaitingLimiter[i] - requested * unverifiedShare, 0);
+        var paidWithinLimit = Vec.Min(Vec.Min(verified, available - paidAfterHold), OutflowLimit.DailyAllowance(i));
+        var paid = paidAfterHold + paidWithinLimit;
+        OutflowLimit.RecordOutflow(i, paidWithinLimit, AwaitingLimiter[i], requested);
+        Ready[i] -= paidAfterHold;
+        AwaitingLimiter[i] = Vec.Max(AwaitingLimiter[i] - paidWithinLimit, 0);
+        Locked[i] = Vec.Max(Locked[i] - paid * payoutRatio, 0);
+        Minted[i] = Vec.Max(Minted[i] - paid, 0);
+        Outgoing[i] += paid * payoutRatio;
+        OutflowLimit.Take(i, paid);
+    }
+}

@@ -1,0 +1,32 @@
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>A lender's balances and losses in one price factor. Balances are valued at the book's prices.</summary>
+internal sealed class FactorBalance : Part
+{
+    /// <summary>Collateral of all rows.</summary>
+    [Balance("base")] public Lane<Usd> Pledged { get; } = Lane.State<Usd>();
+
+    /// <summary>Seized collateral that the protocol holds.</summary>
+    [Balance("base")] public Lane<Usd> Held { get; } = Lane.State<Usd>();
+
+    /// <summary>Collateral pledged in this tick.</summary>
+    [Inflow("base")] public Lane<Usd> BaseIn { get; } = Lane.State<Usd>();
+
+    /// <summary>Collateral paid to keepers or sold by borrowers in this tick.</summary>
+    [Outflow("base")] public Lane<Usd> BaseOut { get; } = Lane.State<Usd>();
+
+    /// <summary>Debt of all rows, per unit of the debt index.</summary>
+    public Lane<Usd> ScaledDebt { get; } = Lane.State<Usd>();
+
+    /// <summary>
+    /// Liquidated debt that collateral of this factor backed. An account's debt is attributed to its factors in
+    /// proportion to the market value of its collateral.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Bad debt of accounts that pledged collateral of this factor, attributed like the liquidated debt. That of
+    /// accounts without any collateral counts under USD.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+}

@@ -1,0 +1,207 @@
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The part of a venue's depth that a trade can use.</summary>
+internal enum DepthScope
+{
+    /// <summary>The depth of all of keepers' rounds in the tick, less the orders placed so far.</summary>
+    Tick,
+
+    /// <summary>The depth of one round.</summary>
+    Round,
+
+    /// <summary>The depth of one round, less its share of the orders placed so far.</summary>
+    RestOfRound,
+}
+
+/// <summary>The oracle and the venue of one price factor.</summary>
+/// <remarks>
+/// <para>
+/// P is the oracle price, M the market price, and the index 0 marks the start. An asset's price is its price in the
+/// book times a ratio. A market that starts below its oracle therefore counts as a discount:
+/// </para>
+/// <code>
+/// oracle ratio   P / P0
+/// market ratio   M / max(P0, M0)
+/// </code>
+/// <para>
+/// Keepers expect the prices of a constant-product pool with the venue's depth, after the orders that the lender's
+/// keepers and borrowers have already placed in the tick.
+/// </para>
+/// </remarks>
+/// <param name="factor">Name of the factor.</param>
+/// <param name="p">Parameters of the check of the oracle price.</param>
+internal sealed class FactorMarket(string factor, PriceCheckParameters p) : KeeperSales(GetRouter(factor))
+{
+    /// <summary>Share of a pool's tokens that cannot be bought. It keeps prices finite.</summary>
+    private const double MinRemainingShare = 1e-6;
+
+    private const double MinReserve = 1e-9;
+
+    private Vec _rounds;
+    private Pool _firstSales;
+    private Pool _allSales;
+    private Pool _firstPurchases;
+    private Pool _allPurchases;
+
+    /// <summary>A constant-product pool that stands for the venue.</summary>
+    /// <param name="Reserve">Reserve of the asset that keepers pay in.</param>
+    /// <param name="Invariant">Product of the two reserves.</param>
+    /// <param name="Slices">Number of times that it offers the venue's depth.</param>
+    private readonly record struct Pool(Vec Reserve, Vec Invariant, Vec Slices);
+
+    public PriceCheck PriceCheck { get; } = new(p, slot: GetOracle(factor));
+
+    public Valuation Valuation { get; } = new(GetRouter(factor) + "/market.price", oracleSlot: GetOracle(factor));
+
+    /// <summary>Purchases of borrowed tokens by keepers and borrowers, and of collateral by bots.</summary>
+    [FeedbackLoop(nameof(LoanMarket.Liquidated), nameof(Waterfall.BadDebt))]
+    public Orders<Usd> Purchases { get; } = new(GetRouter(factor));
+
+    /// <summary>Price at which the protocol values the assets of the factor.</summary>
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>(GetOracle(factor) + ".price");
+
+    /// <summary>Oracle price at the start.</summary>
+    public Lane<UsdPerToken> InitialOraclePrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Tokens of the venue that correspond to one dollar at the book's prices.</summary>
+    public Lane<Number> TokensPerUnit { get; } = Lane.State<Number>(1);
+
+    /// <summary>Dollars that are yet to be sent to the venue.</summary>
+    public Lane<Usd> ToSpend { get; } = Lane.State<Usd>();
+
+    public void Start(int i)
+    {
+        InitialOraclePrice[i] = OraclePrice[i];
+        TokensPerUnit[i] = 1 / Vec.Max(OraclePrice[i], Valuation.MarketPrice(OraclePrice[i], i));
+    }
+
+    /// <summary>Returns the oracle price relative to the book's.</summary>
+    public Vec GetOracleRatio(int i) => OraclePrice[i] / InitialOraclePrice[i];
+
+    /// <summary>Returns the market price relative to the book's.</summary>
+    public Vec GetMarketRatio(int i) => Valuation.MarketPrice(OraclePrice[i], i) * TokensPerUnit[i];
+
+    /// <summary>Returns the price that a forced seller can expect, in dollars per token.</summary>
+    public Vec GetSaleValue(int i) => Valuation.SaleValue(Sales, OraclePrice[i], i);
+
+    /// <summary>Settles earlier orders and returns keepers' profit.</summary>
+    public Vec Settle(int i)
+    {
+        if ((Purchases.Open[i] > 0).Any)
+        {
+            ToSpend[i] += Purchases.Settle(i).Refund;
+        }
+
+        return SettleSales(debtCost: 1, i);
+    }
+
+    /// <summary>Sends this tick's purchases, and the sales that the venue returned.</summary>
+    /// <returns>The paths on which anything remains to be settled or sent.</returns>
+    public Mask SendOrders(in Tick tick, int i)
+    {
+        SendSales(tick, i);
+        ToSpend[i] -= Purchases.Send(i, ToSpend[i]);
+        Purchases.Slice(tick, i, Slices[i]);
+        var sales = Sales.Order[i] + Sales.Open[i] + InFlight[i] + Spent[i];
+        return (sales > 0) | (Purchases.Open[i] + ToSpend[i] > 0);
+    }
+
+    /// <summary>Reads the venue's depth. Call it before the first price or purchase of a vector and tick.</summary>
+    public void ReadDepth(in Tick tick, in KeeperRounds rounds, int i)
+    {
+        var slices = Sales.GetRecovery(tick, i).GetMaxSlices(rounds);
+        _rounds = rounds.Count;
+        _firstSales = GetSalePool(slices: 1, i);
+        _allSales = GetSalePool(slices, i);
+        _firstPurchases = GetPurchasePool(slices: 1, i);
+        _allPurchases = GetPurchasePool(slices, i);
+    }
+
+    /// <summary>Returns the proceeds of the last unit of a further sale. They are 0 while the venue is down.</summary>
+    public Vec GetSalePrice(Vec units, DepthScope scope, int i)
+    {
+        var earlier = scope == DepthScope.Round ? 0 : Sales.Order[i];
+        return scope == DepthScope.Tick
+            ? GetSalePrice(_allSales, earlier, units, i)
+            : Vec.Max(
+                GetSalePrice(_firstSales, earlier / _allSales.Slices, units, i),
+                GetSalePrice(_allSales, earlier, units * _rounds, i));
+    }
+
+    /// <summary>Returns the cost of the last unit of a further purchase. It is prohibitive without a venue.</summary>
+    public Vec GetPurchasePrice(Vec units, DepthScope scope, int i)
+    {
+        var earlier = scope == DepthScope.Round ? 0 : ToSpend[i];
+        return scope == DepthScope.Tick
+            ? GetPurchasePrice(_allPurchases, earlier, units, i)
+            : Vec.Min(
+                GetPurchasePrice(_firstPurchases, earlier / _allPurchases.Slices, units, i),
+                GetPurchasePrice(_allPurchases, earlier, units * _rounds, i));
+    }
+
+    /// <summary>Orders the purchase of an amount at the book's prices, and returns its expected cost.</summary>
+    public Vec Buy(Vec units, int i)
+    {
+        var quote = _allPurchases.Invariant / GetReserveAfterPurchase(_allPurchases, ToSpend[i], units, i);
+        var tokens = units * TokensPerUnit[i];
+        var reserve = GetReserveAfterPurchase(_allPurchases, ToSpend[i], units: 0, i);
+        var cost = Vec.Where(units > 0, quote * tokens / ((1 - Purchases.Fee[i]) * reserve));
+        ToSpend[i] += cost;
+        return cost;
+    }
+
+    /// <summary>
+    /// Orders the sale of an amount at the book's prices, for which keepers have paid the given cost.
+    /// </summary>
+    public void Sell(Vec units, Vec cost, int i)
+    {
+        var tokens = units * TokensPerUnit[i];
+        Sales.Order[i] += tokens;
+        Sold[i] += tokens;
+        Spent[i] += cost;
+    }
+
+    private static string GetOracle(string factor) => $"{FactorPricing.OraclesKey}.{factor}";
+
+    private static string GetRouter(string factor) => $"{FactorPricing.RoutersKey}.{factor}";
+
+    private Pool GetSalePool(Vec slices, int i)
+    {
+        var (baseReserve, quoteReserve) = GetExpectedReserves(debtCost: 1, slices, i);
+        var reserve = Vec.Max(baseReserve, MinReserve);
+        return new Pool(reserve, Vec.Where(Sales.IsUp[i] & (baseReserve > 0), reserve * quoteReserve), slices);
+    }
+
+    private Pool GetPurchasePool(Vec slices, int i)
+    {
+        var quote = Vec.Max(Purchases.EquivalentReserve(i, LiquidityLadder.Bins - 1), MinReserve) * slices;
+        var restored = Vec.Min((slices - 1) * Purchases.Consumed[i], MaxRestoredShare * quote);
+        return new Pool(quote - restored, quote * quote / Vec.Max(Purchases.Spot[i], MinReserve), slices);
+    }
+
+    private Vec GetSalePrice(in Pool pool, Vec sold, Vec units, int i)
+    {
+        var feeFactor = 1 - Sales.Fee[i];
+        var reserve = pool.Reserve + feeFactor * (sold + units * TokensPerUnit[i]);
+        return feeFactor * pool.Invariant * TokensPerUnit[i] / (reserve * reserve);
+    }
+
+    private Vec GetPurchasePrice(in Pool pool, Vec spent, Vec units, int i)
+    {
+        var amount = Vec.Select(Purchases.IsUp[i], units, double.PositiveInfinity);
+        var reserve = GetReserveAfterPurchase(pool, spent, amount, i);
+        return pool.Invariant * TokensPerUnit[i] / ((1 - Purchases.Fee[i]) * reserve * reserve);
+    }
+
+    private Vec GetReserveAfterPurchase(in Pool pool, Vec spent, Vec units, int i)
+    {
+        var reserve = pool.Invariant / (pool.Reserve + (1 - Purchases.Fee[i]) * spent);
+        return Vec.Max(reserve - units * TokensPerUnit[i], reserve * MinRemainingShare);
+    }
+}

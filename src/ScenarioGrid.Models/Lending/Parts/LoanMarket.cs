@@ -1,0 +1,204 @@
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The pool, interest, losses and measures that lenders share, whatever their number of assets.</summary>
+/// <param name="p">Parameters.</param>
+/// <param name="rules">The protocol's rules.</param>
+public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
+{
+    /// <summary>Time without a liquidation that ends a cascade, in seconds (assumed).</summary>
+    private const double CascadeGap = 600;
+
+    private readonly double _externalRate = p.ExternalRate;
+    private readonly double _rateElasticity = p.RateElasticity;
+    private readonly double _initialDebt = p.Borrowers.Debt;
+
+    public LoanPool LoanPool { get; } = new(p.LoanPool, rules, p.Borrowers.Debt);
+
+    public Caps Caps { get; } = new(p.Caps);
+
+    public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
+
+    /// <summary>Collateral pledged by attackers in this tick.</summary>
+    public Lane<Token> AttackCollateral { get; } = Lane.Inbox<Token>();
+
+    /// <summary>
+    /// Loan requested by attackers. It is granted up to the loan-to-value limit and the available cash.
+    /// </summary>
+    public Lane<Usd> AttackDebt { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>
+    /// Unrealised bad debt: debt in excess of the sale value of its collateral, for loans that are not fully liquidated
+    /// at the end of the run.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> UnrealisedBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Bad debt from manipulation: attackers' debt in excess of their collateral, at liquidation or at the end of the
+    /// run. Total bad debt can be lower if the price recovers before the collateral is sold.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Bad debt as a share of the initial debt.</summary>
+    [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>Debt that liquidations closed: repaid, absorbed, redistributed or written off.</summary>
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Debt of the accounts that are liquidatable before any price moves, for example because the threshold is lower
+    /// than the one under which they borrowed.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
+    [Bounds(0)] public Lane<Fraction> LiquidatedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Debt liquidated only because of an oracle error. The positions were healthy at the market price.
+    /// </summary>
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> FalseLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Liquidatable debt that was not liquidated in the tick.</summary>
+    [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    /// <summary>
+    /// Duration of a cascade: a series of liquidations that are less than 10 minutes apart. The resolution is one tick.
+    /// </summary>
+    [Bounds(0)] public Lane<Second> CascadeDuration { get; } = Lane.Output<Second>(0, Aggregation.Max);
+
+    /// <summary>Time since the latest liquidation of the current cascade.</summary>
+    public Lane<Second> CascadePause { get; } = Lane.State<Second>();
+
+    /// <summary>
+    /// Borrowers' loss from liquidations: seized collateral at the market price, less refunds and the debt it repaid.
+    /// Written-off debt is not subtracted, so if collateral is sold below the market price, the write-off appears in
+    /// both this measure and badDebt. Their sum is only an upper bound on the total loss.
+    /// </summary>
+    /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
+    /// the end counts as sold at the market price.</remarks>
+    [DisplayName("liquidation penalties")]
+    public Lane<Usd> BonusPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Total debt, including interest.</summary>
+    [Bounds(0)] public Lane<Usd> Debt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Amount that can be borrowed per dollar of collateral: the loan-to-value ratio, or 0 while lending is closed.
+    /// </summary>
+    [DisplayName("maximum LTV")]
+    [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+
+    /// <summary>
+    /// Loan-to-value ratio currently offered. It is 0 while the oracle price is rejected, the chain is down or lending
+    /// is paused.
+    /// </summary>
+    [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
+
+    /// <summary>Loan granted to attackers this tick.</summary>
+    [Bounds(0)] public Lane<Usd> AttackBorrowed { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Total loans requested by attackers in this tick. The granted amount is shared in proportion to the requests.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> AttackRequested { get; } = Lane.Output<Usd>();
+
+    /// <summary>
+    /// Paths of the vector that is being advanced on which the protocol makes no loans although it is open. A protocol
+    /// that uses it sets it before each tick.
+    /// </summary>
+    internal Mask IsLendingSuspended { get; set; }
+
+    /// <summary>Returns the protocol's dollar price for a unit of debt.</summary>
+    public abstract Vec DebtUnitPrice(int i);
+
+    /// <summary>Returns the paths on which the chain produces blocks and the protocol is not paused.</summary>
+    public abstract Mask IsUp(int i);
+
+    /// <summary>Returns the debt in excess of its collateral at market prices, in units of debt.</summary>
+    public abstract Vec ShortfallAtMarket(int i);
+
+    /// <summary>Realises a loss, given in units of debt.</summary>
+    public void RealiseLoss(Vec loss, int i)
+    {
+        var debtUnitPrice = DebtUnitPrice(i);
+        LoanPool.BadDebtRealised[i] += loss * debtUnitPrice;
+        LoanPool.AllocateLoss(loss, debtUnitPrice, CollateralPriceRatio(i), i);
+    }
+
+    /// <summary>Returns the market price of the collateral divided by its initial value.</summary>
+    protected abstract Vec CollateralPriceRatio(int i);
+
+    /// <summary>Adds the interest on retained bad debt to that debt, and returns it in dollars.</summary>
+    protected Vec AccrueBadDebt(Vec growth, int i)
+    {
+        var interest = LoanPool.GetRetainedDebt(i) * growth;
+        if ((interest > 0).None)
+        {
+            return 0;
+        }
+
+        var dollars = interest * DebtUnitPrice(i);
+        LoanPool.Uncovered[i] += interest;
+        LoanPool.BadDebtRealised[i] += dollars;
+        return dollars;
+    }
+
+    /// <summary>Resets the measures of a single tick.</summary>
+    protected void ResetMeasures(int i)
+    {
+        AttackBorrowed[i] = 0;
+        AttackRequested[i] = AttackDebt[i];
+        Liquidated[i] = 0;
+        BonusPaid[i] = 0;
+        LateLiquidations[i] = 0;
+        FalseLiquidations[i] = 0;
+    }
+
+    /// <summary>Returns the debt that borrowers add in response to the rate. It is negative if they repay.</summary>
+    protected Vec GetRateResponse(in Tick tick, Vec borrowed, Vec lendable, Mask isPriceAccepted, int i)
+    {
+        var excessRate = LoanPool.BorrowRate[i] - _externalRate;
+        var change = Vec.Max(-_rateElasticity * tick.Years * excessRate * borrowed, -borrowed);
+        return Vec.Where(!(change > 0) | isPriceAccepted, Vec.Min(change, lendable));
+    }
+
+    /// <summary>Pays a loan to attackers, given in units of debt with their dollar price.</summary>
+    protected void PayAttackers(Vec lent, Vec unitPrice, int i)
+    {
+        AttackBorrowed[i] = lent * unitPrice;
+        LoanPool.Cash[i] -= lent;
+        LoanPool.UsdOut[i] += lent;
+    }
+
+    /// <summary>Publishes the losses so far and the utilisation, given the total debt in units of debt.</summary>
+    protected void PublishLosses(in Tick tick, Vec debt, int i)
+    {
+        var isLiquidating = Liquidated[i] > 0;
+        var pause = CascadePause[i] + tick.Seconds;
+        var isPaused = !isLiquidating & (CascadeDuration[i] > 0) & (pause < CascadeGap);
+        CascadeDuration[i] = Vec.Where(isLiquidating | isPaused, CascadeDuration[i] + Vec.Where(isLiquidating, pause));
+        CascadePause[i] = Vec.Where(isPaused, pause);
+
+        // A borrower who gains from an oracle that is too high does not compensate those who lose at other times.
+        BonusPaid[i] = Vec.Max(BonusPaid[i], 0);
+        LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
+        ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / _initialDebt);
+        LoanPool.PublishUtilisation(debt, i);
+    }
+
+    /// <summary>
+    /// Adds the loss on open positions, given in units of debt, to the bad debt at the end of the run.
+    /// </summary>
+    protected void RecordUnrealisedLoss(Vec loss, int i)
+    {
+        var debtUnitPrice = DebtUnitPrice(i);
+        UnrealisedBadDebt[i] = loss * debtUnitPrice;
+        LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
+        ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / _initialDebt;
+        LoanPool.AllocateLoss(loss, debtUnitPrice, CollateralPriceRatio(i), i);
+    }
+}

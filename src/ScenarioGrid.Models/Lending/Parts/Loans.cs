@@ -1,0 +1,503 @@
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Prices;
+
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>
+/// Loans against a single collateral token: interest, borrowers, liquidators and loss allocation. Each protocol
+/// supplies its own liquidation mechanism.
+/// </summary>
+/// <remarks>
+/// <code>
+/// change in debt per year = -rateElasticity * (borrow rate - externalRate) * debt, limited by the available cash
+/// </code>
+/// <para>
+/// If the slot <c>borrowed</c> names the borrowed token, debts, cash and deposits are measured in units of that token,
+/// scaled so that one unit is initially worth one dollar. The collateral is priced in this unit of debt, so a rise in
+/// the borrowed token triggers liquidations just as a fall in the collateral does. Dollar outputs use the current
+/// price.
+/// </para>
+/// </remarks>
+public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
+{
+    /// <summary>First random draw number that is free for the protocol's use.</summary>
+    public const int FirstProtocolDraw = 1000;
+
+    private const int KeeperDraw = 0;
+
+    // Values of Position.Number.
+    private const int AttackerNumber = 1;
+    private const int FirstCohortNumber = 2;
+
+    private readonly Parameters _p = p;
+    private readonly LoanRules _rules = rules;
+
+    /// <summary>Paths of the vector that is being advanced on which borrowers act after keepers.</summary>
+    private Mask _hasLateBorrowers;
+
+    private BorrowerRace _race;
+
+    public sealed record Parameters : PartParameters
+    {
+        /// <summary>
+        /// Interest rate available elsewhere. At this rate borrowers neither add nor repay debt (assumed).
+        /// </summary>
+        [Bounds(0, 2)] public Quantity<PerYear> ExternalRate { get; init; } = new(0.04);
+
+        /// <summary>
+        /// Relative change in debt per year and per unit of difference from the external rate (assumed).
+        /// </summary>
+        [Bounds(0, 100)] public Quantity<Number> RateElasticity { get; init; } = new(1);
+
+        public Borrowers.Parameters Borrowers { get; init; } = new();
+
+        public Liquidators.Parameters Liquidators { get; init; } = new();
+
+        public LoanPool.Parameters LoanPool { get; init; } = new();
+
+        public Caps.Parameters Caps { get; init; } = new();
+
+        public PriceCheckParameters PriceCheck { get; init; } = new();
+
+        /// <summary>The values of the parameters of the book's assets.</summary>
+        public AddedParameters AssetSettings { get; init; } = AddedParameters.None;
+
+        /// <summary>
+        /// The book of positions if each of its factors has an oracle and a venue, and otherwise null.
+        /// </summary>
+        internal PositionBook? PricedBook => Borrowers.Positions is { Pricing: not null } book ? book : null;
+
+        /// <summary>The book of positions, or null if there is none or it has several pairs.</summary>
+        internal PairBook? Pair => PairBook.Find(Borrowers.Positions);
+    }
+
+    public Borrowers Borrowers { get; } = new(p.Borrowers, rules);
+
+    public Liquidators Liquidators { get; } = new(p.Liquidators);
+
+    public Valuation Valuation { get; } = new();
+
+    public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
+
+    /// <summary>Price at which the protocol values collateral.</summary>
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
+
+    /// <summary>Price that the oracle will publish next, or 0 if it does not announce its prices.</summary>
+    public Lane<UsdPerToken> NextOraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.nextPrice?", fallback: 0);
+
+    /// <summary>Amount that borrowers' bots spend on collateral in this tick.</summary>
+    public Lane<Usd> Buy { get; } = Lane.Push<Usd>("router.buy");
+
+    /// <summary>Collateral of the attacker.</summary>
+    [Balance("base")] public Lane<Token> AttackerCollateral { get; } = Lane.State<Token>();
+
+    /// <summary>Debt of the attacker.</summary>
+    public Lane<Usd> AttackerDebt { get; } = Lane.State<Usd>();
+
+    /// <summary>Origination fee rate. The fee is added to the debt on top of the amount lent.</summary>
+    public Lane<Fraction> LoanFee { get; } = Lane.State<Fraction>();
+
+    /// <summary>Initial market price of the collateral.</summary>
+    public Lane<UsdPerToken> InitialPrice { get; } = Lane.State<UsdPerToken>();
+
+    /// <summary>Collateral that is not lent out, before this tick. It is tracked only if it is limited.</summary>
+    public Lane<Token> UnlentCollateral { get; } = Lane.State<Token>();
+
+    /// <summary>Collateral pledged this tick.</summary>
+    [Inflow("base")] public Lane<Token> BaseIn { get; } = Lane.State<Token>();
+
+    /// <summary>Collateral seized by keepers or sold by bots this tick.</summary>
+    [Outflow("base")] public Lane<Token> BaseOut { get; } = Lane.State<Token>();
+
+    /// <summary>
+    /// Returns the protocol's dollar price for a unit of debt. It is always 1 if the protocol mints the token.
+    /// </summary>
+    public override Vec DebtUnitPrice(int i) => _rules.MintsBorrowedToken ? 1 : Liquidators.DebtCost(i);
+
+    /// <summary>Returns the oracle price of the collateral in units of debt.</summary>
+    public Vec Price(int i) => OraclePrice[i] / DebtUnitPrice(i);
+
+    /// <summary>Returns the market price of the collateral in dollars.</summary>
+    public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
+    /// <summary>Returns the dollars per token that a forced seller of collateral can expect.</summary>
+    public Vec SaleValue(int i) => Valuation.SaleValue(Liquidators.Sales, OraclePrice[i], i);
+
+    /// <summary>Returns the total debt of borrowers and attackers.</summary>
+    public Vec TotalDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];
+
+    /// <summary>Returns the tokens that borrowers and attackers have pledged.</summary>
+    public Vec TotalCollateral(int i) => Borrowers.Collateral[i] + AttackerCollateral[i];
+
+    /// <summary>Returns the paths on which borrowing, defending positions and liquidating are possible.</summary>
+    public Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & Liquidators.Keepers.IsOpen(i);
+
+    /// <summary>Returns the tokens of collateral that the protocol can pay out now. The rest is lent out.</summary>
+    public Vec GetCollateralCash(int i) =>
+        LendsCollateral ? Vec.Max(UnlentCollateral[i] + BaseIn[i] - BaseOut[i], 0) : double.PositiveInfinity;
+
+    private bool LendsCollateral => _rules.CollateralCash < Quantity.None;
+
+    public void Start(in Tick tick, int i)
+    {
+        IsLendingSuspended = false;
+        if (!_rules.MintsBorrowedToken)
+        {
+            Liquidators.InitialDebtPrice[i] = Liquidators.DebtPrice[i];
+        }
+
+        Borrowers.Start(tick, Price(i), i);
+        LiquidatableAtStart[i] = Borrowers.GetLiquidatableDebt(Price(i), recoveryRatio: 0, i);
+        LoanPool.Start(i);
+        InitialPrice[i] = MarketPrice(i);
+        UnlentCollateral[i] = LendsCollateral ? _rules.CollateralCash / InitialPrice[i] : 0;
+        Liquidators.KeeperBidding.Start(i);
+        Debt[i] = _p.Borrowers.Debt;
+        CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
+        BorrowLimit[i] = _rules.LoanToValue / (1 + LoanFee[i]);
+        CapitalEfficiency[i] = BorrowLimit[i];
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+    }
+
+    /// <summary>Applies these rules to the initial borrowers of another configuration.</summary>
+    /// <param name="current">The loans of that configuration.</param>
+    /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
+    /// <param name="currentRecoveryRatio">The same ratio under the rules of <paramref name="current"/>.</param>
+    /// <returns>See <see cref="IPositionHolder.GetNewlyLiquidatable"/>.</returns>
+    public (double Liquidatable, double Total) GetNewlyLiquidatable(
+        Loans current, Vec recoveryRatio = default, Vec currentRecoveryRatio = default)
+    {
+        var price = GetPriceInMarketOf(current);
+        if (!current.Borrowers.HasBook)
+        {
+            var ratio = Math.Max(1 / _rules.Threshold, recoveryRatio[0]) * (current.Price(0) / price)[0];
+            var currentRatio = Math.Max(1 / current._rules.Threshold, currentRecoveryRatio[0]);
+            var added = current.Borrowers.GetSyntheticDebtBelow(ratio)
+                - current.Borrowers.GetSyntheticDebtBelow(currentRatio);
+            return (Math.Max(0, added), current.Debt[0][0]);
+        }
+
+        var liquidatable = Vec.Zero;
+        for (var row = 0; row < current.Borrowers.Rows; row++)
+        {
+            var (collateral, debt, _) = current.Borrowers.GetCohort(row, 0);
+            var before = current._rules.IsLiquidatable(collateral * current.Price(0), debt, currentRecoveryRatio);
+            liquidatable += Vec.Where(_rules.IsLiquidatable(collateral * price, debt, recoveryRatio) & !before, debt);
+        }
+
+        return (liquidatable[0], current.Debt[0][0]);
+    }
+
+    /// <summary>
+    /// Returns the initial price, in units of debt, that this lender's oracle would report in the market of another
+    /// configuration.
+    /// </summary>
+    public Vec GetPriceInMarketOf(Loans other) => Price(0) * (other.InitialPrice[0] / InitialPrice[0]);
+
+    /// <summary>Returns the initial inputs that contradict the book of positions or the borrowers' behaviour.</summary>
+    public IEnumerable<string> CheckStart()
+    {
+        var errors = _p.Pair is { } book ? CheckStartingPrices(book) : [];
+        return _p.Borrowers.AnticipatesOracle && NextOraclePrice.Span[0] <= 0
+            ? errors.Append("anticipatesOracle is true, but the oracle does not announce its next price; use a "
+                + "push-feed with osmDelay, or remove anticipatesOracle")
+            : errors;
+    }
+
+    private IEnumerable<string> CheckStartingPrices(PairBook book)
+    {
+        const double Tolerance = StartingPrices.OracleTolerance;
+        var oracle = StartingPrices.Check("the oracle", OraclePrice.Span[0], book.Collateral, Tolerance);
+        var market = StartingPrices.Check(
+            "the venue's market", InitialPrice.Span[0], book.Collateral, StartingPrices.MarketTolerance);
+
+        // Without the slot 'borrowed', the debt keeps its dollar value.
+        var debtPrice = Liquidators.DebtPrice.Span[0];
+        var isDollarDebt = debtPrice == 1 && book.Debt.Factor == BookAsset.DollarFactor;
+        var source = $"the slot 'borrowed', which must name the market of {book.Debt.Name},";
+        var debt = _rules.MintsBorrowedToken || isDollarDebt
+            ? []
+            : StartingPrices.Check(source, debtPrice, book.Debt, Tolerance);
+        return oracle.Concat(market).Concat(debt);
+    }
+
+    /// <summary>Returns the price, in units of debt, at which borrowers judge their health.</summary>
+    private Vec MonitoredPrice(int i) =>
+        _p.Borrowers.AnticipatesOracle ? Vec.Min(OraclePrice[i], NextOraclePrice[i]) / DebtUnitPrice(i) : Price(i);
+
+    /// <summary>Starts a tick: settles earlier sales, accrues interest and lends to attackers.</summary>
+    /// <returns>True if, on any path, a borrower has reason to act or a loan may be liquidatable.</returns>
+    public bool Begin(in Tick tick, int i)
+    {
+        PriceCheck.Update(tick, i);
+        Liquidators.Settle(i);
+        if (LendsCollateral)
+        {
+            UnlentCollateral[i] = GetCollateralCash(i);
+        }
+
+        BaseIn[i] = 0;
+        BaseOut[i] = 0;
+        Buy[i] = 0;
+        ResetMeasures(i);
+        Borrowers.Defended[i] = 0;
+        _hasLateBorrowers = false;
+
+        // Accrue interest, then apply the debt that borrowers add or repay in response to the rate.
+        var borrowed = Borrowers.BorrowersDebt[i];
+        var growth = LoanPool.Accrue(borrowed + AttackerDebt[i], tick.Seconds, i);
+        AccrueBadDebt(growth, i);
+        var change = Vec.Where(IsUp(i), GetRateResponse(tick, borrowed, Lendable(i), PriceCheck.IsAccepted(i), i));
+        var newDebt = borrowed * growth + (change + Vec.Max(change, 0) * LoanFee[i]) + borrowed;
+        Borrowers.DebtIndex[i] *= Vec.Select(borrowed > 0, newDebt / borrowed, 1);
+        Borrowers.BorrowersDebt[i] = newDebt;
+
+        LoanPool.BeginTick(change, DebtUnitPrice(i), i);
+        AttackerDebt[i] += AttackerDebt[i] * growth;
+        var price = Price(i);
+        if (((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
+        {
+            LendToAttacker(price, i);
+        }
+
+        var scaledPrice = MonitoredPrice(i) / Borrowers.DebtIndex[i];
+        var isTriggered = (scaledPrice < Borrowers.Trigger[i]) | (scaledPrice > Borrowers.ReleverageTrigger[i]);
+        var isAttackerLiquidatable = AttackerCollateral[i] * price * _rules.Threshold < AttackerDebt[i];
+        return (isTriggered | isAttackerLiquidatable).Any;
+    }
+
+    /// <summary>Returns the amount that can be lent now.</summary>
+    private Vec Lendable(int i) => Vec.Where(
+        !IsLendingSuspended, Caps.GetLendable(LoanPool.Cash[i], TotalDebt(i) + LoanPool.GetRetainedDebt(i), i));
+
+    /// <summary>Accepts an attacker's collateral and lends as much as it supports at the oracle price.</summary>
+    private void LendToAttacker(Vec price, int i)
+    {
+        BaseIn[i] = Vec.Max(AttackCollateral[i], 0);
+        AttackerCollateral[i] += BaseIn[i];
+        var debtPerUnitLent = 1 + LoanFee[i];
+
+        // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
+        var headroom = AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i];
+        var maxLoan = Vec.Max(headroom, BaseIn[i] * price * _rules.LoanToValue) / debtPerUnitLent;
+        var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, Lendable(i)));
+        var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
+        AttackerDebt[i] += lent * debtPerUnitLent;
+        PayAttackers(lent, DebtUnitPrice(i), i);
+    }
+
+    /// <summary>Returns the prices and limits that borrowers face.</summary>
+    private BorrowerActions BeginBorrowerActions(int i)
+    {
+        var price = MonitoredPrice(i);
+        var actions = new BorrowerActions
+        {
+            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i], Cash = Lendable(i),
+            SupplyCapacity = Caps.SupplyRoom[i] * price, MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
+            CollateralCash = GetCollateralCash(i),
+        };
+        if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
+        {
+            var reserves = Liquidators.GetExpectedReserves(slices: 1, i);
+            actions.BaseReserve = reserves.Base;
+            actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], reserves.Quote);
+            actions.FeeFactor = 1 - Liquidators.Sales.Fee[i];
+        }
+
+        return actions;
+    }
+
+    /// <summary>Records borrowers' payments and sends their orders.</summary>
+    private void EndBorrowerActions(in BorrowerActions actions, int i)
+    {
+        // Loans that use all the cash can exceed it by a rounding error.
+        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] + (actions.Repaid - actions.Borrowed), 0);
+        LoanPool.UsdIn[i] += actions.Repaid;
+        LoanPool.UsdOut[i] += actions.Borrowed;
+        BaseIn[i] += actions.Pledged;
+        BaseOut[i] += actions.Withdrawn;
+        Liquidators.Sales.Order[i] += actions.Withdrawn;
+        Buy[i] += actions.Borrowed * Liquidators.DebtCost(i);
+    }
+
+    /// <summary>
+    /// Lets borrowers defend their positions, then returns keepers' liquidation capacity for this tick.
+    /// </summary>
+    public LiquidationContext BeginLiquidations(in Tick tick, int i)
+    {
+        var rounds = Liquidators.KeeperBidding.DrawRounds(tick, KeeperDraw, i);
+        if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
+        {
+            _race = BorrowerRace.Create(tick, _p.Borrowers.ReactionDelay, Liquidators.Keepers, rounds.Attempts, i);
+            var actions = BeginBorrowerActions(i);
+            _hasLateBorrowers = Borrowers.Defend(tick, ref actions, IsOpen(i), _race, i);
+            EndBorrowerActions(actions, i);
+        }
+
+        return new()
+        {
+            CanAct = IsOpen(i) & Liquidators.Sales.IsUp[i] & rounds.Occur,
+            Rounds = rounds,
+            Price = Price(i),
+            MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
+            GasCost = Liquidators.GasCost(i),
+            RemainingBlockCapacity = rounds.Count * _p.Liquidators.LiquidationsPerBlock,
+        };
+    }
+
+    /// <summary>
+    /// Stores the changes to the current position and moves to the next liquidatable one. The attacker's loan comes
+    /// first, followed by the cohorts from the weakest to the strongest.
+    /// </summary>
+    /// <returns>False if no liquidatable position remains.</returns>
+    public bool MoveToNextLiquidatable(ref Position position, ref LiquidationContext context, int i)
+    {
+        if (position.Number == AttackerNumber)
+        {
+            AttackerCollateral[i] = position.Collateral;
+            AttackerDebt[i] = position.Debt;
+            AttackBadDebt[i] += Vec.Max(context.BadDebt, context.Uncovered) * DebtUnitPrice(i);
+            context.SeizedFromAttackers = context.Seized;
+            context.ClosedAttackerDebt = context.ClosedDebt;
+        }
+        else if (position.Number >= FirstCohortNumber)
+        {
+            ref var collateral = ref Borrowers.CohortCollateral[position.Number - FirstCohortNumber, i];
+            ref var debt = ref Borrowers.CohortDebt[position.Number - FirstCohortNumber, i];
+            var owed = debt * Borrowers.DebtIndex[i];
+            var isFalseLiquidation =
+                position.IsLiquidatable & !context.IsLiquidatableAtMarket(collateral, owed, _rules.Threshold);
+            FalseLiquidations[i] += Vec.Where(isFalseLiquidation, owed - position.Debt) * DebtUnitPrice(i);
+            var isUnchanged = Vec.Equal(position.Collateral, collateral);
+            debt = Vec.Select(isUnchanged, debt, position.Debt / Borrowers.DebtIndex[i]);
+            collateral = position.Collateral;
+            Borrowers.CloseAccounts(position.Number - FirstCohortNumber, position.ClosedShare, i);
+            context.ChangedRows = position.Number - FirstCohortNumber + 1;
+        }
+
+        do
+        {
+            position.Number++;
+            var balances = position.Number == AttackerNumber
+                ? new CohortBalances(AttackerCollateral[i], AttackerDebt[i], AttackerPositionSize(i))
+                : Borrowers.GetCohort(position.Number - FirstCohortNumber, i);
+            position.Collateral = balances.Collateral;
+            position.Debt = balances.Debt;
+            position.Size = balances.Size;
+            position.ClosedShare = 0;
+            var value = position.Collateral * context.Price;
+            var isUnhealthy = _rules.IsLiquidatable(value, position.Debt, context.RecoveryRatio);
+            position.IsLiquidatable = isUnhealthy & (position.Collateral > 0);
+        }
+        while (position.IsLiquidatable.None && position.Number == AttackerNumber);
+
+        if (position.IsLiquidatable.None)
+        {
+            var seizedFromBorrowers = context.Seized - context.SeizedFromAttackers;
+            var closedBorrowerDebt = context.ClosedDebt - context.ClosedAttackerDebt;
+            Borrowers.Collateral[i] = Vec.Max(Borrowers.Collateral[i] - seizedFromBorrowers, 0);
+            Borrowers.BorrowersDebt[i] = Vec.Max(Borrowers.BorrowersDebt[i] - closedBorrowerDebt, 0);
+        }
+
+        return position.IsLiquidatable.Any;
+    }
+
+    /// <summary>Returns the paths on which a position is one account of a book.</summary>
+    public Mask IsSingleAccount(in Position position)
+    {
+        const double RoundingError = 1e-9;
+        return Borrowers.HasBook ? position.Debt <= position.Size * (1 + RoundingError) : false;
+    }
+
+    /// <summary>Returns the debt of one of the attacker's positions. Among real accounts, the loan is one.</summary>
+    private Vec AttackerPositionSize(int i) =>
+        Borrowers.HasBook ? Vec.Select(AttackerDebt[i] > 0, AttackerDebt[i], 1) : _p.Borrowers.PositionSize;
+
+    /// <summary>Records the results of this tick's liquidations: cash, collateral, losses and the sell order.</summary>
+    public void EndLiquidations(in LiquidationContext context, int i)
+    {
+        Borrowers.Sort(context.ChangedRows, i);
+        Borrowers.UpdateTriggerPrices(i);
+        var keeperCost = context.Repaid * (1 + _p.Liquidators.FlashFee) + context.Gas;
+        RecordKeeperPurchase(context.Sold, context.Sold, context.Repaid, keeperCost, i);
+        Liquidators.Keepers.GasUsed[i] += context.Positions * _p.Liquidators.Keepers.LiquidationGas;
+        var debtRepaid = context.Repaid + context.Absorbed;
+        var debtUnitPrice = DebtUnitPrice(i);
+        Liquidated[i] += context.ClosedDebt * debtUnitPrice;
+        LiquidatedShare[i] += context.ClosedDebt / _p.Borrowers.Debt;
+        BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
+        LateLiquidations[i] = context.UnliquidatedDebt * debtUnitPrice;
+        RealiseLoss(context.BadDebt, i);
+    }
+
+    /// <summary>
+    /// Records that keepers acquired collateral. The tokens <paramref name="taken"/> leave the protocol, and keepers
+    /// sell <paramref name="sold"/> of them. Keepers spend <paramref name="cost"/>, of which the protocol receives
+    /// <paramref name="paid"/>.
+    /// </summary>
+    public void RecordKeeperPurchase(Vec taken, Vec sold, Vec paid, Vec cost, int i)
+    {
+        LoanPool.Receive(paid, i);
+        BaseOut[i] += taken;
+        Liquidators.Sales.Order[i] += sold;
+        Liquidators.Sold[i] += sold;
+        Liquidators.Spent[i] += cost;
+    }
+
+    /// <summary>Returns the debt of attackers and borrowers in excess of their collateral value at a price.</summary>
+    public Vec Shortfall(Vec price, int i) =>
+        Borrowers.AddShortfall(Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * price, 0), price, i);
+
+    public override Vec ShortfallAtMarket(int i) => Shortfall(MarketPrice(i) / DebtUnitPrice(i), i);
+
+    public override Mask IsUp(int i) => Liquidators.Keepers.IsOpen(i);
+
+    protected override Vec CollateralPriceRatio(int i) => MarketPrice(i) / InitialPrice[i];
+
+    /// <summary>Ends a tick and publishes the market's measures.</summary>
+    /// <remarks>
+    /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds. It counts
+    /// as bad debt in the last tick.
+    /// </remarks>
+    public void End(in Tick tick, Vec inventoryLoss, int i)
+    {
+        if (_hasLateBorrowers.Any)
+        {
+            var actions = BeginBorrowerActions(i);
+            Borrowers.DefendLate(tick, ref actions, _hasLateBorrowers, _race, i);
+            Borrowers.UpdateTriggerPrices(i);
+            EndBorrowerActions(actions, i);
+        }
+
+        Liquidators.EndTick(tick, i);
+        var debt = TotalDebt(i);
+        var debtUnitPrice = DebtUnitPrice(i);
+        Debt[i] = debt * debtUnitPrice;
+        BorrowLimit[i] = Vec.Where(IsOpen(i) & !IsLendingSuspended, _rules.LoanToValue / (1 + LoanFee[i]));
+        CapitalEfficiency[i] = BorrowLimit[i];
+        var marketPrice = MarketPrice(i);
+        var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);
+        CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
+        CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
+        PublishLosses(tick, debt, i);
+        Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
+        if (tick.IsLast)
+        {
+            MarkToMarket(inventoryLoss, i);
+        }
+
+        LoanPool.PublishCover(debtUnitPrice, marketPrice / InitialPrice[i], i);
+    }
+
+    /// <summary>Values open positions and keepers' unsettled sales at the sale price at the end of the run.</summary>
+    private void MarkToMarket(Vec inventoryLoss, int i)
+    {
+        var debtUnitPrice = DebtUnitPrice(i);
+        var value = SaleValue(i);
+        var salePrice = value / debtUnitPrice;
+        AttackBadDebt[i] += Vec.Max(AttackerDebt[i] - AttackerCollateral[i] * salePrice, 0) * debtUnitPrice;
+        RecordUnrealisedLoss(Shortfall(salePrice, i) + inventoryLoss, i);
+        Liquidators.MarkToMarket(value, i);
+    }
+}

@@ -1,0 +1,452 @@
+using System.Globalization;
+using ScenarioGrid.Models.Parts.Credit;
+
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>
+/// Loans with several collaterals and debts: interest, borrowers, keepers and loss allocation. Each protocol supplies
+/// its own liquidation mechanism.
+/// </summary>
+/// <remarks>
+/// <para>
+/// All borrowed assets share one pool, with one utilisation and one interest rate. The pool's unit is the basket of the
+/// initial debts that was worth one dollar at the start. Dollar outputs use current market prices.
+/// </para>
+/// <para>
+/// Keepers start with the largest account. An account is frozen while the contract rejects the price of any of its
+/// assets. Attackers pledge the asset under attackAsset, and their loan follows the factor that has the most debt.
+/// </para>
+/// </remarks>
+internal sealed class MultiAssetLoans : LoanMarket
+{
+    private const int KeeperDraw = 0;
+
+    /// <summary>
+    /// Largest starting price of a market relative to its oracle (assumed). It allows for a token that has accrued
+    /// staking rewards and is priced by the feed of its underlying token.
+    /// </summary>
+    private const double MaxMarketRatio = 1.5;
+
+    private readonly Loans.Parameters _p;
+    private readonly Vec[] _collateralRatios;
+    private readonly PathLeg[] _initialLegs;
+
+    /// <summary>Creates the loans of a book.</summary>
+    /// <param name="p">Parameters.</param>
+    /// <param name="rules">The protocol's interest rates.</param>
+    /// <param name="book">The book under the protocol's terms.</param>
+    /// <param name="isDivisible">Returns true for a row whose assets can be liquidated separately.</param>
+    public MultiAssetLoans(Loans.Parameters p, LoanRules rules, FactorBook book, Predicate<BookRow> isDivisible)
+        : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
+    {
+        _p = p;
+        _collateralRatios = new Vec[book.AllFactors.Count];
+        _initialLegs = PathLeg.From(book.Sum.Legs);
+        Book = book;
+        KeeperBidding = new KeeperBidding(p.Liquidators);
+        PriceFactors = new PriceFactors(book, p.PriceCheck);
+        AssetCaps = new AssetCaps(book, Caps);
+        AssetCash = new AssetCash(book, LoanPool);
+        RowHoldings = new RowHoldings(book, isDivisible);
+        BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetCash);
+        ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
+        RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
+    }
+
+    /// <summary>The book under the protocol's terms.</summary>
+    public FactorBook Book { get; }
+
+    public KeeperBidding KeeperBidding { get; }
+
+    public PriceFactors PriceFactors { get; }
+
+    public AssetCaps AssetCaps { get; }
+
+    public AssetCash AssetCash { get; }
+
+    public RowHoldings RowHoldings { get; }
+
+    public BookRows BookRows { get; }
+
+    public ReviewSchedule ReviewSchedule { get; }
+
+    public RowBorrowers RowBorrowers { get; }
+
+    /// <summary>Market price of the basket of initial debts that was worth one dollar at the start.</summary>
+    public Lane<Number> DebtBasketPrice { get; } = Lane.State<Number>(1);
+
+    /// <summary>Market price of the basket of initial collateral that was worth one dollar at the start.</summary>
+    public Lane<Number> CollateralBasketPrice { get; } = Lane.State<Number>(1);
+
+    /// <summary>Debt of accounts and attackers at the book's prices, at the end of the latest tick.</summary>
+    public Lane<Usd> TotalDebt { get; } = Lane.State<Usd>();
+
+    public override Vec DebtUnitPrice(int i) => DebtBasketPrice[i];
+
+    public override Mask IsUp(int i) => KeeperBidding.Keepers.IsOpen(i);
+
+    public override Vec ShortfallAtMarket(int i)
+    {
+        for (var factor = 0; factor < _collateralRatios.Length; factor++)
+        {
+            _collateralRatios[factor] = PriceFactors.MarketRatio[factor, i];
+        }
+
+        var shortfall = Vec.Zero;
+        for (var row = 0; row < Book.Rows.Length; row++)
+        {
+            shortfall += BookRows.GetShortfall(row, _collateralRatios, i);
+        }
+
+        return shortfall / DebtBasketPrice[i];
+    }
+
+    public void Start(in Tick tick, int i)
+    {
+        IsLendingSuspended = false;
+        PriceFactors.Start(i);
+        BookRows.Start(i);
+        RowBorrowers.Start(tick, i);
+        AssetCaps.Start(i);
+        LoanPool.Start(i);
+        AssetCash.Start(i);
+        KeeperBidding.Start(i);
+        LiquidatableAtStart[i] = Book.LiquidatableDebt;
+        UpdateBasketPrices(i);
+        PublishBalances(isOpen: true, i);
+    }
+
+    /// <summary>Returns the factors whose starting prices contradict each other.</summary>
+    public IEnumerable<string> CheckStart()
+    {
+        foreach (var (index, factor) in Book.Factors.Index())
+        {
+            var market = PriceFactors.Markets[index];
+            var oracle = market.OraclePrice.Span[0];
+            var ratio = PriceFactors.MarketRatio.Row(index)[0] / (oracle * market.TokensPerUnit.Span[0]);
+            if (!(oracle > 0 && ratio is >= 1 - StartingPrices.MarketTolerance and <= MaxMarketRatio))
+            {
+                yield return string.Create(CultureInfo.InvariantCulture,
+                    $"the oracle of {factor} starts at {oracle:G9} USD, but the market of its venue at "
+                    + $"{oracle * ratio:G9} USD; connect both to the same token, and use a shock to change its price");
+            }
+        }
+    }
+
+    /// <summary>Reads the prices of a tick and settles earlier orders. Call it first in each tick.</summary>
+    public void ReadPrices(in Tick tick, int i)
+    {
+        PriceFactors.Begin(tick, i);
+        UpdateBasketPrices(i);
+    }
+
+    /// <summary>Accrues interest and lends to attackers. A complete scan of the rows must follow.</summary>
+    public void Begin(in Tick tick, int i)
+    {
+        ResetMeasures(i);
+        KeeperBidding.Keepers.GasUsed[i] = 0;
+        RowBorrowers.Defended[i] = 0;
+
+        var debt = TotalDebt[i];
+        var growth = LoanPool.Accrue(debt, tick.Seconds, i);
+        var lostInterest = AccrueBadDebt(growth, i);
+        if ((lostInterest > 0).Any)
+        {
+            PriceFactors.AttributeInterest(lostInterest, i);
+        }
+
+        var response = GetRateResponse(tick, debt, GetLendable(debt, i), PriceFactors.PriceAccepted[i], i);
+        var change = Vec.Where(IsUp(i), Vec.Max(response, -0.5 * debt));
+        var debtGrowth = 1 + growth + Vec.Where(debt > 0, change / debt);
+        BookRows.DebtIndex[i] *= debtGrowth;
+        LoanPool.BeginTick(change, DebtBasketPrice[i], i);
+        if (Book.AttackAsset >= 0 && ((AttackCollateral[i] > 0) | (AttackDebt[i] > 0)).Any)
+        {
+            LendToAttacker(i);
+        }
+
+        ReviewSchedule.Advance(PriceFactors.GetMoves(), debtGrowth, i);
+    }
+
+    /// <summary>
+    /// Finishes the current row and moves to the next liquidatable one. Borrowers defend their positions on the way.
+    /// </summary>
+    /// <returns>False if no liquidatable row remains.</returns>
+    public bool MoveToNextLiquidatable(in Tick tick, ref RowScan scan, int i)
+    {
+        ref var position = ref scan.Position;
+        var next = 0;
+        if (position.Row is not null)
+        {
+            if (scan.HasLateBorrowers.Any)
+            {
+                LetBorrowersAct(ref scan, scan.HasLateBorrowers, i);
+                scan.HasLateBorrowers = false;
+            }
+
+            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            next = position.Index + 1;
+        }
+
+        for (var row = ReviewSchedule.FindDue(next, i); row >= 0; row = ReviewSchedule.FindDue(row + 1, i))
+        {
+            BookRows.Load(ref position, row, i);
+            position.IsDue = ReviewSchedule.IsDue(row, i);
+            if (RowBorrowers.WantsToAct(position, i) is { Any: true } wantsToAct)
+            {
+                Prepare(tick, ref scan, i);
+                var canAct = wantsToAct & IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
+                var (now, later) = scan.Race.Decide(RowBorrowers.DrawReaction(tick, row, i), position.IsLiquidatable);
+                scan.HasLateBorrowers = canAct & later;
+                LetBorrowersAct(ref scan, canAct & now, i);
+            }
+
+            if (position.IsLiquidatable.Any)
+            {
+                Prepare(tick, ref scan, i);
+                scan.CanLiquidate = scan.KeepersAct & PriceFactors.AreAccepted(position.Legs, i);
+                return true;
+            }
+
+            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+        }
+
+        return false;
+    }
+
+    /// <summary>Determines, once per tick, whether keepers act and what capital and block space they have.</summary>
+    public void Prepare(in Tick tick, ref RowScan scan, int i)
+    {
+        if (scan.IsPrepared)
+        {
+            return;
+        }
+
+        var keepers = KeeperBidding.Keepers;
+        scan.IsPrepared = true;
+        scan.Rounds = KeeperBidding.DrawRounds(tick, KeeperDraw, i);
+        scan.KeepersAct = IsUp(i) & scan.Rounds.Occur;
+        if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
+        {
+            scan.Race = BorrowerRace.Create(tick, _p.Borrowers.ReactionDelay, keepers, scan.Rounds.Attempts, i);
+        }
+
+        PriceFactors.ReadVenues(tick, ref scan, _p.Liquidators.KeeperCapital, i);
+        scan.BlockCapacity = scan.Rounds.Count * _p.Liquidators.LiquidationsPerBlock;
+        scan.GasCost = keepers.Cost(i);
+    }
+
+    /// <summary>Records the block space and the gas of a number of liquidations.</summary>
+    public void RecordTransactions(ref RowScan scan, Vec transactions, int i)
+    {
+        scan.BlockCapacity = Vec.Max(scan.BlockCapacity - transactions, 0);
+        KeeperBidding.Keepers.GasUsed[i] += transactions * _p.Liquidators.Keepers.LiquidationGas;
+    }
+
+    /// <summary>Liquidates a share of the accounts of the current row, and records the measures and the loss.</summary>
+    /// <param name="position">The row.</param>
+    /// <param name="share">The share of the accounts.</param>
+    /// <param name="closed">The collateral that is seized and the debt that is closed.</param>
+    /// <param name="selection">The assets that the legs of <paramref name="closed"/> consist of.</param>
+    /// <param name="badDebt">The part of the closed debt that is lost, in dollars.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void RecordLiquidation(
+        ref RowPosition position, Vec share, in Exchange closed, HoldingSelection selection, Vec badDebt, int i)
+    {
+        var (unitValue, unitDebt) = PriceFactors.GetMarketValues(closed.Legs, i);
+        var closedDebt = closed.Debt * unitDebt;
+        var isAttacker = position.Index == 0 && Book.AttackAsset >= 0;
+        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(position.Legs, i)
+            >= position.DebtShare * PriceFactors.GetMarketValues(position.Legs, i).Debt;
+        Liquidated[i] += closedDebt;
+        LiquidatedShare[i] += closed.Debt * (PathLeg.SumDebt(closed.Legs) / _p.Borrowers.Debt);
+        FalseLiquidations[i] += Vec.Where(isHealthyAtMarket & !isAttacker, closedDebt);
+        BonusPaid[i] += closed.Collateral * unitValue - (closedDebt - badDebt);
+        PriceFactors.Attribute(closed.Legs, closedDebt, badDebt, i);
+        if (isAttacker)
+        {
+            AttackBadDebt[i] += Vec.Max(badDebt, closedDebt - closed.Collateral * unitValue);
+        }
+
+        ref var accounts = ref BookRows.RowAccounts[position.Index, i];
+        var closesAccounts = closed.Debt >= share * position.DebtShare;
+        accounts = Vec.Max(accounts - Vec.Where(closesAccounts, share * accounts), 1);
+        BookRows.Close(ref position, closed, selection, i);
+        RealiseLoss(badDebt / DebtBasketPrice[i], i);
+    }
+
+    /// <summary>Lets keepers carry out an exchange, and credits the pool with their payment.</summary>
+    /// <param name="scan">The scan, with keepers' capital.</param>
+    /// <param name="exchange">The collateral that keepers receive and the borrowed tokens that they pay.</param>
+    /// <param name="gas">Their gas cost in dollars.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void SettleWithKeepers(ref RowScan scan, in Exchange exchange, Vec gas, int i)
+    {
+        var paid = exchange.Debt * PriceFactors.GetMarketValues(exchange.Legs, i).Debt;
+        scan.Capital = Vec.Max(scan.Capital - paid, 0);
+        PriceFactors.TradeForKeepers(exchange, paid * _p.Liquidators.FlashFee + gas, i);
+        foreach (var leg in exchange.Legs)
+        {
+            LoanPool.Receive(exchange.Debt * leg.Debt, i);
+        }
+    }
+
+    /// <summary>Ends a tick, sends its orders and publishes the market's measures.</summary>
+    /// <remarks>
+    /// <paramref name="inventoryLoss"/> is the unrealised loss, in units of debt, on seized collateral that the
+    /// protocol holds. It counts as bad debt in the last tick.
+    /// </remarks>
+    public void End(in Tick tick, Vec inventoryLoss, int i)
+    {
+        PriceFactors.End(tick, i);
+        KeeperBidding.EndTick(tick, i);
+        PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i), i);
+        if (tick.IsLast)
+        {
+            MarkToMarket(inventoryLoss, i);
+        }
+
+        LoanPool.PublishCover(DebtBasketPrice[i], CollateralBasketPrice[i], i);
+    }
+
+    protected override Vec CollateralPriceRatio(int i) => CollateralBasketPrice[i];
+
+    private void UpdateBasketPrices(int i)
+    {
+        var (collateral, debt) = PriceFactors.GetMarketValues(_initialLegs, i);
+        var total = Book.Sum.Total;
+        CollateralBasketPrice[i] = total.Collateral > 0 ? collateral * (1 / total.Collateral) : 1;
+        DebtBasketPrice[i] = debt * (1 / total.Debt);
+    }
+
+    /// <summary>Returns the debt of accounts and attackers at the book's prices.</summary>
+    private Vec GetTotalDebt(int i)
+    {
+        var debt = Vec.Zero;
+        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
+        {
+            debt += PriceFactors.Balances[factor].ScaledDebt[i];
+        }
+
+        return Vec.Max(debt, 0) * BookRows.DebtIndex[i];
+    }
+
+    private Vec GetLendable(Vec debt, int i) =>
+        Vec.Where(!IsLendingSuspended, AssetCaps.GetLendable(LoanPool.Cash[i], debt, BookRows.DebtIndex[i], i));
+
+    /// <summary>Returns the multiple of a row's initial collateral that the supply caps allow it to add.</summary>
+    private Vec GetMaxDeposit(BookRow row, int i)
+    {
+        var pledged = Vec.Zero;
+        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
+        {
+            pledged += PriceFactors.Balances[factor].Pledged[i];
+        }
+
+        return AssetCaps.LimitSupply(row, Caps.GetSupplyRoom(pledged, startPrice: 1, i) / row.Total.Collateral, i);
+    }
+
+    private void LetBorrowersAct(ref RowScan scan, Mask acts, int i)
+    {
+        ref var position = ref scan.Position;
+        var row = position.Row;
+        if (acts.None)
+        {
+            return;
+        }
+
+        var unitDebt = PathLeg.SumDebt(position.Legs);
+        var maxDeposit = GetMaxDeposit(row, i);
+        var maxLoan = GetLendable(GetTotalDebt(i), i) / unitDebt;
+        maxLoan = AssetCaps.LimitLoan(row, maxLoan, BookRows.DebtIndex[i], i);
+        var borrowed = RowBorrowers.Releverage(ref position, acts, maxDeposit, maxLoan, i) * unitDebt;
+        LoanPool.Receive(RowBorrowers.Defend(ref position, acts, maxDeposit, i) * unitDebt, i);
+
+        // Loans that use all the cash can exceed it by a rounding error.
+        LoanPool.Cash[i] = Vec.Max(LoanPool.Cash[i] - borrowed, 0);
+        LoanPool.UsdOut[i] += borrowed;
+    }
+
+    /// <summary>Accepts attackers' collateral and lends as much as it supports at the oracle prices.</summary>
+    private void LendToAttacker(int i)
+    {
+        var position = default(RowPosition);
+        BookRows.Load(ref position, 0, i);
+        var row = position.Row;
+        var factor = Book.GetFactor(Book.AttackAsset);
+        var pledged = Vec.Max(AttackCollateral[i], 0) / PriceFactors.Markets[factor].TokensPerUnit[i];
+        var limit = (position.CollateralShare + pledged) * position.UnitValue * row.Total.BorrowLimit;
+        var debtPrice = PriceFactors.MarketRatio[Book.MainDebtFactor, i];
+
+        // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
+        var headroom = Vec.Max(limit - position.Debt, pledged * position.UnitValue * row.Total.BorrowLimit);
+        var maxLoan = Vec.Min(headroom / position.UnitDebt, GetLendable(GetTotalDebt(i), i));
+        var isOpen = IsUp(i) & PriceFactors.AreAccepted(position.Legs, i);
+        var lent = Vec.Where(isOpen, Vec.Max(Vec.Min(AttackDebt[i] / debtPrice, maxLoan), 0));
+        BookRows.Change(ref position, pledged, lent, i);
+        ReviewSchedule.MakeDue(0, (pledged > 0) | (lent > 0), i);
+        PriceFactors.RecordDeposit(position.Legs, pledged, i);
+        PayAttackers(lent, debtPrice, i);
+    }
+
+    /// <summary>Publishes the debt, the collateral and the terms on offer, and returns the debt in units.</summary>
+    private Vec PublishBalances(Mask isOpen, int i)
+    {
+        var factors = PriceFactors;
+        var pledged = Vec.Zero;
+        var collateralValue = Vec.Zero;
+        var scaledDebt = Vec.Zero;
+        var debtValue = Vec.Zero;
+        for (var factor = 0; factor < factors.Balances.Count; factor++)
+        {
+            var balance = factors.Balances[factor];
+            var ratio = factors.MarketRatio[factor, i];
+            pledged += balance.Pledged[i];
+            scaledDebt += balance.ScaledDebt[i];
+            collateralValue += balance.Pledged[i] * ratio;
+            debtValue += balance.ScaledDebt[i] * ratio;
+        }
+
+        var debt = Vec.Max(scaledDebt, 0) * BookRows.DebtIndex[i];
+        TotalDebt[i] = debt;
+        Debt[i] = Vec.Max(debtValue, 0) * BookRows.DebtIndex[i];
+        CollateralMeasures.PublishValue(Vec.Max(collateralValue, 0), Debt[i], i);
+        CapitalEfficiency[i] = Vec.Where(isOpen & factors.PriceAccepted[i], Book.CapitalEfficiency);
+        Caps.Publish(pledged, startPrice: 1, GetLendable(debt, i) * DebtBasketPrice[i], i);
+        CollateralMeasures.OraclePremiumRatio[i] = Vec.Where(isOpen, factors.HighestPremiumRatio[i]);
+        BorrowLimit[i] = CapitalEfficiency[i];
+        if (Book.AttackAsset >= 0)
+        {
+            var row = Book.Rows[0];
+            var tokensPerUnit = factors.Markets[Book.GetFactor(Book.AttackAsset)].TokensPerUnit[i];
+            var isAccepted = factors.AreAccepted(RowHoldings.GetLegs(0, i), i);
+            BorrowLimit[i] = Vec.Where(isOpen & isAccepted, row.Total.BorrowLimit);
+            Caps.SupplyRoom[i] = GetMaxDeposit(row, i) * tokensPerUnit;
+        }
+
+        return debt;
+    }
+
+    /// <summary>Values open positions at the end of the run, with their collateral at the sale price.</summary>
+    private void MarkToMarket(Vec inventoryLoss, int i)
+    {
+        for (var factor = 0; factor < _collateralRatios.Length; factor++)
+        {
+            _collateralRatios[factor] = PriceFactors.GetSaleRatio(factor, i);
+        }
+
+        var loss = Vec.Zero;
+        for (var row = 0; row < Book.Rows.Length; row++)
+        {
+            var shortfall = BookRows.GetShortfall(row, _collateralRatios, i);
+            if ((shortfall > 0).Any)
+            {
+                loss += shortfall;
+                AttackBadDebt[i] += row == 0 && Book.AttackAsset >= 0 ? shortfall : 0;
+                PriceFactors.Attribute(RowHoldings.GetLegs(row, i), liquidated: 0, shortfall, i);
+            }
+        }
+
+        RecordUnrealisedLoss(loss / DebtBasketPrice[i] + inventoryLoss, i);
+    }
+}

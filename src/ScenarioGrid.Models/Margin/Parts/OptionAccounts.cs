@@ -1,0 +1,313 @@
+using ScenarioGrid.Models.Formulas.Routing;
+using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Options;
+
+namespace ScenarioGrid.Models.Margin.Parts;
+
+/// <summary>Allocation of the losses that the insurance fund cannot cover.</summary>
+public enum ShortfallRule
+{
+    /// <summary>All accounts pay in proportion to their equity.</summary>
+    Socialised,
+
+    /// <summary>Profitable perpetual positions pay first and are closed. Any remainder is socialised.</summary>
+    Deleveraged,
+}
+
+/// <summary>Parameters of <see cref="OptionAccounts"/>.</summary>
+public sealed record OptionAccountParameters : PartParameters
+{
+    /// <summary>Initial value of the insurance fund.</summary>
+    [Bounds(0, 1e12)] public Quantity<Usd> InitialInsuranceFund { get; init; } = new(5e6);
+
+    /// <summary>
+    /// Share of traders' collateral and of the insurance fund that is held in the underlying token and moves with its
+    /// price.
+    /// </summary>
+    [Bounds(0, 1)] public Quantity<Fraction> TokenCollateral { get; init; } = new(0);
+
+    /// <summary>Allocation of the losses that the insurance fund cannot cover.</summary>
+    public ShortfallRule Shortfall { get; init; }
+}
+
+/// <summary>
+/// Accounts of option and perpetual traders at an exchange, and the allocation of bankrupt accounts' losses.
+/// </summary>
+/// <remarks>
+/// <para>
+/// Traders of the same kind hold the same positions and differ only in their collateral. P is the oracle price, and
+/// share is the part of an account that has not been liquidated:
+/// </para>
+/// <code>
+/// equity = balance + share * (mark value of the options + perpetuals * P + token collateral * P)
+/// </code>
+/// <para>
+/// A loss is paid by the insurance fund's tokens, then by its cash, then pro rata by all accounts. With
+/// auto-deleveraging, profitable perpetuals pay from their gains before the other accounts do, and are closed to match
+/// the positions taken over.
+/// </para>
+/// <para>
+/// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at the market price, which
+/// the measures also use.
+/// </para>
+/// </remarks>
+public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
+{
+    /// <summary>Loss waterfall: the insurance fund's tokens pay first, then its cash.</summary>
+    public Waterfall Waterfall { get; } = new();
+
+    public Valuation Valuation { get; } = new("surface/market.price");
+
+    /// <summary>Price at which the exchange values accounts.</summary>
+    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
+
+    /// <summary>
+    /// Tokens per dollar at the initial price. It converts position sizes from initial dollars to tokens.
+    /// </summary>
+    public Lane<Token> TokensPerInitialDollar { get; } = Lane.State<Token>();
+
+    /// <summary>Cash balance of each account.</summary>
+    [Balance("usd")] public Lane<Usd> Balance { get; } = Lane.State<Usd>(0, traders.Kinds * accountsPerKind);
+
+    /// <summary>Initial token collateral of each account.</summary>
+    public Lane<Token> Tokens { get; } = Lane.State<Token>(0, traders.Kinds * accountsPerKind);
+
+    /// <summary>Share of its initial positions and tokens that each account still holds.</summary>
+    public Lane<Fraction> Share { get; } = Lane.State<Fraction>(1, traders.Kinds * accountsPerKind);
+
+    /// <summary>
+    /// Cash balance of the external counterparties, which take the other side of perpetuals and take over liquidated
+    /// accounts.
+    /// </summary>
+    [Balance("usd")] public Lane<Usd> CounterpartyBalance { get; } = Lane.State<Usd>();
+
+    /// <summary>Tokens of the insurance fund.</summary>
+    public Lane<Token> FundTokens { get; } = Lane.State<Token>();
+
+    /// <summary>
+    /// Perpetual position of an unliquidated account of each kind of trader, including the market makers' hedge.
+    /// </summary>
+    public Lane<Number> Perpetuals { get; } = Lane.State<Number>(0, traders.Kinds);
+
+    /// <summary>
+    /// Value of the options of each kind of trader at the oracle price, before scaling by
+    /// <see cref="TokensPerInitialDollar"/>.
+    /// </summary>
+    public Lane<Number> OptionValue { get; } = Lane.State<Number>(0, traders.Kinds);
+
+    /// <summary>Value of the options of each kind of trader at the market price.</summary>
+    public Lane<Number> OptionMarketValue { get; } = Lane.State<Number>(0, traders.Kinds);
+
+    /// <summary>Delta of the options of each kind of trader at the market price, in tokens.</summary>
+    public Lane<Number> OptionDelta { get; } = Lane.State<Number>(0, traders.Kinds);
+
+    /// <summary>Value of the insurance fund's cash and tokens.</summary>
+    [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
+
+    /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
+    [Loss(CountsAsLoss = false)] [Bounds(0)]
+    public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
+    [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
+    [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Value of the profitable perpetual positions closed by auto-deleveraging.</summary>
+    [Loss(CountsAsLoss = false)] [DisplayName("positions deleveraged")]
+    [Bounds(0)] public Lane<Usd> AdlNotional { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Opens all positions. The accounts are not funded yet.</summary>
+    public void Start(int i, OptionBook book)
+    {
+        TokensPerInitialDollar[i] = 1 / OraclePrice[i];
+        FundTokens[i] = p.TokenCollateral * p.InitialInsuranceFund * TokensPerInitialDollar[i];
+        Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InitialInsuranceFund;
+        CounterpartyBalance[i] = 0;
+        InsuranceFund[i] = p.InitialInsuranceFund;
+        Revalue(i, book);
+        for (var k = 0; k < traders.Kinds; k++)
+        {
+            Perpetuals[k, i] = traders.Perpetuals[k] - (k == traders.Hedger ? OptionDelta[0, i] : 0);
+        }
+    }
+
+    /// <summary>
+    /// Funds an account so that its equity, including the value of its positions, equals the given collateral.
+    /// </summary>
+    public void Open(int i, int account, Vec collateral)
+    {
+        Tokens[account, i] = p.TokenCollateral * collateral * TokensPerInitialDollar[i];
+        Balance[account, i] = (1 - p.TokenCollateral) * collateral - PositionValue(i, account / accountsPerKind);
+        Share[account, i] = 1;
+    }
+
+    /// <summary>Marks all contracts. Expired contracts are settled and relisted with the same holders.</summary>
+    public void Mark(int i, OptionBook book)
+    {
+        for (var e = 0; e < book.Expiries; e++)
+        {
+            if (book.Ends(e))
+            {
+                book.Settle(i, e, OraclePrice[i]);
+                TransferOptionValue(i, book, e, sign: 1);
+                book.List(i, e, OraclePrice[i]);
+                book.Value(i, e, OraclePrice[i]);
+                TransferOptionValue(i, book, e, sign: -1);
+            }
+        }
+
+        Revalue(i, book);
+        AdlNotional[i] = 0;
+    }
+
+    /// <summary>Publishes the current value of the insurance fund.</summary>
+    public void PublishFund(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
+
+    /// <summary>Returns the market price of the underlying.</summary>
+    public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
+
+    /// <summary>Returns the equity of an account at the market price.</summary>
+    public Vec MarketEquity(int i, int account)
+    {
+        var kind = account / accountsPerKind;
+        var price = MarketPrice(i);
+        var positions = TokensPerInitialDollar[i] * (OptionMarketValue[kind, i] + Perpetuals[kind, i] * price);
+        return Balance[account, i] + Share[account, i] * (positions + Tokens[account, i] * price);
+    }
+
+    /// <summary>Returns the equity of an account at the oracle price.</summary>
+    public Vec Equity(int i, int account)
+    {
+        var holdings = PositionValue(i, account / accountsPerKind) + Tokens[account, i] * OraclePrice[i];
+        return Balance[account, i] + Share[account, i] * holdings;
+    }
+
+    /// <summary>Returns the delta of an account in tokens.</summary>
+    public Vec Delta(int i, int account)
+    {
+        var kind = account / accountsPerKind;
+        var positionDelta = TokensPerInitialDollar[i] * (OptionDelta[kind, i] + Perpetuals[kind, i]);
+        return Share[account, i] * (positionDelta + Tokens[account, i]);
+    }
+
+    /// <summary>
+    /// Allocates the loss from liquidating positions of a given notional value. The fund's tokens and cash pay first,
+    /// then profitable perpetuals if deleveraging applies, then all accounts.
+    /// </summary>
+    /// <returns>The tokens that liquidators need not sell, because deleveraging has offset them.</returns>
+    public Vec AllocateLoss(int i, Vec loss, Vec liquidatedValue)
+    {
+        Waterfall.BadDebt[i] += loss;
+        var fundTokenValue = FundTokens[i] * MarketPrice(i);
+        var remaining = fundTokenValue;
+        var initialLoss = loss;
+        Vec offsetTokens = 0;
+        Waterfall.AllocateLoss(ref loss, ref remaining, dollarsPerUnit: 1, i);
+        CounterpartyBalance[i] -= fundTokenValue - remaining;
+        FundTokens[i] = Vec.Max(FundTokens[i] - (fundTokenValue - remaining) / MarketPrice(i), 0);
+        if (p.Shortfall is ShortfallRule.Deleveraged && (loss > 0).Any)
+        {
+            offsetTokens = Deleverage(i, Vec.Where(loss > 0, loss / initialLoss) * liquidatedValue, ref loss);
+        }
+
+        Span<Vec> equities = stackalloc Vec[Balance.Rows];
+        for (var a = 0; a < equities.Length; a++)
+        {
+            equities[a] = Vec.Max(Equity(i, a), 0);
+        }
+
+        SocialisedLoss[i] += Collect(i, equities, ref loss);
+        CounterpartyBalance[i] -= loss;
+        return offsetTokens;
+    }
+
+    /// <summary>
+    /// Deducts a loss from the gains of the perpetuals that are profitable since the start, and closes the same share
+    /// of each.
+    /// </summary>
+    private Vec Deleverage(int i, Vec value, ref Vec loss)
+    {
+        Span<Vec> gains = stackalloc Vec[Balance.Rows];
+        var priceReturn = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
+        var profitableSize = Vec.Zero;
+        for (var a = 0; a < gains.Length; a++)
+        {
+            var held = Share[a, i] * Perpetuals[a / accountsPerKind, i];
+            gains[a] = Vec.Max(Vec.Min(held * priceReturn, Equity(i, a)), 0);
+            profitableSize += Vec.Where(held * priceReturn > 0, held);
+        }
+
+        AdlLoss[i] += Collect(i, gains, ref loss);
+        var profitableValue = Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * OraclePrice[i];
+        var share = Vec.Where(profitableValue > 0, Vec.Min(value / profitableValue, 1));
+        for (var a = 0; a < gains.Length; a++)
+        {
+            var held = Share[a, i] * Perpetuals[a / accountsPerKind, i];
+            var paid = Vec.Where(held * priceReturn > 0, share * held) * TokensPerInitialDollar[i] * OraclePrice[i];
+            Balance[a, i] += paid;
+            CounterpartyBalance[i] -= paid;
+        }
+
+        for (var k = 0; k < traders.Kinds; k++)
+        {
+            Perpetuals[k, i] *= 1 - Vec.Where(Perpetuals[k, i] * priceReturn > 0, share);
+        }
+
+        AdlNotional[i] += share * Vec.Abs(profitableSize) * TokensPerInitialDollar[i] * MarketPrice(i);
+        return -share * profitableSize * TokensPerInitialDollar[i];
+    }
+
+    /// <summary>
+    /// Deducts a loss from the accounts pro rata, up to each account's weight, and returns the amount collected.
+    /// </summary>
+    private Vec Collect(int i, ReadOnlySpan<Vec> weights, ref Vec loss)
+    {
+        var total = VecReduce.Sum(weights);
+        var paid = Waterfall.Pay(ref loss, total);
+        var share = Vec.Where(paid > 0, paid / total);
+        for (var a = 0; a < weights.Length; a++)
+        {
+            Balance[a, i] -= share * weights[a];
+        }
+
+        return paid;
+    }
+
+    /// <summary>Returns the value of the positions of an unliquidated account.</summary>
+    private Vec PositionValue(int i, int kind) =>
+        TokensPerInitialDollar[i] * (OptionValue[kind, i] + Perpetuals[kind, i] * OraclePrice[i]);
+
+    /// <summary>
+    /// Credits (sign 1) or debits (sign -1) each account with the mark value of its options of one expiry.
+    /// </summary>
+    private void TransferOptionValue(int i, OptionBook book, int expiry, double sign)
+    {
+        for (var a = 0; a < traders.Options.Length * accountsPerKind; a++)
+        {
+            var optionValue = traders.Sum(a / accountsPerKind, book, book.Mark, i, expiry, expiry + 1);
+            var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * optionValue;
+            Balance[a, i] += paid;
+            CounterpartyBalance[i] -= paid;
+        }
+    }
+
+    /// <summary>
+    /// Values the options of every kind of trader at the market price and at the oracle price. The book is left marked
+    /// at the oracle price.
+    /// </summary>
+    private void Revalue(int i, OptionBook book)
+    {
+        book.ValueAll(i, MarketPrice(i));
+        for (var k = 0; k < traders.Options.Length; k++)
+        {
+            OptionMarketValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
+            OptionDelta[k, i] = traders.Sum(k, book, book.Delta, i, 0, book.Expiries);
+        }
+
+        book.ValueAll(i, OraclePrice[i]);
+        for (var k = 0; k < traders.Options.Length; k++)
+        {
+            OptionValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
+        }
+    }
+}

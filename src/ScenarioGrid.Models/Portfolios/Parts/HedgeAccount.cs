@@ -1,0 +1,44 @@
+namespace ScenarioGrid.Models.Portfolios.Parts;
+
+/// <summary>The valuation of the hedge of an option book, at the same market price and instant as the book.</summary>
+/// <remarks>
+/// The hedge is valued before the book steps, and traded afterwards, so its trading costs reach the book in the next
+/// tick. An order counts from the tick in which it is sent, even if a router reports its fill later.
+/// </remarks>
+/// <param name="rebalancer">Holdings of the hedge.</param>
+public sealed class HedgeAccount(Rebalancer rebalancer) : Part
+{
+    /// <summary>Market price of the underlying.</summary>
+    public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("book/surface/market.price");
+
+    /// <summary>Profit on the hedge in this tick.</summary>
+    public Lane<Usd> Profit { get; } = Lane.Push<Usd>("book.hedgeProfit", Aggregation.Total);
+
+    /// <summary>Value of the hedge at the latest valuation.</summary>
+    public Lane<Usd> PreviousValue { get; } = Lane.State<Usd>();
+
+    /// <summary>Market price at the latest valuation.</summary>
+    public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Opens the hedge with tokens that were acquired at the market price before the start.</summary>
+    public void Start(int i, Vec tokens)
+    {
+        rebalancer.Tokens[i] = tokens;
+        rebalancer.Cash[i] -= tokens * MarketPrice[i];
+        PreviousPrice[i] = MarketPrice[i];
+    }
+
+    /// <summary>Settles earlier orders and publishes the profit, given the value of any options held.</summary>
+    public void Revalue(int i, Vec optionValue)
+    {
+        var price = MarketPrice[i];
+        var purchases = rebalancer.Purchases.Open[i] - rebalancer.Purchases.Due(i);
+        var sales = rebalancer.Sales.Open[i] - rebalancer.Sales.Due(i);
+        var unreportedGain = (purchases / PreviousPrice[i] - sales) * (price - PreviousPrice[i]);
+        rebalancer.Settle(i);
+        var value = rebalancer.Cash[i] + rebalancer.Tokens[i] * price + unreportedGain + optionValue;
+        Profit[i] = value - PreviousValue[i];
+        PreviousValue[i] = value;
+        PreviousPrice[i] = price;
+    }
+}

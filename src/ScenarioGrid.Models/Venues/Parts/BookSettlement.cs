@@ -1,0 +1,65 @@
+namespace ScenarioGrid.Models.Venues.Parts;
+
+/// <summary>On-chain settlement of an order book's matches, which takes time and can fail.</summary>
+/// <remarks>
+/// <para>
+/// A block's matches fail at random, or because the price moves by more than the margin before they settle. The taker
+/// then keeps its input. Phi is the standard normal distribution function.
+/// </para>
+/// <code>
+/// P(large move) = 2 * Phi(-settlementMargin / (volatility * sqrt(settlementLatency in years)))
+/// P(failure)    = 1 - (1 - settlementFailure) * (1 - P(large move))
+/// </code>
+/// </remarks>
+public sealed class BookSettlement(BookParameters p) : Part
+{
+    private const double MaxStdDevs = 10;
+
+    private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.SecondsPerYear);
+    private double _decay;
+
+    /// <summary>Value of the book's matches that failed to settle.</summary>
+    [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>Value of the book's matches that have not yet settled on the chain.</summary>
+    [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
+
+    public void Begin(in Tick tick) =>
+        _decay = p.SettlementLatency > 0 ? LaneMath.Exp(-tick.Seconds / p.SettlementLatency) : 0;
+
+    /// <summary>Returns the probability that this tick's matches fail to settle, given the annual volatility.</summary>
+    public Vec FailureProbability(Vec sigma)
+    {
+        if (_sqrtLatency == 0)
+        {
+            return p.SettlementFailure;
+        }
+
+        var stdDevs = p.SettlementMargin / Vec.Max(sigma * _sqrtLatency, 1e-12);
+
+        // Beyond 10 standard deviations, P(large move) is below 2e-23 and vanishes when it is subtracted from 1.
+        return (stdDevs > MaxStdDevs).All
+            ? 1.0 - (1 - p.SettlementFailure)
+            : 1 - (1 - p.SettlementFailure) * (1 - 2 * Gaussian.Cdf(-stdDevs));
+    }
+
+    /// <summary>
+    /// Settles earlier matches while the chain is up, and adds this tick's matches to the unsettled value.
+    /// </summary>
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="chainIsUp">Paths on which the chain is up.</param>
+    /// <param name="matched">Value matched in the tick.</param>
+    /// <param name="blocks">Number of blocks over which the matches are spread, at least 1.</param>
+    /// <param name="blockInterval">Time between blocks.</param>
+    public void Settle(int i, Mask chainIsUp, Vec matched, Vec blocks, Vec blockInterval)
+    {
+        var stillOpen = p.SettlementLatency > 0 ? matched : 0;
+        if (p.SettlementLatency > 0 && (blocks > 1).Any)
+        {
+            var settledPerBlock = -LaneMath.Expm1(-blockInterval / p.SettlementLatency);
+            stillOpen *= Vec.Select(blocks > 1, (1 - _decay) / (settledPerBlock * blocks), 1);
+        }
+
+        Unsettled[i] = Vec.Select(chainIsUp, _decay, 1) * Unsettled[i] + stillOpen;
+    }
+}

@@ -1,0 +1,186 @@
+using ScenarioGrid.Models.Formulas.OrderBooks;
+using ScenarioGrid.Models.Parts.Time;
+using ScenarioGrid.Models.Parts.Trading;
+
+namespace ScenarioGrid.Models.Venues.Parts;
+
+/// <summary>
+/// Market makers who follow the market price with a delay, widen their spread when volatility rises, and withdraw depth
+/// when the price falls.
+/// </summary>
+/// <remarks>
+/// <para>
+/// A tick lasts h seconds. D is the depth as a multiple of the calm depth, and m is the liquidity multiplier of shocks
+/// and regimes. Drawdown is measured from the 24-hour high. The rate is withdrawalRate while depth falls and returnRate
+/// while it rises. The anchor is the price around which market makers quote, and L is makerLatency plus the delay of
+/// the gateway. The gap is ln(market price / anchor) before the quotes are updated.
+/// </para>
+/// <code>
+/// excess        = max(volatility / calmVolatility - 1, 0)
+/// withdrawal    = withdrawalByVolatility * excess + withdrawalByDrawdown * drawdown
+/// target        = min(-withdrawal, ln(m)) + max(ln(m), 0)
+/// ln(D)         = target + (ln(previous D) - target) * exp(-rate * h)
+/// anchor        = market price * exp(-gap * exp(-h / L))
+/// stale price   = market price * exp(-gap * sqrt(L / h * (1 - exp(-h / L))))
+/// mean move     = volatility * sqrt(L in years) * sqrt(2 / pi)
+/// quoted spread = 2 * max(halfSpread * (1 + spreadSensitivity * excess), mean move)
+/// </code>
+/// <para>
+/// Quotes that have not yet been updated are centred on the stale price. If L is much shorter than a tick, its mean
+/// distance from the market price is the mean move.
+/// </para>
+/// <para>
+/// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
+/// which already makes small moves unprofitable to exploit.
+/// </para>
+/// <para>
+/// Depth near the mid price fell by 18 % (Coinbase), 25 % (Binance) and 57 % (Kraken) during the collapse of FTX, and
+/// by about 98 % at the worst moment of 10 October 2025 (Kaiko). The equations are specific to ScenarioGrid.
+/// </para>
+/// </remarks>
+public sealed class MarketMakers(BookParameters p) : Part
+{
+    private const double HighPeriodSeconds = 10_800;
+    private const double MaxHalfSpread = 0.25;
+
+    private double _seconds;
+    private double _fallingDecay;
+    private double _risingDecay;
+    private QuoteLag _baseLag;
+    private QuoteLag _lag;
+    private Vec _gap;
+    private Vec _excessVolatility;
+
+    /// <summary>Time that quote updates take to pass through the gateway.</summary>
+    public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", fallback: 0);
+
+    /// <summary>Share of a price move at the venues that carries over to the market price.</summary>
+    public Lane<Fraction> OnChainShare { get; } = Lane.Input<Fraction>("market.onChainShare");
+
+    /// <summary>
+    /// Loop gain of liquidity withdrawal: the further fall per unit of price fall, caused by market makers withdrawing
+    /// and sales becoming more expensive. It is withdrawalByDrawdown times the sellers' slippage times the share that
+    /// carries over to the market price.
+    /// </summary>
+    [Bounds(0)] public Lane<Number> FlightLoopGain { get; } = Lane.Output<Number>(0, Aggregation.Max);
+
+    /// <summary>Half-spread that market makers quote.</summary>
+    [Bounds(0, 0.25)] public Lane<Fraction> QuotedHalfSpread { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
+
+    /// <summary>Depth that market makers aim to show, as a multiple of the calm depth, minimum over time.</summary>
+    [Bounds(0)] public Lane<Number> DepthMultiple { get; } = Lane.Output<Number>(1, Aggregation.Min);
+
+    /// <summary>Reference price around which market makers quote.</summary>
+    public Lane<UsdPerToken> Anchor { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>Log of the depth multiple.</summary>
+    public Lane<Number> LogDepth { get; } = Lane.State<Number>();
+
+    /// <summary>Highest price in each of the last eight three-hour periods.</summary>
+    public RingBuffer<UsdPerToken> Highs { get; } = new(8, 1);
+
+    public void Start(int i, Vec price)
+    {
+        Anchor[i] = price;
+        Highs.Fill(i, price);
+    }
+
+    public void Begin(in Tick tick)
+    {
+        _seconds = tick.Seconds;
+        _baseLag = QuoteLag.Create(p.MakerLatency, tick.Seconds);
+        _fallingDecay = LaneMath.Exp(-p.WithdrawalRate * tick.Years);
+        _risingDecay = LaneMath.Exp(-p.ReturnRate * tick.Years);
+        Highs.Begin(tick, HighPeriodSeconds);
+    }
+
+    /// <summary>
+    /// Updates the market makers' depth from the market price, its volatility and the liquidity multiplier of shocks
+    /// and regimes. Returns the depth as a multiple of the calm depth.
+    /// </summary>
+    public Vec UpdateDepth(int i, Vec price, Vec volatility, Vec liquidityMultiple)
+    {
+        _excessVolatility = Vec.Max(volatility / p.Users.CalmVolatility - 1, 0);
+        var drawdown = 1 - price / UpdateHigh(i, price);
+        var target = TargetLogDepth(_excessVolatility, drawdown, p.WithdrawalByVolatility, p.WithdrawalByDrawdown);
+        if (!Vec.Equal(liquidityMultiple, 1).All)
+        {
+            // Shocks and regimes describe the same withdrawal that the market makers model themselves, so only the
+            // larger of the two applies. The logarithm is skipped when the multiplier is 1, because it would be 0.
+            var logMultiple = LaneMath.Log(liquidityMultiple);
+            target = Vec.Min(target, logMultiple) + Vec.Max(logMultiple, 0);
+        }
+
+        LogDepth[i] = LogDepthAfter(LogDepth[i], target, _fallingDecay, _risingDecay);
+        return DepthMultiple[i] = LaneMath.Exp(LogDepth[i]);
+    }
+
+    /// <summary>
+    /// Returns the target log depth, given the excess volatility (volatility / calm volatility - 1) and the drawdown.
+    /// </summary>
+    public static Vec TargetLogDepth(Vec excess, Vec drawdown, double byVolatility, double byDrawdown) =>
+        -byVolatility * excess - byDrawdown * drawdown;
+
+    /// <summary>
+    /// Returns the log depth after one tick, given the decay factors per tick for falling and rising depth.
+    /// </summary>
+    public static Vec LogDepthAfter(Vec logDepth, Vec target, double fallingDecay, double risingDecay)
+    {
+        var gap = logDepth - target;
+        return target + gap * Vec.Select(gap > 0, fallingDecay, risingDecay);
+    }
+
+    /// <summary>Returns the price around which the stale quotes are centred.</summary>
+    public Vec StalePrice(int i, Vec price)
+    {
+        var delay = GatewayDelay[i];
+        _gap = LaneMath.Log(price / Anchor[i]);
+        _lag = (delay > 0).Any ? QuoteLag.Create(p.MakerLatency + delay, _seconds) : _baseLag;
+        return price * LaneMath.Exp(-_gap * _lag.Lag);
+    }
+
+    /// <summary>
+    /// Updates the quotes. Returns the paths on which the quoted prices, and therefore the queues, are unchanged.
+    /// </summary>
+    public Mask UpdateQuotes(int i, Vec price, Vec volatility)
+    {
+        var before = Anchor[i];
+        Anchor[i] = (_lag.Residual > 0).Any ? price * LaneMath.Exp(-_gap * _lag.Residual) : price;
+        var meanMove = StaleQuote.MeanMove(volatility, _lag.Seconds);
+        var widened = Vec.Max(p.HalfSpread * (1 + p.SpreadSensitivity * _excessVolatility), meanMove);
+        QuotedHalfSpread[i] = Vec.Min(widened, MaxHalfSpread);
+        return Vec.Abs(Anchor[i] - before) < 0.5 * p.TickSize * before;
+    }
+
+    /// <summary>Publishes the loop gain of liquidity withdrawal, given the sellers' slippage.</summary>
+    public void PublishLoopGain(int i, Vec slippage) =>
+        FlightLoopGain[i] = p.WithdrawalByDrawdown * OnChainShare[i] * slippage;
+
+    /// <summary>Records the price and returns the 24-hour high.</summary>
+    private Vec UpdateHigh(int i, Vec price)
+    {
+        Highs.Open(i, 0);
+        var high = Vec.Max(Highs[0, i], price);
+        Highs[0, i] = high;
+        for (var row = 0; row < Highs.Count; row++)
+        {
+            high = Vec.Max(high, Highs.Slots[row, i]);
+        }
+
+        return high;
+    }
+
+    /// <summary>The lag of the market makers' quotes behind the market price.</summary>
+    /// <param name="Seconds">Time needed to update the quotes.</param>
+    /// <param name="Lag">Share of a tick's price move by which the quotes lag during the tick.</param>
+    /// <param name="Residual">Share of the move that the quotes still lag at the end of the tick.</param>
+    private readonly record struct QuoteLag(Vec Seconds, Vec Lag, Vec Residual)
+    {
+        public static QuoteLag Create(Vec seconds, double tickSeconds)
+        {
+            var latencyInTicks = seconds / tickSeconds;
+            var residual = Vec.Where(latencyInTicks > 0, LaneMath.Exp(-1.0 / latencyInTicks));
+            return new QuoteLag(seconds, Vec.Sqrt(latencyInTicks * (1 - residual)), residual);
+        }
+    }
+}

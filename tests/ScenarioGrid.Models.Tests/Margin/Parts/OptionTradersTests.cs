@@ -1,0 +1,28 @@
+using ScenarioGrid.Models.Margin.Parts;
+
+namespace ScenarioGrid.Models.Tests.Margin.Parts;
+
+public class OptionTradersTests
+{
+    /// <summary>Every long option has a matching short, and the long positions sum to the open interest.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Option_positions_net_to_zero_across_all_traders(bool isIsolated)
+    {
+        var p = new OptionTraderParameters();
+        var traders = new OptionTraders(new(), p, isIsolated);
+        var contracts = traders.Options[0].Length;
+        Assert.Equal(40, contracts);
+        for (var c = 0; c < contracts; c++)
+        {
+            Assert.Equal(0, traders.Options.Sum(held => held[c]), 1e-6);
+        }
+
+        var options = traders.Options.Sum(held => held.Where(x => x > 0).Sum());
+        Assert.Equal(p.OpenInterest * p.OptionShare, options * p.Levels, 1);
+
+        // Kind 5 is the long perpetual traders.
+        Assert.Equal(p.OpenInterest * (1 - p.OptionShare), traders.Perpetuals[5] * p.Levels, 1);
+    }
+}
