@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;

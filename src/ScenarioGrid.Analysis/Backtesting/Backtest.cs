@@ -1,7 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Events;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Events;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Events;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Backtesting;

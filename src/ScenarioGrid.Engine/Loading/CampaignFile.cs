@@ -1,5 +1,6 @@
 using System.Text;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;

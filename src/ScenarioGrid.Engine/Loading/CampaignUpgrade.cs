@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Renames;

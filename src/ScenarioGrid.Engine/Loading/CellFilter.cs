@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;

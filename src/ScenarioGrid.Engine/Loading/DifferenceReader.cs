@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;

@@ -6,10 +6,10 @@ namespace ScenarioGrid.Engine.MarketData;
 /// <summary>A parsed time.</summary>
 /// <param name="Seconds">Seconds since 1970-01-01 00:00.</param>
 /// <param name="IsUtc">False if the text has no offset, so that the seconds are wall-clock time in some zone.</param>
-internal readonly record struct FileTime(double Seconds, bool IsUtc);
+public readonly record struct FileTime(double Seconds, bool IsUtc);
 
 /// <summary>One way to write the times of a file. An instance must not be shared between threads.</summary>
-internal sealed partial class TimeFormat
+public sealed partial class TimeFormat
 {
     /// <summary>1990-01-01. Smaller numbers are more likely row numbers, block numbers or dates without separators.
     /// </summary>

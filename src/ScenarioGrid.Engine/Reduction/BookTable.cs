@@ -16,7 +16,7 @@ namespace ScenarioGrid.Engine.Reduction;
 /// <para>Integers have 32 bits and other numbers are doubles, both little-endian. A text is its length in bytes,
 /// followed by UTF-8. An optional number starts with a byte that is 1 if the number follows, and otherwise 0.</para>
 /// </remarks>
-internal static class BookTable
+public static class BookTable
 {
     private const int Signature = 0x31424753;
 

@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Bands;
-using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Lending;
 

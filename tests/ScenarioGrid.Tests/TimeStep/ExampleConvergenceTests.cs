@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Engine.Loading;
 using Xunit.Abstractions;
 
 namespace ScenarioGrid.Tests.TimeStep;

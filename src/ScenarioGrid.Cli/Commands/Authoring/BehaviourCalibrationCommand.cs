@@ -6,7 +6,6 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Events;
 using ScenarioGrid.Reporting.Backtesting;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;

@@ -5,7 +5,6 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Events;
 using ScenarioGrid.Reporting.Backtesting;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Storage;

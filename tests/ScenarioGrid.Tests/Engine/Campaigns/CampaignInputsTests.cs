@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Reduction;
 

@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Engine.Sharing;
 

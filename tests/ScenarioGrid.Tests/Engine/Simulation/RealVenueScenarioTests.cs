@@ -1,5 +1,5 @@
-using ScenarioGrid.Tests.Engine.Loading;
-using static ScenarioGrid.Tests.Engine.Loading.MarketDataFolder;
+using ScenarioGrid.Tests.Engine.DataFormats;
+using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The folders from which a campaign may read files.</summary>
 /// <remarks>A campaign may come from another person. It may read only files that lie below its own folder, or below a

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The supported types of input data.</summary>
 internal static class DataFormatCatalog

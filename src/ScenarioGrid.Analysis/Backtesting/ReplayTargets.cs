@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Engine.Events;
+namespace ScenarioGrid.Analysis.Backtesting;
 
 /// <summary>The user's choice of the instances that receive the data of an event.</summary>
 /// <param name="Lender">The name of the lender, or null if the campaign has only one.</param>

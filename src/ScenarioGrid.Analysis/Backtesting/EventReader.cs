@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Kernel.Positions;
 
-namespace ScenarioGrid.Engine.Events;
+namespace ScenarioGrid.Analysis.Backtesting;
 
 /// <summary>The reader of event folders, whose files docs/validation.md describes.</summary>
 public sealed class EventReader

@@ -8,9 +8,9 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
-using static ScenarioGrid.Engine.Loading.FileKeys;
+using static ScenarioGrid.Engine.DataFormats.FileKeys;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The format of a perpetual exchange's key <c>positions</c>. Its table holds the reduced book.</summary>
 internal sealed class PerpetualBookFormat : IDataFormat

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 
-namespace ScenarioGrid.Engine.Events;
+namespace ScenarioGrid.Analysis.Backtesting;
 
 /// <summary>A period in the history of a lender: its opening book, the prices, and what happened to the book.</summary>
 public sealed record RecordedEvent

@@ -9,7 +9,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Events;
+namespace ScenarioGrid.Analysis.Backtesting;
 
 /// <summary>The substitution of a recorded event's book, prices and length into a campaign.</summary>
 public sealed class EventReplay

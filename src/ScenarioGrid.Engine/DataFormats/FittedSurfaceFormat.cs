@@ -8,7 +8,7 @@ using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The format of a volatility surface's key <c>quotes</c>.</summary>
 /// <remarks>The table holds the fitted parameters and then the figures that describe the fit.</remarks>

@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Inputs;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The import of one type of <see cref="IInputData"/> from files, and its encoding as a table.</summary>
 internal interface IDataFormat

@@ -8,7 +8,7 @@ using ScenarioGrid.Models;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Testing;
 
-namespace ScenarioGrid.Tests.Engine.Loading;
+namespace ScenarioGrid.Tests.Engine.DataFormats;
 
 /// <summary>A temporary folder with a data file and a campaign whose instance <c>subject</c> reads it.</summary>
 internal sealed class MarketDataFolder : IDisposable

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The readers and schemas of the keys that formats of position files have in common.</summary>
 internal static class FileKeys

@@ -10,7 +10,7 @@ using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The format of a pool's key <c>ticks</c>: the initialised ticks of a Uniswap v3 or v4 pool.</summary>
 /// <remarks>The table holds the dollar price of the base token, the edges and the liquidity between them.</remarks>

@@ -3,13 +3,13 @@ using System.Numerics;
 using Parquet;
 using Parquet.Schema;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Testing;
-using static ScenarioGrid.Tests.Engine.Loading.MarketDataFolder;
+using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
 
-namespace ScenarioGrid.Tests.Engine.Loading;
+namespace ScenarioGrid.Tests.Engine.DataFormats;
 
 public sealed class PoolTicksFormatTests : IDisposable
 {

@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The reader of a parameter value. It checks the syntax, the unit and the range.</summary>
 public sealed class ValueReader(DiagnosticBag problems)

@@ -1,9 +1,9 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.MarketData;
-using static ScenarioGrid.Tests.Engine.Loading.MarketDataFolder;
+using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
 
-namespace ScenarioGrid.Tests.Engine.Loading;
+namespace ScenarioGrid.Tests.Engine.DataFormats;
 
 public sealed class MarketDepthFormatTests : IDisposable
 {

@@ -7,9 +7,9 @@ using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Positions;
-using static ScenarioGrid.Engine.Loading.FileKeys;
+using static ScenarioGrid.Engine.DataFormats.FileKeys;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The format of a lender's key <c>positions</c>. Its table holds the reduced book.</summary>
 internal sealed class PositionBookFormat : IDataFormat

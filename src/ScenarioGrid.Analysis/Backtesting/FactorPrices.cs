@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.MarketData;
 
-namespace ScenarioGrid.Engine.Events;
+namespace ScenarioGrid.Analysis.Backtesting;
 
 /// <summary>The prices of one price factor during an event.</summary>
 /// <param name="Factor">The name of the factor, such as "ETH".</param>

@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The selection of one market's rows from a file that may hold several markets and times.</summary>
 /// <remarks>A label column, such as the asset, must have a single value unless its key selects one.</remarks>

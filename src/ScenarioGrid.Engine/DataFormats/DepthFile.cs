@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The content of a file of depth.</summary>
 /// <param name="Depth">The depth.</param>

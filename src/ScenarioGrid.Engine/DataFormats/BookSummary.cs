@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Reduction;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The key figures of a book of positions. All but the number of rows describe the full book.</summary>
 internal static class BookSummary

@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The reader of one asset's option quotes on one day, as implied volatilities.</summary>
 internal sealed class OptionQuoteFile

@@ -7,7 +7,7 @@ using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>The format of a venue's key <c>depth</c>.</summary>
 /// <remarks>

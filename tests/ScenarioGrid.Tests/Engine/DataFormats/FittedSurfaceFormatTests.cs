@@ -3,9 +3,9 @@ using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Testing;
-using static ScenarioGrid.Tests.Engine.Loading.MarketDataFolder;
+using static ScenarioGrid.Tests.Engine.DataFormats.MarketDataFolder;
 
-namespace ScenarioGrid.Tests.Engine.Loading;
+namespace ScenarioGrid.Tests.Engine.DataFormats;
 
 public sealed class FittedSurfaceFormatTests : IDisposable
 {

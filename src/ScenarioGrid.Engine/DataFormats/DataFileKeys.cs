@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Engine.Loading;
+namespace ScenarioGrid.Engine.DataFormats;
 
 /// <summary>An option for reading a data file.</summary>
 /// <param name="Name">The key in campaign files.</param>
