@@ -20,6 +20,7 @@ public partial class ReferenceCaseTests
     private const string Models = "src/ScenarioGrid.Models";
     private const string Numerics = "src/ScenarioGrid.Kernel/Numerics";
     private const string Tests = "tests/ScenarioGrid.Models.Tests";
+    private const string KernelTests = "tests/ScenarioGrid.Tests/Kernel";
     private const string Oracles = Tests + "/References/";
 
     /// <summary>The engine code that prepares every scenario, such as the correlations of its markets.</summary>
@@ -35,7 +36,8 @@ public partial class ReferenceCaseTests
     private static readonly SourceFile[] Product =
         [.. Repository.Files(Models, ".cs").Concat(Repository.Files(Numerics, ".cs")).Select(SourceFile.Read)];
 
-    private static readonly SourceFile[] TestFiles = [.. Repository.Files(Tests, ".cs").Select(SourceFile.Read)];
+    private static readonly SourceFile[] TestFiles =
+        [.. Repository.Files(Tests, ".cs").Concat(Repository.Files(KernelTests, ".cs")).Select(SourceFile.Read)];
 
     [Fact]
     public void Every_reference_case_is_checked_by_a_test()

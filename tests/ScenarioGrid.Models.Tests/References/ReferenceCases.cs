@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Models.Tests.References;
 

@@ -1,4 +1,4 @@
-using ScenarioGrid.Tests.Lending;
+using ScenarioGrid.Tests.Models.Lending;
 using static System.FormattableString;
 
 namespace ScenarioGrid.Tests.Contracts;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Tests.Bands;
-using ScenarioGrid.Tests.Lending;
+using ScenarioGrid.Tests.Models.Lending;
 using static System.FormattableString;
 
 namespace ScenarioGrid.Tests.Contracts;

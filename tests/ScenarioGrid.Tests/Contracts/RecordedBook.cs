@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Lending;
+using ScenarioGrid.Tests.Models.Lending;
 using static System.FormattableString;
 using Amounts = System.Collections.Generic.Dictionary<string, double>;
 

@@ -1,7 +1,7 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Testing;
-using ScenarioGrid.Tests.Lending;
+using ScenarioGrid.Tests.Models.Lending;
 
 namespace ScenarioGrid.Tests.Contracts;
 

@@ -1,0 +1,152 @@
+using ScenarioGrid.Cli.Output;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
+
+/// <summary>The campaign that <c>init</c> writes for a book.</summary>
+public sealed class StarterCampaignTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public StarterCampaignTests()
+    {
+        File.WriteAllText(_folder["my assets.csv"], """
+            asset,price,threshold,bonus,follows
+            WETH,2000,0.8,0.05,ETH
+            wstETH,2300,0.8,0.05,STETH
+            BTC.b,40000,0.7,0.05,BTC
+            1INCH,0.00001,0.5,0.1,1INCH
+            unheld,1,0.5,0.1,OTHER
+            DAI,1,0,0,USD
+            """);
+        File.WriteAllText(_folder["p.csv"], """
+            owner id,asset,supplied,borrowed,note
+            a,wstETH,1000,0,
+            a,WETH,0,700,
+            b,BTC.b,100,0,
+            b,1INCH,1e9,0,
+            b,DAI,0,1500000,
+            """);
+    }
+
+    private string[] Command =>
+    [
+        "init", "--positions", _folder["p.csv"], "--assets", _folder["my assets.csv"], "--column", "account=owner id",
+        "--ignore-column", "note", "--units", "tokens",
+    ];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData(".", 2)]
+    [InlineData("new", 4)]
+    public async Task The_campaign_is_valid_without_warnings_and_files_outside_its_folder_are_copied(
+        string folder, int fileCount)
+    {
+        var written = (await ConsoleRun.RunAsync([.. Command, "--dir", _folder[folder]])).Expect(ExitCode.Ok).OutLines;
+
+        Assert.Equal(fileCount, written.Count(File.Exists));
+        Assert.Empty((await ConsoleRun.RunAsync("validate", written[0])).Expect(ExitCode.Ok).ErrorLines);
+        var text = await File.ReadAllTextAsync(written[0]);
+        Assert.Contains("steth: {kind: peg-market, underlying: eth,", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("OTHER", text, StringComparison.Ordinal);
+        Assert.All(
+            text.Split('\n').Where(line => line.Contains("price-jump", StringComparison.Ordinal)),
+            line => Assert.Contains("recovery: 0s", line, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_book_with_long_and_short_accounts_is_tested_in_both_directions()
+    {
+        await File.WriteAllTextAsync(_folder["p.csv"], """
+            owner id,asset,supplied,borrowed,note
+            saver,WETH,10000,0,
+            long,WETH,100,0,
+            long,DAI,0,140000,
+            short,BTC.b,100,0,
+            short,WETH,0,1200,
+            """);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"]]);
+
+        var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
+        Assert.Empty((await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines);
+        var text = await File.ReadAllTextAsync(campaign);
+        Assert.Contains("market: eth, size: 30 %", text, StringComparison.Ordinal);
+        Assert.Contains("eth-rally.size: [-30 %]", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_limit_allows_for_existing_bad_debt_only_if_a_crash_cannot_shrink_it()
+    {
+        await File.WriteAllTextAsync(_folder["p.csv"], """
+            owner id,asset,supplied,borrowed,note
+            healthy,WETH,1000,0,
+            healthy,DAI,0,950000,
+            dollars,DAI,0,10000,
+            volatile,BTC.b,0,1,
+            """);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"]]);
+
+        var text = await File.ReadAllTextAsync(ended.Expect(ExitCode.Ok).OutLines[0]);
+        Assert.Contains("lending.badDebt.p99 < 20k USD", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Fitted_markets_and_their_correlation_replace_the_assumed_ones()
+    {
+        await File.WriteAllTextAsync(_folder["m.yaml"], """
+            scenario:
+              instances: {weth: {kind: gbm-market}, btc: {kind: gbm-market}}
+              correlations: [{between: [weth, btc], correlation: 0.9}]
+            """);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"], "--markets", _folder["m.yaml"]]);
+
+        var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
+        Assert.Empty((await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines);
+        Assert.Contains("underlying: weth,", await File.ReadAllTextAsync(campaign), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stressed_venue_that_the_lender_no_longer_uses_causes_a_warning()
+    {
+        var campaign = (await ConsoleRun.RunAsync([.. Command, "--dir", _folder.Path])).Expect(ExitCode.Ok).OutLines[0];
+        var text = await File.ReadAllTextAsync(campaign);
+        text = text.Replace("BTC: btc-venue", "BTC: other", StringComparison.Ordinal).Replace(
+            "  instances:", "  instances:\n    other: {kind: aggregator-venue, market: btc}", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(campaign, text);
+
+        var warnings = (await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines;
+
+        Assert.Single(warnings, line => line.Contains("NO_EFFECT: the stress on btc-venue", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("scenario: {instances: {sol: {kind: gbm-market}}}", "UNKNOWN_REF")]
+    [InlineData("scenario: {instances: {eth: {kind: gbm-market}, weth: {kind: gbm-market}}}", "DUPLICATE")]
+    [InlineData("version: 1", "MISSING_KEY")]
+    public async Task Markets_that_do_not_fit_the_book_are_rejected_and_nothing_is_written(string markets, string code)
+    {
+        await File.WriteAllTextAsync(_folder["m.yaml"], markets);
+
+        var ended = await ConsoleRun.RunAsync([.. Command, "--dir", _folder["new"], "--markets", _folder["m.yaml"]]);
+
+        Assert.Contains(code, Assert.Single(ended.Expect(ExitCode.Usage).ErrorMessages), StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["new"]));
+    }
+
+    [Theory]
+    [InlineData("--assets a.csv")]
+    [InlineData("--markets m.yaml")]
+    [InlineData("aave-v3 --threshold WETH=80%")]
+    [InlineData("--accept-underwater")]
+    [InlineData("oracle-window --positions p.csv --assets a.csv")]
+    public async Task An_option_that_would_have_no_effect_is_rejected(string arguments)
+    {
+        var ended = await ConsoleRun.RunAsync(["init", .. arguments.Split(' '), "--dir", _folder["new"]]);
+
+        var error = Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines);
+        Assert.Contains("--positions", error, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+using System.Text;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
+
+/// <summary>
+/// A campaign with more cells than the CLI keeps in memory. By default it is just above that limit.
+/// SCENARIOGRID_TEST_CELLS sets another size; 1000000 takes a few minutes.
+/// </summary>
+[Trait("Length", "Long")]
+public class LargeCampaignTests
+{
+    private const int MaxMemoryMegabytes = 300;
+    private static readonly TimeSpan s_sampleInterval = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>The number of values of each of the two swept parameters. Its square is the number of cells.</summary>
+    private static int Levels => Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_CELLS") is { Length: > 0 } cells
+        ? (int)Math.Sqrt(int.Parse(cells, CultureInfo.InvariantCulture))
+        : 448;
+
+    [Fact]
+    public async Task A_large_campaign_is_collected_and_counted_in_little_memory()
+    {
+        var text = Text(Levels);
+        using var folder = new TempFolder();
+        await File.WriteAllTextAsync(folder["big.yaml"], text);
+        var campaign = CampaignFile.Read(
+            "big", Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, new DiagnosticBag())!;
+        var grid = new CellGrid(campaign.Sweep, campaign.Seed);
+        var estimates = campaign.Measures.Count * campaign.Statistics.Count;
+        await using var cluster = await FakeCluster.StartAsync();
+        using var hash = new ResultHash();
+        for (var cell = 0L; cell < grid.Count; cell++)
+        {
+            hash.Add(CreateResult(cell, estimates));
+        }
+
+        cluster.Service.OnSubmit = s =>
+        {
+            var made = FakeCampaign.Running(s);
+            made.Entries = shard => [PackedResults.Pack([.. Enumerable.Range(0, Shard.CountCells(shard, grid.Count))
+                .Select(i => CreateResult(Shard.FirstCell(shard) + i, estimates).ToBytes())])];
+            made.Status = made.Status with
+            {
+                State = CampaignState.Completed, Done = grid.Count, EndedMs = 61_000, ResultHash = hash.ToString(),
+            };
+            return made;
+        };
+        using var child = CliProcess.Start("submit", folder["big.yaml"], "--cluster", cluster.Address, "--runs",
+            folder["runs"], "--id", "big");
+        var peak = MeasurePeakMemoryAsync(child);
+        var ended = (await child.WaitForExitAsync(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
+
+        Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
+        Assert.Contains($" in cell {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "or report; read the results with: scenariogrid query big", ended.Error, StringComparison.Ordinal);
+        var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
+        Assert.Equal(hash.ToString(), manifest.ResultHash);
+        var query = await ConsoleRun.RunAsync(
+            "query", "big", "--runs", folder["runs"], "select count(*) as n, max(eth_price_mean) as m from cells", "-o",
+            "csv");
+        Assert.Equal(
+            FormattableString.Invariant($"{grid.Count},{grid.Count - 1}"), query.Expect(ExitCode.Ok).OutLines[1]);
+        Assert.InRange(await peak, 1, MaxMemoryMegabytes);
+    }
+
+    private static CellResult CreateResult(long cell, int estimates)
+    {
+        var made = new Estimate[estimates];
+        Array.Fill(made, new Estimate(cell, cell - 1, cell + 1, 0.5, 8));
+        return new CellResult(cell, made, null);
+    }
+
+    /// <summary>Polls a process until it exits, and returns its peak memory in megabytes.</summary>
+    private static async Task<long> MeasurePeakMemoryAsync(CliProcess child)
+    {
+        var peak = 0L;
+        using var timer = new PeriodicTimer(s_sampleInterval);
+        while (await timer.WaitForNextTickAsync())
+        {
+            try
+            {
+                var line = File.ReadLines($"/proc/{child.Id}/status")
+                    .FirstOrDefault(l => l.StartsWith("VmHWM:", StringComparison.Ordinal));
+                if (line is null)
+                {
+                    return peak;
+                }
+
+                peak = long.Parse(line.Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
+                    CultureInfo.InvariantCulture) / 1024;
+            }
+            catch (IOException)
+            {
+                return peak;
+            }
+        }
+
+        return peak;
+    }
+
+    private static string Text(int levels) => string.Create(CultureInfo.InvariantCulture, $$"""
+        version: 1
+        campaign: big
+        seed: 7
+        paths: 8
+        scenario:
+          horizon: 1m
+          tick: 1m
+          instances:
+            eth: {kind: merton-jump-market, spot: 2000 USD}
+            pool: {kind: constant-product-venue, market: eth}
+        sweep:
+          pool.fee: {from: 1 bps, to: 100 bps, steps: {{levels}}}
+          pool.liquidity: {from: 1M USD, to: 100M USD, steps: {{levels}}}
+        objectives:
+          price: maximise eth.price.mean
+
+        """);
+}

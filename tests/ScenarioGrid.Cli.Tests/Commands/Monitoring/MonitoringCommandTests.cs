@@ -1,0 +1,131 @@
+using System.Text.Json;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Monitoring;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Monitoring;
+
+/// <summary>Tests the commands <c>instance</c> and <c>monitor</c>, and <c>from:</c>, on a state folder.</summary>
+public sealed class MonitoringCommandTests : IDisposable
+{
+    private const string Contract = "0x00000000000000000000000000000000000000aa";
+
+    private const string Campaign = """
+        version: 1
+        campaign: watched
+        seed: 7
+        paths: 64
+        scenario:
+          horizon: 1h
+          tick: 1m
+          instances:
+            eth: {kind: merton-jump-market, spot: 194 USD, volatility: 93 %/yr}
+            ethereum: {kind: proof-of-stake-chain, market: eth}
+            pool: {from: weth-usdc, chain: ethereum, market: eth}
+        objectives:
+          volume: maximise pool.volume.mean
+        limits:
+          - pool.volume.mean > 1 USD
+        """;
+
+    private readonly TempFolder _folder = new();
+
+    public MonitoringCommandTests() => File.WriteAllText(CampaignFile, Campaign);
+
+    private string CampaignFile => _folder["campaign.yaml"];
+
+    private string State => _folder["state"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_run_keeps_the_snapshot_that_it_used_after_the_instance_is_removed()
+    {
+        await PushAsync("40M");
+        await PushAsync("13M");
+
+        var diff = ParseJson(await RunAsync("instance", "diff", "weth-usdc", "-o", "json"));
+        Assert.Equal("13M USD", diff.GetProperty("parameters")[0].GetProperty("to").GetString());
+        var shown = (await RunAsync("instance", "show", "weth-usdc")).Expect(ExitCode.Ok);
+        Assert.Contains("price impact", shown.Out, StringComparison.Ordinal);
+        (await RunAsync("run", CampaignFile, "--runs", _folder["runs"], "--id", "pinned")).Expect(ExitCode.Ok);
+        (await RunAsync("instance", "rm", "weth-usdc", "--yes")).Expect(ExitCode.Ok);
+
+        (await RunAsync("validate", CampaignFile)).Expect(ExitCode.Usage);
+        var stored = _folder["runs/pinned/campaign.yaml"];
+        Assert.Contains("13M USD", await File.ReadAllTextAsync(stored), StringComparison.Ordinal);
+        (await ConsoleRun.RunAsync("validate", stored)).Expect(ExitCode.Ok);
+    }
+
+    [Fact]
+    public async Task A_monitor_without_a_result_is_not_a_pass()
+    {
+        await PushAsync("40M");
+
+        var added = ParseJson(await RunAsync("monitor", "add", CampaignFile, "--max-age", "2d", "-o", "json"));
+
+        Assert.Equal("2.00:00:00", added.GetProperty("maxDataAge").GetString());
+        (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.Undecided);
+        var paused = ParseJson(await RunAsync("monitor", "pause", "watched", "-o", "json"));
+        Assert.Equal("paused", paused.GetProperty("state").GetString());
+        (await RunAsync("monitor", "rm", "watched", "--yes")).Expect(ExitCode.Ok);
+        (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.NotFound);
+    }
+
+    [Fact]
+    public async Task Commands_that_only_read_create_no_state_folder()
+    {
+        Assert.Equal(0, ParseJson(await RunAsync("instance", "list", "-o", "json")).GetArrayLength());
+        Assert.Equal(0, ParseJson(await RunAsync("monitor", "list", "-o", "json")).GetArrayLength());
+        (await RunAsync("instance", "show", "weth-usdc")).Expect(ExitCode.NotFound);
+        (await RunAsync("validate", CampaignFile)).Expect(ExitCode.Usage);
+        Assert.False(Directory.Exists(State));
+    }
+
+    [Fact]
+    public async Task A_campaign_without_references_does_not_contact_the_cluster()
+    {
+        await File.WriteAllTextAsync(CampaignFile, Campaign.Replace(
+            "from: weth-usdc", "kind: constant-product-venue, liquidity: 40M USD", StringComparison.Ordinal));
+
+        var result = await ConsoleRun.RunAsync("validate", CampaignFile, "--cluster", "http://127.0.0.1:9");
+
+        Assert.Contains("--cluster has no effect", result.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData($"instance refresh a --endpoint https://node/secret --kind safe --address {Contract} --every 1h")]
+    [InlineData("instance refresh a --endpoint node --kind safe --address https://node/secret --every 1h")]
+    [InlineData("monitor add campaign.yaml --webhook https://chat/secret")]
+    [InlineData("instance refresh a --endpoint node")]
+    [InlineData("instance refresh a --option chain-id=1")]
+    [InlineData("monitor add campaign.yaml --max-age 0")]
+    [InlineData("monitor show ..")]
+    [InlineData("instance list --cluster http://127.0.0.1:9")]
+    public async Task An_invalid_command_line_is_rejected_before_anything_starts_and_no_URL_is_repeated(string line)
+    {
+        var result = (await RunAsync(line.Split(' '))).Expect(ExitCode.Usage);
+        Assert.DoesNotContain("secret", result.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(State));
+    }
+
+    [Fact]
+    public void Only_a_pass_has_exit_code_0()
+    {
+        var successful = Enum.GetValues<MonitorState>().Where(state => ExitCode.FromState(state) == ExitCode.Ok);
+        Assert.Equal([MonitorState.Pass], successful);
+        Assert.Equal(ExitCode.LimitViolated, ExitCode.FromState(MonitorState.Fail));
+    }
+
+    private static JsonElement ParseJson(CliResult result) =>
+        JsonSerializer.Deserialize<JsonElement>(result.Expect(ExitCode.Ok).Out);
+
+    private Task<CliResult> RunAsync(params string[] args) => ConsoleRun.RunAsync([.. args, "--state", State]);
+
+    private async Task PushAsync(string liquidity)
+    {
+        var file = _folder["pool.yaml"];
+        await File.WriteAllTextAsync(
+            file, $"scenario: {{instances: {{pool: {{kind: constant-product-venue, liquidity: {liquidity} USD}}}}}}");
+        (await RunAsync("instance", "push", "weth-usdc", file, "--time", "now")).Expect(ExitCode.Ok);
+    }
+}

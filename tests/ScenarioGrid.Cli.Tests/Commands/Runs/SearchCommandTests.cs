@@ -1,0 +1,72 @@
+using System.Text.Json;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Models;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Runs;
+
+/// <summary>The search commands, run in this process.</summary>
+[Collection(SmallRun.Collection)]
+public class SearchCommandTests(SmallRun run)
+{
+    [Fact]
+    public async Task A_search_leaves_one_ordinary_run_and_no_temporary_files()
+    {
+        using var folder = new TempFolder();
+
+        var ended = (await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
+            .Expect(ExitCode.Ok);
+
+        Assert.Contains("the whole grid: 12 cells", ended.Error, StringComparison.Ordinal);
+        Assert.Equal([folder["found"]], Directory.GetDirectories(folder.Path));
+        Assert.Contains("only: [", await File.ReadAllTextAsync(Path.Combine(folder["found"], "campaign.yaml")),
+            StringComparison.Ordinal);
+        (await ConsoleRun.RunAsync("verify", "found", "--runs", folder.Path)).Expect(ExitCode.Ok);
+
+        // A sweep this small is searched exhaustively, so the results equal those of a normal run bit for bit.
+        var found = await ReadRecommendationAsync(folder.Path, "found");
+        var exhaustive = await ReadRecommendationAsync(run.Root, "done");
+        Assert.Equal(exhaustive, found);
+    }
+
+    [Fact]
+    public async Task A_reverse_stress_test_reports_the_smallest_stress_that_violates_a_limit()
+    {
+        using var folder = new TempFolder();
+        var file = folder["small.yaml"];
+        await File.WriteAllTextAsync(file, await File.ReadAllTextAsync(SmallRun.File)
+            + "uncertainties: {eth.volatility: [150 %/yr]}\nlimits: [twap.lag.mean < 1 %]\n");
+
+        var ended =
+            (await ConsoleRun.RunAsync("reverse-stress", file, "--cell", "11", "--runs", folder.Path, "-o", "json"))
+            .Expect(ExitCode.Ok);
+
+        using var json = JsonDocument.Parse(ended.Out);
+        Assert.StartsWith("The settings of cell 11 fail with the volatility of eth at ",
+            json.RootElement.GetProperty("sentences")[0].GetString(), StringComparison.Ordinal);
+        Assert.True(json.RootElement.GetProperty("points")[0].GetProperty("distance").GetDouble() > 0);
+        Assert.Equal([file], Directory.GetFileSystemEntries(folder.Path));
+    }
+
+    [Theory]
+    [InlineData("--cell must be 0 to", "--cell", "999")]
+    [InlineData("there is nothing to test")]
+    public async Task An_impossible_reverse_stress_test_is_a_usage_error(string message, params string[] options)
+    {
+        using var folder = new TempFolder();
+
+        var ended = (await ConsoleRun.RunAsync(["reverse-stress", SmallRun.File, "--runs", folder.Path, .. options]))
+            .Expect(ExitCode.Usage);
+
+        Assert.StartsWith(message, Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+    }
+
+    private static async Task<string> ReadRecommendationAsync(string runs, string id)
+    {
+        using var folder = await CommonOptions.OpenAsync(runs, id, BuiltInComponents.Catalog);
+        var outcome = StoredRun.Analyse(folder, withSeries: false);
+        var recommended = outcome.Frontier.Recommendation!.Cell;
+        return $"{string.Join(' ', recommended.Settings)}: {string.Join(' ', recommended.Objectives)}";
+    }
+}

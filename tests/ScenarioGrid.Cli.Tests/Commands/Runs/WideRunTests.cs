@@ -1,0 +1,97 @@
+using Parquet;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Storage;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Runs;
+
+/// <summary>A run of 336 instances, whose table of cells has tens of thousands of columns.</summary>
+public sealed class WideRunTests : IDisposable
+{
+    private const int Markets = 112;
+
+    private readonly TempFolder _folder = new();
+    private readonly Campaign _campaign = CreateCampaign();
+    private readonly CellResult[] _results;
+
+    public WideRunTests()
+    {
+        var estimates = Enumerable.Range(0, _campaign.Measures.Count * _campaign.Statistics.Count)
+            .Select(index => new Estimate(index, index - 0.5, index + 0.25, 0.125, 8));
+        _results = [new CellResult(0, [.. estimates], null), new CellResult(1, [], "NOT_FINITE: made up")];
+        using var run = RunFolder.Create(_folder.Path, "wide", _campaign, 8, DateTime.UtcNow);
+        run.Add(_results);
+        run.End("completed", 0);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Results_are_stored_in_few_columns_and_read_back_bit_for_bit()
+    {
+        using var run = await RunFolder.OpenAsync(_folder["wide"], BuiltInComponents.Catalog);
+        await using var part = await ParquetReader.CreateAsync(Assert.Single(run.Files("cells")));
+
+        Assert.True(new ResultTable(run.Campaign, run.Grid).IsWide);
+        Assert.Equal(["cell", "twap0_window", "paths", "error", "result"], part.Schema.Fields.Select(f => f.Name));
+        Assert.Equal(CellResult.Hash(_results), run.ResultHash);
+    }
+
+    [Fact]
+    public async Task A_query_reads_the_columns_that_it_names()
+    {
+        var measure = _campaign.Measures.Index().Single(m => m.Item.Name == "twap111.lag").Index;
+        var expected = measure * _campaign.Statistics.Count + _campaign.Statistics.Count - 1;
+        var column = ResultTable.GetColumnName("twap111.lag", _campaign.Statistics[^1]);
+
+        var ended = await QueryAsync(
+            $"select twap0_window, {column.ToUpperInvariant()} * 2, c.\"{column}_ciLo\", count(*) over () "
+            + "from cells c where error = ''");
+
+        Assert.Equal($"600,{2 * expected},{expected - 1}.5,1", ended.Expect(ExitCode.Ok).OutLines[1]);
+    }
+
+    [Theory]
+    [InlineData("select * from cells")]
+    [InlineData("from cells")]
+    [InlineData("describe cells")]
+    [InlineData("select max(columns('.*_lag_.*')) from cells")]
+    [InlineData("select #5 from cells")]
+    public async Task A_query_for_unnamed_columns_is_rejected_rather_than_answered_in_part(string sql)
+    {
+        var ended = (await QueryAsync(sql)).Expect(ExitCode.Usage);
+
+        Assert.Contains("scenariogrid export wide", ended.Error, StringComparison.Ordinal);
+    }
+
+    private static Campaign CreateCampaign()
+    {
+        var instances = Enumerable.Range(0, Markets).Select(i => $$"""
+                market{{i}}: {kind: gbm-market}
+                pool{{i}}: {kind: constant-product-venue, market: market{{i}}}
+                twap{{i}}: {kind: twap-oracle, venue: pool{{i}}}
+            """);
+        var text = $$"""
+            version: 1
+            campaign: wide
+            paths: 8
+            scenario:
+              horizon: 1h
+              tick: 10m
+              instances:
+            {{string.Join('\n', instances)}}
+            sweep: {twap0.window: [10m, 30m]}
+            objectives: {speed: minimise twap0.lag.p95}
+            """;
+        var problems = new DiagnosticBag();
+        return CampaignFile.Read("wide", System.Text.Encoding.UTF8.GetBytes(text), BuiltInComponents.Catalog, problems)
+            ?? throw new InvalidOperationException(problems.ToString());
+    }
+
+    private Task<CliResult> QueryAsync(string sql) =>
+        ConsoleRun.RunAsync("query", "wide", sql, "--runs", _folder.Path, "-o", "csv");
+}

@@ -1,0 +1,117 @@
+using ScenarioGrid.Analysis;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Tests.Analysis.Convergence;
+
+/// <summary>Tests the check that every run makes. The drawdown of a price grows as the tick shrinks.</summary>
+public class TimeStepCheckTests
+{
+    [Theory]
+    [InlineData("eth.drawdown.mean < 3.5 %", RunStatus.Undecided)]
+    [InlineData("eth.drawdown.mean > 3.5 %", RunStatus.Undecided)]
+    [InlineData("eth.drawdown.mean < 50 %", RunStatus.Pass)]
+    [InlineData("eth.drawdown.mean < 3.5 %, eth.price.mean < 1 USD", RunStatus.Fail)]
+    public async Task A_changed_verdict_makes_a_run_undecided_unless_it_fails_on_both_grids(
+        string limits, RunStatus status)
+    {
+        var assessment = await AssessAsync($"limits: [{limits}]");
+
+        Assert.Equal(status, assessment.Status);
+        var finding = Assert.Single(assessment.Findings, finding => finding.Code == FindingCode.TimeStepChangesMean);
+        Assert.Equal("eth.drawdown", finding.Subject);
+        Assert.True(finding.Figures["fineMean"] > finding.Figures["mean"]);
+    }
+
+    [Fact]
+    public async Task The_current_and_the_recommended_cell_are_checked()
+    {
+        var assessment = await AssessAsync("""
+            sweep: {pool.fee: [5 bps, 30 bps, 100 bps]}
+            current: {pool.fee: 5 bps}
+            objectives: {fees: maximise pool.fees.mean}
+            """);
+
+        Assert.Equal([0, 2], assessment.TimeStep!.Cases.Select(result => result.Cell));
+    }
+
+    [Fact]
+    public async Task A_cell_is_also_checked_in_its_deciding_stress_case()
+    {
+        var assessment = await AssessAsync("""
+            sweep: {pool.fee: [5 bps, 30 bps, 100 bps]}
+            current: {pool.fee: 5 bps}
+            uncertainties: {eth.volatility: [200 %/yr, 50 %/yr]}
+            objectives: {fees: maximise pool.fees.mean}
+            limits: [eth.drawdown.mean < 9 %]
+            """);
+
+        Assert.Equal([0, 0], assessment.TimeStep!.Cases.Select(result => result.Cell));
+        Assert.Equal((RunStatus.Undecided, Verdict.Undecided), (assessment.Status, assessment.Current));
+        Assert.All(assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepChangesVerdict),
+            finding => Assert.Contains("200", finding.Parent, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData(", stressTick: 1h", true)]
+    public async Task The_advice_shortens_a_stress_tick_that_would_exceed_the_new_tick(string setting, bool isNamed)
+    {
+        var campaign = Read("limits: [eth.drawdown.mean < 50 %]", $"horizon: 1h, tick: 1h{setting}");
+
+        var assessment = (await CampaignRunner.RunAsync(campaign)).Assessment;
+
+        var warning = Assert.Single(TimeStepText.GetWarnings(campaign, assessment));
+        Assert.Equal(isNamed, warning.Contains("scenario.stressTick: 12s", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_grid_of_one_block_is_not_simulated_again()
+    {
+        var assessment = await AssessAsync("limits: [eth.drawdown.mean < 50 %]", "horizon: 2m, tick: 12s");
+
+        Assert.Equal(RunStatus.Pass, assessment.Status);
+        Assert.Empty(assessment.TimeStep!.Cases);
+    }
+
+    [Theory]
+    [InlineData("horizon: 1h, tick: 10m", 64, 12)]
+    [InlineData("horizon: 2d, tick: 10m", 64, 150)]
+    [InlineData("horizon: 20d, tick: 10m", 16, 150)]
+    public async Task The_budget_determines_the_step_and_the_paths(string grid, int paths, double tick)
+    {
+        var check = (await AssessAsync("limits: [eth.price.mean > 1 USD]", grid)).TimeStep!;
+
+        Assert.Equal((paths, tick), (check.Paths, check.Tick));
+    }
+
+    [Fact]
+    public async Task A_case_that_could_not_be_checked_prevents_a_pass()
+    {
+        var campaign = Read("limits: [eth.price.mean > 1 USD]", "horizon: 1m, tick: 12s");
+        var passed = (await CampaignRunner.RunAsync(campaign)).Assessment;
+
+        var assessment = passed.Given(campaign, new TimeStepCheck(1, 1, 64, [new CheckedCase(0, null, [], [], "NaN")]));
+
+        Assert.Equal((RunStatus.Pass, RunStatus.Undecided), (passed.Status, assessment.Status));
+        Assert.Equal(FindingCode.TimeStepNotChecked, assessment.Findings[0].Code);
+    }
+
+    private static async Task<RunAssessment> AssessAsync(string criteria, string grid = "horizon: 1d, tick: 1d") =>
+        (await CampaignRunner.RunAsync(Read(criteria, grid))).Assessment;
+
+    private static Campaign Read(string criteria, string grid) => CampaignLoader.Parse($$"""
+        version: 1
+        campaign: check
+        seed: 1
+        paths: 256
+        scenario: { {{grid}}, instances: {
+          eth: {kind: gbm-market, volatility: 100 %/yr}, pool: {kind: constant-product-venue, market: eth} } }
+        {{criteria}}
+        """, BuiltInComponents.Catalog);
+}

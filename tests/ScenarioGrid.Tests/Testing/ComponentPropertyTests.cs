@@ -1,0 +1,76 @@
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Models;
+using ScenarioGrid.Testing;
+
+namespace ScenarioGrid.Tests.Testing;
+
+/// <summary>
+/// Property tests of every component and shock in the catalogue. New kinds are included automatically.
+/// </summary>
+public class ComponentPropertyTests
+{
+    private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;
+
+    public static TheoryData<string> Components => [.. Catalog.Components.Keys];
+
+    public static TheoryData<string> Shocks => [.. Catalog.Shocks.Keys];
+
+    [Theory]
+    [MemberData(nameof(Components))]
+    [Trait("Length", "Long")]
+    public void Every_component_satisfies_every_property(string kind)
+    {
+        // One of the first scenarios of the service pool overloads its request-by-request simulation with millions of
+        // events per tick, and would run for many minutes.
+        var firstScenario = kind == "service-pool" ? 9 : 1;
+
+        // The tests of the models check convergence, because some kinds need a setup.
+        CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario, checksConvergence: false);
+    }
+
+    [Theory]
+    [MemberData(nameof(Shocks))]
+    public void Every_shock_satisfies_every_property(string kind) =>
+        CommonProperties.Verify(Catalog.Shocks[kind], Catalog);
+
+    [Fact]
+    public void No_model_is_left_out_of_the_catalog() => Assert.Empty(Catalog.Skipped);
+
+    /// <summary>An input that no component provides would always have its default value.</summary>
+    [Fact]
+    public void Every_route_leads_to_a_port_that_some_component_has()
+    {
+        var ports = Catalog.Components.Values.SelectMany(k => k.Ports).ToLookup(p => p.Name, p => p.Kind);
+        bool HasCounterpart(PortInfo port) => ports[port.Route!.Port].Any(found => port.Kind == LaneKind.Push
+            ? found is LaneKind.Inbox or LaneKind.StressInput
+            : found is LaneKind.Output or LaneKind.Push);
+        Assert.Empty(
+            from kind in Catalog.Components.Values
+            from port in kind.Ports.Where(p => p.Kind is LaneKind.Input or LaneKind.Push)
+            where !HasCounterpart(port)
+            select $"{kind.Name}.{port.Name}: no component has the port of '{port.Route}'");
+    }
+
+    /// <summary>With too few paths, a confidence interval ends at the port's bound, which reports then print.</summary>
+    [Fact]
+    public void No_port_uses_a_huge_number_in_place_of_an_infinite_bound() => Assert.Empty(
+        from kind in Catalog.Components.Values
+        from port in kind.Ports
+        where new[] { port.Low, port.High }.Any(bound => double.IsFinite(bound) && Math.Abs(bound) > 1e18)
+        select $"{kind.Name}.{port.Name}");
+
+    [Fact]
+    public void Default_parameter_values_satisfy_their_bounds_and_constraints()
+    {
+        foreach (var kind in Catalog.Components.Values.Concat(Catalog.Shocks.Values))
+        {
+            var violations = kind.Check([.. kind.Parameters.Select(p => p.Default)]);
+            Assert.Empty(violations.Select(v => $"{kind.Name}.{v.Parameter}: {v.Message}"));
+
+            var outOfBounds = kind.Parameters.Where(p => p.Default < p.Low || p.Default > p.High)
+                .Where(p => !(p.AllowsNone && p.Default is Quantity.None));
+            Assert.Empty(outOfBounds.Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds"));
+        }
+    }
+}
