@@ -60,9 +60,9 @@ ours() { # NAME THREADS OPTIONS
 }
 for _ in $(seq "${ROUNDS:-3}"); do
   spin_run two-phase
-  ours two-phase 1 models/two-phase.yaml --set n="$n"
-  ours two-phase 2 models/two-phase.yaml --set n="$n"
+  ours two-phase 1 examples/model-checking/two-phase.yaml --set n="$n"
+  ours two-phase 2 examples/model-checking/two-phase.yaml --set n="$n"
   spin_run lending
-  ours lending 1 models/lending.yaml --set P=40 --set C=40 --set D=40
-  ours lending 2 models/lending.yaml --set P=40 --set C=40 --set D=40
+  ours lending 1 examples/model-checking/lending.yaml --set P=40 --set C=40 --set D=40
+  ours lending 2 examples/model-checking/lending.yaml --set P=40 --set C=40 --set D=40
 done

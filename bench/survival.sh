@@ -11,6 +11,7 @@ dotnet build -c Release -v q --nologo bench/ScenarioGrid.Bench >&2
 shopt -s nullglob
 folders=()
 for file in examples/*/*.yaml; do
+  [[ $file != examples/model-checking/* ]] || continue
   name=$(sed -n 's/^campaign: *//p' "$file")
   [[ -n "$name" ]] || continue
   found=("$runs/$name"-[0-9][0-9])

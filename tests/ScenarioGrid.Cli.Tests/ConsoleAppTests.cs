@@ -56,7 +56,7 @@ public class ConsoleAppTests
     [InlineData("--states=5")]
     public async Task An_old_option_takes_effect_and_warns_with_its_new_name(params string[] option)
     {
-        var model = Repository.Path("models", "bridge.yaml");
+        var model = Repository.Path("examples", "model-checking", "bridge.yaml");
 
         var ended = await ConsoleRun.RunAsync(["check", model, "--set", "C=2", .. option]);
 

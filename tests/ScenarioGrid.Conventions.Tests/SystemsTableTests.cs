@@ -33,7 +33,7 @@ public partial class SystemsTableTests
         string[] keys = [.. schema.RootElement.GetProperty("properties").EnumerateObject().Select(p => p.Name)];
         HashSet<string> known = [.. catalog.Components.Keys, .. catalog.Shocks.Keys, .. keys, "model-check"];
         var kinds = FindNames(KindsField)
-            .Where(name => !known.Contains(name) && !name.StartsWith("models/", StringComparison.Ordinal));
+            .Where(name => !known.Contains(name) && !name.StartsWith("examples/", StringComparison.Ordinal));
         var measures = catalog.Components.Values.SelectMany(k => k.Ports.Where(p => p.Aggregation != Aggregation.None)
             .Select(p => p.Name)).ToHashSet(StringComparer.Ordinal);
         var unknown = FindNames("Measures")

@@ -51,7 +51,7 @@ cmp runs/searched/notes.txt runs/searched-alone/notes.txt
 # Model checking gives the same state counts, verdicts and traces.
 for model in "two-phase --set n=7" lending bridge; do
   read -ra options <<<"$model"
-  check() { ignore_verdict grid model-check "$root/models/${options[0]}.yaml" "${options[@]:1}" -o json "$@"; }
+  check() { ignore_verdict grid model-check "$root/examples/model-checking/${options[0]}.yaml" "${options[@]:1}" -o json "$@"; }
   check >checked-alone
   check --cluster local >checked
   grep -q '"exhaustive": true' checked

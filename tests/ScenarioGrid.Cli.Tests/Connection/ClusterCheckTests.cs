@@ -17,7 +17,7 @@ public class ClusterCheckTests
         var terminal = new Terminal(noColor: true);
         await using var link = await ClusterConnection.OpenAsync(
             ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
-        var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("models", "bridge.yaml")), [], 10);
+        var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("examples", "model-checking", "bridge.yaml")), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             () => new ClusterCheck(link, BuiltInComponents.Catalog, terminal).RunAsync(

@@ -149,5 +149,5 @@ public class ModelTests
         return CheckFile.Read("model", System.Text.Encoding.UTF8.GetBytes(text), values, problems);
     }
 
-    private static string PathOf(string model) => Path.Combine(Corpus.Root, "models", $"{model}.yaml");
+    private static string PathOf(string model) => Path.Combine(Corpus.Root, "examples", "model-checking", $"{model}.yaml");
 }

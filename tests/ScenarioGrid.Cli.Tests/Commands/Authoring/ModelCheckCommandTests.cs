@@ -53,7 +53,7 @@ public class ModelCheckCommandTests
         string model, string constant, int exit)
     {
         await using var cluster = await FakeCluster.StartAsync();
-        string[] command = ["model-check", Repository.Path("models", $"{model}.yaml"), "--set", constant, "-o", "json"];
+        string[] command = ["model-check", Repository.Path("examples", "model-checking", $"{model}.yaml"), "--set", constant, "-o", "json"];
 
         var remote = (await ConsoleRun.RunAsync([.. command, "--cluster", cluster.Address])).Expect(exit);
 
