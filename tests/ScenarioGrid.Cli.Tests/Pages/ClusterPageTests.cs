@@ -1,15 +1,13 @@
 using System.Text;
-using Microsoft.Playwright;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
-using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>Live updates of the cluster page.</summary>
-public sealed class ClusterPageTests : IAsyncLifetime
+public sealed partial class ClusterPageTests : IAsyncLifetime
 {
     private readonly FakeCampaignService _service = new();
     private PageSite _site = null!;
@@ -24,30 +22,6 @@ public sealed class ClusterPageTests : IAsyncLifetime
     }
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
-
-    [SkippableTheory]
-    [Trait("Length", "Long")]
-    [InlineData(1280, ColorScheme.Light)]
-    [InlineData(420, ColorScheme.Dark)]
-    public async Task The_page_updates_and_keeps_the_focus(int width, ColorScheme scheme)
-    {
-        var page = await _site.OpenAsync("cluster", width, scheme);
-        var siloCount = page.Locator(".tile b").First;
-        var campaignLink = page.GetByRole(AriaRole.Link, new() { Name = "small-01" });
-        await Expect(siloCount).ToHaveTextAsync("1 of 2");
-        await campaignLink.FocusAsync();
-
-        await _service.DrainAsync("b", Caller.Local);
-
-        await Expect(siloCount).ToHaveTextAsync("1 of 1");
-        await Expect(campaignLink).ToBeFocusedAsync();
-        await _site.AssertHealthyAsync(page, $"cluster-{width}-{scheme}");
-
-        // When the server stops responding, the page keeps its content and shows a warning.
-        await _site.StopAsync();
-        await Expect(page.Locator("#offline")).ToBeVisibleAsync();
-        await Expect(siloCount).ToBeVisibleAsync();
-    }
 
     [Fact]
     public async Task Concurrent_requests_share_one_status_query()

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Playwright;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Models;
 using ScenarioGrid.Web.Endpoints;
@@ -9,13 +8,13 @@ using ScenarioGrid.Web.Hosting;
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>A web server with the pages of <c>scenariogrid ui</c>, for tests.</summary>
-internal sealed class PageSite : IAsyncDisposable
+internal sealed partial class PageSite : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();
     private readonly IRunSource _source;
     private readonly RunCache _cache;
     private readonly WebApplication _app;
-    private Browser? _browser;
+    private readonly List<IAsyncDisposable> _browsers = [];
 
     private PageSite(IRunSource? source, string? dataFolder, Action<IServiceCollection>? addServices)
     {
@@ -48,13 +47,6 @@ internal sealed class PageSite : IAsyncDisposable
     /// <summary>Stops the server to simulate an outage.</summary>
     public Task StopAsync() => _app.StopAsync();
 
-    /// <summary>Logs in and opens a page in Chromium, or skips the test if none is installed.</summary>
-    public async Task<IPage> OpenAsync(string path, int width = 1280, ColorScheme scheme = ColorScheme.Light)
-    {
-        _browser ??= await Browser.StartAsync();
-        return await _browser.OpenAsync(GetLoginUrl(path), width, scheme);
-    }
-
     /// <summary>Returns the URL of a page with the current one-time secret.</summary>
     public Uri GetLoginUrl(string path)
     {
@@ -64,25 +56,11 @@ internal sealed class PageSite : IAsyncDisposable
         return url.Uri;
     }
 
-    /// <summary>Saves a screenshot, and asserts that there are no errors, external requests or overflow.</summary>
-    public async Task AssertHealthyAsync(IPage page, string screenshotName)
-    {
-        await Browser.SaveScreenshotAsync(page, screenshotName);
-
-        // No page has images, so an image can only come from a name that was not encoded.
-        Assert.Equal(0, await page.Locator("img").CountAsync());
-        var pageWidth = await page.EvaluateAsync<int>("document.documentElement.scrollWidth");
-        Assert.InRange(pageWidth, 0, page.ViewportSize!.Width);
-        Assert.Empty(_browser!.Errors);
-        var origin = Client.BaseAddress!.AbsoluteUri;
-        Assert.All(_browser.Requests, url => Assert.StartsWith(origin, url, StringComparison.Ordinal));
-    }
-
     public async ValueTask DisposeAsync()
     {
-        if (_browser is not null)
+        foreach (var browser in _browsers)
         {
-            await _browser.DisposeAsync();
+            await browser.DisposeAsync();
         }
 
         Client.Dispose();

@@ -1,17 +1,15 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Microsoft.Playwright;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>
 /// The web pages that document kinds, crises and statistics, and the cluster page when there is no cluster.
 /// </summary>
-public sealed class ReferencePageTests : IAsyncLifetime
+public sealed partial class ReferencePageTests : IAsyncLifetime
 {
     private PageSite _site = null!;
 
@@ -77,26 +75,5 @@ public sealed class ReferencePageTests : IAsyncLifetime
         Assert.Contains(
             "scenariogrid cluster up", await _site.Client.GetStringAsync("/cluster"), StringComparison.Ordinal);
         Assert.DoesNotContain("href=\"/cluster\"", await _site.Client.GetStringAsync("/"), StringComparison.Ordinal);
-    }
-
-    [SkippableTheory]
-    [Trait("Length", "Long")]
-    [InlineData(1280, ColorScheme.Light)]
-    [InlineData(420, ColorScheme.Dark)]
-    public async Task The_reference_is_searched_as_the_user_types(int width, ColorScheme scheme)
-    {
-        var page = await _site.OpenAsync("reference", width, scheme);
-        await _site.AssertHealthyAsync(page, $"reference-{width}-{scheme}");
-
-        await page.Locator("#find input").PressSequentiallyAsync("bad debt");
-
-        await Expect(page).ToHaveURLAsync(new Regex(@"/reference\?text=bad%20debt$"));
-        await Expect(page.Locator(".found").First).ToBeVisibleAsync();
-        await _site.AssertHealthyAsync(page, $"reference-found-{width}-{scheme}");
-        foreach (var name in (string[])["twap-oracle", "black-thursday-2020", "price-jump"])
-        {
-            var entry = await _site.OpenAsync($"reference/{name}", width, scheme);
-            await _site.AssertHealthyAsync(entry, $"reference-{name}-{width}-{scheme}");
-        }
     }
 }

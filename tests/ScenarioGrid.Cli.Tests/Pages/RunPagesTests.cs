@@ -1,67 +1,22 @@
 using System.Net;
-using Microsoft.Playwright;
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
-using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>The pages of a folder of runs, in a browser and over plain HTTP.</summary>
 [Collection(SmallRun.Collection)]
-public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
+public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
 {
     private PageSite _site = null!;
 
     public async Task InitializeAsync() => _site = await PageSite.StartAsync();
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
-
-    [SkippableTheory]
-    [Trait("Length", "Long")]
-    [InlineData(1280, ColorScheme.Light)]
-    [InlineData(420, ColorScheme.Dark)]
-    public async Task The_page_of_a_run_updates_until_it_completes(int width, ColorScheme scheme)
-    {
-        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
-        using var run = RunFolder.Create(
-            _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
-        Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
-        run.Add([.. source.Results.Take(2)]);
-        var runList = await _site.OpenAsync("", width, scheme);
-        await Expect(runList.Locator("tr", new() { HasText = "live" })).ToContainTextAsync("2 of ");
-        await _site.AssertHealthyAsync(runList, $"all-{width}-{scheme}");
-
-        var page = await _site.OpenAsync("runs/live", width, scheme);
-        var firstLoadTime = await page.EvaluateAsync<double>("Date.now()");
-        run.Add([.. source.Results.Skip(2)]);
-        run.End("completed", 1);
-
-        await Expect(page.Locator("main")).ToContainTextAsync("completed");
-        await page.WaitForFunctionAsync("time => frames[0].performance.timeOrigin > time", firstLoadTime);
-        await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();
-        await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
-    }
-
-    [SkippableFact]
-    [Trait("Length", "Long")]
-    public async Task The_list_keeps_its_selection_on_updates_and_warns_when_offline()
-    {
-        Copy("second");
-        var page = await _site.OpenAsync("");
-        await page.GetByLabel("Compare second").CheckAsync();
-
-        Copy("first");
-        await Expect(page.GetByLabel("Compare first")).ToBeVisibleAsync();
-        await _site.StopAsync();
-        await Expect(page.Locator("#offline")).ToBeVisibleAsync();
-
-        await Expect(page.GetByLabel("Compare second")).ToBeCheckedAsync();
-        await Expect(page.GetByLabel("Compare first")).Not.ToBeCheckedAsync();
-    }
 
     [Fact]
     public async Task The_list_is_filtered_by_the_query_string()
@@ -114,17 +69,6 @@ public sealed class RunPagesTests(SmallRun small) : IAsyncLifetime
         var ended = (await ConsoleRun.RunAsync("ui", "--port", port)).Expect(ExitCode.Usage);
 
         Assert.StartsWith($"port {port} is in use", ended.Error, StringComparison.Ordinal);
-    }
-
-    [SkippableFact]
-    public async Task Ctrl_C_stops_the_server()
-    {
-        using var child = CliProcess.Start("ui", "--port", "0", "--runs", _site.Root);
-        await child.WaitForMessageAsync("Ctrl-C");
-        child.Signal("INT");
-
-        Assert.Matches(@"^http://127\.0\.0\.1:\d+/\?secret=[\w-]{43}\n$",
-            (await child.WaitForExitAsync()).Expect(ExitCode.Ok).Out);
     }
 
     private void Copy(string id)
