@@ -14,8 +14,13 @@ concurrency:
 
 jobs:
   ci:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [build, test, docs, packages, contracts, deploy, faults]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -23,8 +28,7 @@ jobs:
       - uses: actions/setup-dotnet@67a3573c9a986a3f9c594539f4ab511d57bb3ce9 # v4.3.1
         with:
           global-json-file: global.json
-      - name: Build and test
-        run: .ci/run
+      - run: .ci/run ${{ matrix.stage }}
 
   portability:
     strategy:

@@ -3,7 +3,8 @@
 #
 # It runs the build stage of deploy/Dockerfile on the files that .dockerignore admits, unless PUBLISHED names a folder
 # with its output. It starts Redis and one silo with the users, settings and limits of docker-compose.yml, runs two
-# campaigns, opens every page, restarts everything and finds the campaigns intact. It needs root for mounts and users.
+# campaigns, opens every page, restarts everything and finds the campaigns intact. It needs root for mounts and users,
+# and a Release build of this checkout, with which it compares the engine version.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tests/deploy/lib.sh
@@ -40,9 +41,28 @@ create_build_context() {
   tar -c "${excluded[@]}" "${included[@]}" | tar -x -C "$1"
 }
 
+# Changes code that determines no simulated value. Neither this, nor another folder or other build options, may change
+# the engine version.
+change_presentation() {
+  local project
+  echo 'body { margin: 1px; }' >>"$1/src/ScenarioGrid.Reporting/Html/Assets/report.css"
+  for project in Reporting Web; do
+    echo "namespace ScenarioGrid.$project; internal sealed class Added;" >"$1/src/ScenarioGrid.$project/Added.cs"
+  done
+}
+
+check_engine_version() {
+  local expected actual
+  expected=$(dotnet src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll version -o json | jq -er .version)
+  actual=$(api ada /campaigns/large | jq -er .engine)
+  # A silo appends the hash of its analysis code.
+  [ "${actual%.*}" = "$expected" ] || fail "the image has the engine $actual, but this checkout has $expected"
+}
+
 # Runs the COPY and RUN instructions of the Dockerfile's first stage, with $work/app in place of /app.
 run_build_stage() (
   create_build_context "$work/context"
+  change_presentation "$work/context"
   stage=$(awk '/^FROM /{ stages++ } stages == 1' deploy/Dockerfile)
   TARGETARCH=$(dpkg --print-architecture)
   # The build of the solution runs the analyzers.
@@ -209,6 +229,7 @@ done
 step "running campaigns of 1,100 and 200 configurations"
 run_campaign ada large 11
 run_campaign bob small 2
+check_engine_version
 step "opening every page"
 open_every_page
 fingerprint >"$work/before"
