@@ -37,7 +37,7 @@ public class DefaultGridCaseTests
 
     private static Func<string, double> Run(string name, string tick)
     {
-        var path = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "TimeStep", name + ".yaml");
+        var path = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Engine", "TimeSteps", name + ".yaml");
         var campaign = CampaignLoader.Load(path, BuiltInComponents.Catalog, [$"scenario.tick={tick}"]);
         return CampaignRun.Means(campaign);
     }

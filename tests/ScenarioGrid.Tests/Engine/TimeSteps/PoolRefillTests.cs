@@ -31,7 +31,7 @@ public class PoolRefillTests
 
     private static Func<string, double> Run(string tick, string refillTime)
     {
-        var path = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "TimeStep", "pool-refill.yaml");
+        var path = Path.Combine(Corpus.Root, "tests", "ScenarioGrid.Tests", "Engine", "TimeSteps", "pool-refill.yaml");
         string[] settings = [$"scenario.tick={tick}", $"scenario.stressTick={tick}", $"pool.refillTime={refillTime}"];
         return CampaignRun.Means(CampaignLoader.Load(path, BuiltInComponents.Catalog, settings));
     }
