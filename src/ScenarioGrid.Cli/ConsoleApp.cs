@@ -37,13 +37,13 @@ internal static class ConsoleApp
         }
 
         var parsed = root.Parse(args);
-        return await Terminal.RunWithProgressAsync(ProgressOption.GetMode(parsed),
-            () => RunCommandAsync(root, groups, RenamedOptions.Upgrade(parsed.CommandResult.Command.Name, args)));
+        return await Terminal.RunWithProgressAsync(
+            ProgressOption.GetMode(parsed), () => RunCommandAsync(root, groups, parsed, args));
     }
 
-    private static async Task<int> RunCommandAsync(RootCommand root, IReadOnlyList<CommandGroup> groups, string[] args)
+    private static async Task<int> RunCommandAsync(
+        RootCommand root, IReadOnlyList<CommandGroup> groups, ParseResult parsed, string[] args)
     {
-        var parsed = root.Parse(args);
         if (ImportCommand.HasUrlArgument(parsed, args))
         {
             Terminal.WriteError(ImportCommand.UrlArgumentError);

@@ -1,6 +1,5 @@
 using System.Numerics;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;
 using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 
@@ -28,9 +27,7 @@ public sealed class CheckFile
 
     private CheckFile(SpecMap root, DiagnosticBag problems)
     {
-        var renamer = new TreeRenamer(problems);
-        renamer.RenameKeys(root, RenameScope.Key, RenameTable.ModelOwner);
-        _root = renamer.Apply(root);
+        _root = root;
         _keys = new KeyReader(problems);
         _declarations = new DeclarationReader(_keys, _binder);
     }

@@ -59,7 +59,7 @@ internal static class RunCompatibility
     /// <exception cref="RunFolderException">The layout differs.</exception>
     public static void CheckLayout(RunManifest manifest, Campaign campaign)
     {
-        if (manifest.Layout is null || manifest.Layout == ResultLayout.ComputeHash(campaign))
+        if (manifest.Layout == ResultLayout.ComputeHash(campaign))
         {
             return;
         }

@@ -12,10 +12,6 @@ namespace ScenarioGrid.Storage;
 public sealed record RunManifest
 {
     /// <summary>The version of the run folder layout that this program reads and writes.</summary>
-    /// <remarks>
-    /// Results are stored by the position of their measure. Version 2 renamed measures and thereby changed their order,
-    /// so the results of version 1 would be assigned to the wrong measures.
-    /// </remarks>
     public const int CurrentSchema = 2;
 
     public int Schema { get; init; } = CurrentSchema;
@@ -30,8 +26,8 @@ public sealed record RunManifest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<RunPlugin>? Plugins { get; init; }
 
-    /// <summary>A hash of the names and order of the values in each result. Null in runs of earlier versions.</summary>
-    public string? Layout { get; init; }
+    /// <summary>A hash of the names and order of the values in each result.</summary>
+    public required string Layout { get; init; }
 
     public required ulong Seed { get; init; }
 

@@ -41,27 +41,12 @@ public class ConsoleAppTests
         Assert.Single((await ConsoleRun.RunAsync(args)).Expect(ExitCode.NotFound).ErrorLines);
 
     [Theory]
-    [InlineData("break", "reverse-stress")]
-    [InlineData("check", "model-check")]
     [InlineData("search", "balance")]
     public async Task An_alias_selects_its_command(string alias, string command)
     {
         var help = (await ConsoleRun.RunAsync(alias, "--help")).Expect(ExitCode.Ok);
 
         Assert.Contains($"scenariogrid {command} <file>", help.Out, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("--states", "5")]
-    [InlineData("--states=5")]
-    public async Task An_old_option_takes_effect_and_warns_with_its_new_name(params string[] option)
-    {
-        var model = Repository.Path("examples", "model-checking", "bridge.yaml");
-
-        var ended = await ConsoleRun.RunAsync(["check", model, "--set", "C=2", .. option]);
-
-        var warning = Assert.Single(ended.Expect(ExitCode.Undecided).ErrorLines);
-        Assert.Matches("RENAMED.*'--max-states'", warning);
     }
 
     [Fact]

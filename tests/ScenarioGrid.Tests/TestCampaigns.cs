@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
@@ -17,7 +16,6 @@ internal static class TestCampaigns
         var problems = new DiagnosticBag();
         var campaign = CampaignFile.Read(text, catalog ?? BuiltInComponents.Catalog, problems);
         Assert.True(!problems.HasErrors, $"{problems}\n{text}");
-        Assert.DoesNotContain(problems.Warnings, warning => warning.Code == Rename.WarningCode);
         return campaign!;
     }
 

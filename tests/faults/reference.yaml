@@ -28,7 +28,7 @@ scenario:
     - {name: rush, at: 1h, shock: gas-demand, chain: ethereum, multiple: 2.45, for: 2h}
     - {at: 1h, shock: liquidity-flight, venue: pool, fraction: 57 %, halfLife: 1h}
     - {at: 90m, shock: price-jump, market: eth, size: -25 %, fall: 20m, recovery: 2h}
-    - {name: key-theft, at: 30m, attack: bridge-key-compromise, target: bridge, effort: 40 /yr, for: 3h,
+    - {name: key-theft, at: 30m, attack: bridge-key-compromise, target: bridge, addedBreachRate: 40 /yr, for: 3h,
        spending: 100k USD/d}
 sweep:
   twap.window: {from: 6m, to: 60m, steps: 10}

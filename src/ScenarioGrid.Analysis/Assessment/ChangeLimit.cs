@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
@@ -48,12 +47,6 @@ public sealed record ChangeLimit(
 
         var measure = words[0][..dot];
         var statistic = words[0][(dot + 1)..];
-        if (ReferenceRenamer.Create(campaign).RenameMeasure(measure) is { } renamed)
-        {
-            diagnostics.Warn(Option, Line, Column, Rename.WarningCode, renamed.Rename.Warning);
-            measure = renamed.Text;
-        }
-
         var index = campaign.IndexOfMeasure(measure);
         if (index < 0 || !campaign.Statistics.Contains(statistic))
         {

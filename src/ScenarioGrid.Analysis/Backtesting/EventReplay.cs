@@ -42,7 +42,6 @@ public sealed class EventReplay
     {
         _file = file;
         _root = (SpecMap)SpecReader.Read(file, Encoding.UTF8.GetBytes(campaign.Text), new DiagnosticBag())!;
-        _root = CampaignUpgrade.Apply(_root, campaign.Catalog, new DiagnosticBag());
         _markets = FindMarkets(campaign, lender);
         Campaign = campaign;
         Lender = lender;

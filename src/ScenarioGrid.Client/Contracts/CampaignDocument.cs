@@ -24,9 +24,7 @@ namespace ScenarioGrid.Client.Contracts;
 /// null.
 /// </param>
 /// <param name="Status">The verdict: pass, fail, undecided, not-tested, disputed, incomplete or no-limits.</param>
-/// <param name="Layout">
-/// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
-/// </param>
+/// <param name="Layout">Hash of the names and order of the values in each result.</param>
 public sealed record CampaignDocument(
     string Campaign, string Owner, CampaignState State, long Cells, long Done, long Failed,
     Dictionary<string, long> Counts, string? Reason, string? ResultHash, DateTimeOffset Submitted,

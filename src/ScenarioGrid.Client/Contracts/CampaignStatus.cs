@@ -46,9 +46,7 @@ public enum CampaignState
 /// <param name="AuditedStatus">
 /// The status that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
 /// </param>
-/// <param name="Layout">
-/// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
-/// </param>
+/// <param name="Layout">Hash of the names and order of the values in each result.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CampaignStatus")]
 [Immutable]

@@ -21,10 +21,7 @@ public enum Priority
 /// </summary>
 /// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
 /// <param name="BlockPaths">Number of paths in a block.</param>
-/// <param name="IsPartitioned">
-/// True if the scenario's instances are divided among several silos. Its JSON name is the one that existing records in
-/// the job store use.
-/// </param>
+/// <param name="IsPartitioned">True if the scenario's instances are divided among several silos.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>
 /// <param name="Id">The requested id, or null to use the campaign's name followed by the next free number.</param>
 [GenerateSerializer]
@@ -32,7 +29,7 @@ public enum Priority
 [Immutable]
 public sealed record CampaignSubmission(
     [property: Id(0)] string Text, [property: Id(1)] int BlockPaths,
-    [property: Id(2), JsonPropertyName("Spread")] bool IsPartitioned = false,
+    [property: Id(2)] bool IsPartitioned = false,
     [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null)
 {
     /// <summary>

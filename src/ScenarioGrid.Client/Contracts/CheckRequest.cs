@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Numerics;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.ModelChecking;
 
@@ -11,16 +10,13 @@ namespace ScenarioGrid.Client.Contracts;
 /// <summary>A request to check a model by visiting all of its reachable states.</summary>
 /// <param name="Text">The text of the model file, at most 256 KiB.</param>
 /// <param name="Constants">Overrides for the constants in the file, such as "n=7".</param>
-/// <param name="MaxStates">
-/// Maximum number of states to visit before the check stops. Its JSON name is the one that existing records in the job
-/// store use.
-/// </param>
+/// <param name="MaxStates">Maximum number of states to visit before the check stops.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.CheckRequest")]
 [Immutable]
 public sealed record CheckRequest(
     [property: Id(0)] string Text, [property: Id(1)] string[] Constants,
-    [property: Id(2), JsonPropertyName("StatesMost")] long MaxStates)
+    [property: Id(2)] long MaxStates)
 {
     /// <summary>A SHA-256 hash of the request. Equal requests have equal keys.</summary>
     public string Key => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(

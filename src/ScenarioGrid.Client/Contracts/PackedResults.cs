@@ -8,13 +8,11 @@ namespace ScenarioGrid.Client.Contracts;
 /// The compressed format in which the results of several cells are stored and sent to clients as one entry.
 /// </summary>
 /// <remarks>
-/// An entry consists of a format byte, the first 8 bytes of the payload's SHA-256, and the payload. Entries in format 1
-/// have no checksum. They can still be read, because results of older engines stay in the store for some time.
+/// An entry consists of a format byte, the first 8 bytes of the payload's SHA-256, and the payload.
 /// </remarks>
 public static class PackedResults
 {
     private const byte Format = 2;
-    private const byte FormatWithoutChecksum = 1;
 
     /// <summary>Maximum uncompressed size of the results in one entry, in bytes.</summary>
     private const int MaxEntryBytes = 1 << 28;
@@ -48,20 +46,19 @@ public static class PackedResults
     /// <exception cref="InvalidDataException">The entry is damaged or has an unknown format.</exception>
     public static byte[][] Unpack(byte[] entry)
     {
-        var headerLength = entry is [FormatWithoutChecksum, ..] ? 1 : HeaderBytes;
-        if (entry.Length < headerLength || entry[0] is not (Format or FormatWithoutChecksum))
+        if (entry.Length < HeaderBytes || entry[0] != Format)
         {
             throw new InvalidDataException("the result entry has an unknown format");
         }
 
-        if (headerLength == HeaderBytes && BitConverter.ToUInt64(entry, 1) != ComputeHash(entry.AsSpan(headerLength)))
+        if (BitConverter.ToUInt64(entry, 1) != ComputeHash(entry.AsSpan(HeaderBytes)))
         {
             throw new InvalidDataException("the result entry does not match its checksum");
         }
 
         try
         {
-            using var packed = new MemoryStream(entry, headerLength, entry.Length - headerLength);
+            using var packed = new MemoryStream(entry, HeaderBytes, entry.Length - HeaderBytes);
             using var reader = new BinaryReader(new DeflateStream(packed, CompressionMode.Decompress));
             var lengths = new int[CheckRange(reader.ReadInt32(), Shard.Capacity)];
             var totalLength = 0;

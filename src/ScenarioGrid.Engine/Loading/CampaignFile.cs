@@ -67,7 +67,7 @@ public static class CampaignFile
         }
 
         return CheckVersion(map, problems) && !InstanceReferences.Reject(map, problems)
-            ? BindMap(CampaignUpgrade.Apply(map, catalog, problems), text, catalog, problems, tables ?? TableSet.Empty)
+            ? BindMap(map, text, catalog, problems, tables ?? TableSet.Empty)
             : null;
     }
 

@@ -2,7 +2,6 @@ using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.MarketData;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 
@@ -34,17 +33,6 @@ public static class CampaignOverrides
     internal static SpecMap? Apply(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
     {
-        if (CampaignUpgrade.FindNumberedEntry(root) is { } numbered && overrides.Any(MayRenumberStressEntries))
-        {
-            problems.Add(numbered, "OVERRIDE", "this entry has an old kind name and a generated name, which the "
-                + "override could change; give each entry of this kind a 'name'");
-            return null;
-        }
-
-        // The file and the overrides may use different names for one setting, so both get current names first.
-        root = CampaignUpgrade.Apply(root, catalog, problems);
-        string GetCurrentName(string name) => CampaignUpgrade.RenameOverride(
-            root, name, catalog, rename => problems.Warn($"{Option} {name}", 1, 1, Rename.WarningCode, rename.Warning));
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var text in overrides)
         {
@@ -54,7 +42,7 @@ public static class CampaignOverrides
                 problems.Add(
                     Option, 1, 1, "OVERRIDE", $"{Diagnostic.Quote(text)} is not an override; write name=value");
             }
-            else if (ResolvePath(root, changes, GetCurrentName(text[..equals])) is not { } path)
+            else if (ResolvePath(root, changes, text[..equals]) is not { } path)
             {
                 problems.Add(Option, 1, 1, "OVERRIDE",
                     $"{Diagnostic.Quote(text[..equals])} does not match any key, instance or stress entry in {file}");
@@ -70,7 +58,7 @@ public static class CampaignOverrides
             return null;
         }
 
-        var changed = CopyWithChanges(root, null, "", "", changes);
+        var changed = (SpecMap)CopyWithChanges(root, null, "", "", changes);
         foreach (var (path, value) in changes)
         {
             problems.Add(value, "OVERRIDE", $"{Diagnostic.Quote(path)} cannot be set: its parent is not a map");
@@ -81,8 +69,7 @@ public static class CampaignOverrides
             return null;
         }
 
-        var upgraded = CampaignUpgrade.Apply((SpecMap)changed, catalog, problems);
-        return (SpecMap)CopyWithChanges(upgraded, null, "", "", BaseValueDefaults.Preserve(root, upgraded, catalog));
+        return (SpecMap)CopyWithChanges(changed, null, "", "", BaseValueDefaults.Preserve(root, changed, catalog));
     }
 
     /// <summary>Reports each override that the section "current" hides, so that the verdict would ignore it.</summary>
@@ -106,13 +93,6 @@ public static class CampaignOverrides
     /// <summary>Returns a copy of a tree in which the nodes at some paths are replaced.</summary>
     internal static SpecMap Copy(SpecMap root, Dictionary<string, SpecNode> changes) =>
         (SpecMap)CopyWithChanges(root, null, "", "", changes);
-
-    private static bool MayRenumberStressEntries(string text)
-    {
-        var name = text.Split('=')[0];
-        return name.StartsWith("scenario.stress[", StringComparison.Ordinal)
-            || name.Split('.') is [_, .., "enabled" or "name" or "attack" or "shock" or "with"];
-    }
 
     private static SpecNode? ParseValue(string place, string text, DiagnosticBag problems) =>
         string.IsNullOrWhiteSpace(text)

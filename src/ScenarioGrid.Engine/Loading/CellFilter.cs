@@ -2,7 +2,6 @@ using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
 
@@ -23,19 +22,12 @@ public static class CellFilter
     public static IReadOnlyList<string> CreateOverrides(
         Campaign campaign, IReadOnlyList<string> filters, DiagnosticBag problems)
     {
-        var renamer = ReferenceRenamer.Create(campaign);
         var overrides = new List<string>();
         var wanted = new List<(int Axis, double[] Values)>();
         foreach (var filter in filters)
         {
             var equals = filter.IndexOf('=', StringComparison.Ordinal);
             var name = equals < 0 ? filter : filter[..equals].Trim();
-            if (renamer.RenameSetting(name) is { } renamed)
-            {
-                problems.Warn("--cells", 1, 1, Rename.WarningCode, renamed.Rename.Warning);
-                name = renamed.Text;
-            }
-
             var axis = campaign.Sweep.Axes.FirstOrDefault(a => a.Name == name);
             if (equals < 1)
             {
@@ -53,7 +45,7 @@ public static class CellFilter
                 problems.Add("--cells", 1, 1, "FILTER", $"{Diagnostic.Quote(name)} is not swept"
                     + (suggestion.Length > 0 ? suggestion : $" (swept: {string.Join(", ", known)})"));
             }
-            else if (ParseLevels(axis, filter[(equals + 1)..], renamer, problems) is { Count: > 0 } levels)
+            else if (ParseLevels(axis, filter[(equals + 1)..], problems) is { Count: > 0 } levels)
             {
                 var values = levels.Order().Select(axis.Value).ToArray();
                 wanted.Add((campaign.Sweep.Axes.ToList().IndexOf(axis), values));
@@ -84,18 +76,11 @@ public static class CellFilter
         }
     }
 
-    private static List<int> ParseLevels(Axis axis, string wanted, ReferenceRenamer renamer, DiagnosticBag problems)
+    private static List<int> ParseLevels(Axis axis, string wanted, DiagnosticBag problems)
     {
         var levels = new List<int>();
-        foreach (var typed in wanted.Split(',', StringSplitOptions.TrimEntries))
+        foreach (var text in wanted.Split(',', StringSplitOptions.TrimEntries))
         {
-            var rename = renamer.FindChoiceRename(axis.Name, typed);
-            if (rename is not null)
-            {
-                problems.Warn("--cells", 1, 1, Rename.WarningCode, rename.Warning);
-            }
-
-            var text = rename?.NewName ?? typed;
             var value = axis.Unit is null ? null : Read(axis, text);
             var level = Enumerable.Range(0, axis.Levels).FirstOrDefault(
                 l => axis.LevelLabels?[l] == text || (value is { } number && Axis.IsSame(number, axis.Value(l))), -1);

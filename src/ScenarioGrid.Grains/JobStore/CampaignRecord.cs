@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -16,21 +15,17 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="ContentHash">Hash of the submission.</param>
 /// <param name="SubmittedMs">Time of acceptance, by the store's clock.</param>
 public sealed record CampaignRecord(
-    string Id, string Owner, string Engine, long Cells, Priority Priority,
-    [property: JsonPropertyName("Content")] string ContentHash, long SubmittedMs)
+    string Id, string Owner, string Engine, long Cells, Priority Priority, string ContentHash, long SubmittedMs)
 {
     public CampaignState State { get; init; }
 
     /// <summary>Size of one cell. It is stored so that cells can be leased without parsing the campaign.</summary>
     public CellSize Size { get; init; }
 
-    /// <summary>
-    /// Hash of the names and order of the values in each result. Null if an earlier version accepted the campaign.
-    /// </summary>
+    /// <summary>Hash of the names and order of the values in each result.</summary>
     public string? Layout { get; init; }
 
     /// <summary>Fraction of the cells that a second silo verifies by computing them again.</summary>
-    [JsonPropertyName("CheckedShare")]
     public double VerifiedShare { get; init; }
 
     /// <summary>The reason for the cancellation, if the campaign was cancelled.</summary>
@@ -101,9 +96,7 @@ public sealed record CampaignRecord(
 /// </param>
 /// <param name="ResultBytes">Size of the cell's result, in bytes.</param>
 /// <param name="WorkerBytes">Memory that a worker needs to compute the cell, in bytes.</param>
-public readonly record struct CellSize(
-    long PathTicks, [property: JsonPropertyName("WindowPathTicks")] long SlicePathTicks, long ResultBytes,
-    long WorkerBytes = 0)
+public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long ResultBytes, long WorkerBytes = 0)
 {
     public static CellSize From(ScenarioPlan plan)
     {

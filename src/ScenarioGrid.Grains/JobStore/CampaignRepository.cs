@@ -162,18 +162,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     }
 
     /// <summary>Returns the counters of a campaign.</summary>
-    public async Task<Dictionary<string, long>> GetCountersAsync(string id)
-    {
-        var counters = await store.GetCountersAsync(StoreKeys.Counters(id));
-
-        // Earlier releases counted disputed cells under another name.
-        if (counters.Remove("doubtful", out var disputed))
-        {
-            counters[CounterNames.Disputed] = counters.GetValueOrDefault(CounterNames.Disputed) + disputed;
-        }
-
-        return counters;
-    }
+    public Task<Dictionary<string, long>> GetCountersAsync(string id) => store.GetCountersAsync(StoreKeys.Counters(id));
 
     /// <summary>Lists all campaigns, or only the active ones, newest first.</summary>
     public async Task<IReadOnlyList<CampaignRecord>> ListAsync(bool isActive)

@@ -31,11 +31,6 @@ internal sealed partial class ShardRecord
             writer.Write(failures.Deaths);
             writer.Write(failures.Errors);
             writer.Write(failures.LastDeadSilo ?? "");
-        }
-
-        // These fields come last because records written by older versions do not have them.
-        foreach (var failures in _failures.Values)
-        {
             writer.Write(string.Join(' ', failures.FailedOn ?? []));
         }
 
@@ -77,16 +72,8 @@ internal sealed partial class ShardRecord
         {
             record._failures[reader.ReadInt32()] = new CellFailures(
                 reader.ReadInt32(), reader.ReadInt32(), reader.ReadInt32(),
-                reader.ReadString() is { Length: > 0 } lastDeadSilo ? lastDeadSilo : null);
-        }
-
-        foreach (var index in reader.BaseStream.Position < bytes.Length ? record._failures.Keys.ToArray() : [])
-        {
-            var failedOn = reader.ReadString();
-            record._failures[index] = record._failures[index] with
-            {
-                FailedOn = failedOn.Length > 0 ? failedOn.Split(' ') : null,
-            };
+                reader.ReadString() is { Length: > 0 } lastDeadSilo ? lastDeadSilo : null,
+                reader.ReadString() is { Length: > 0 } failedOn ? failedOn.Split(' ') : null);
         }
 
         if (reader.BaseStream.Position < bytes.Length)

@@ -49,11 +49,6 @@ public static class SiloProgram
             var source = SettingSource.Read(flags, Environment.GetEnvironmentVariable, SettingSource.FileName);
             var settings = SiloSettings.From(source);
             catalog = PluginLoader.Load(catalog, PluginLoader.SplitPaths(source.GetText(Setting.Plugin)));
-            foreach (var warning in source.Warnings)
-            {
-                await Console.Error.WriteLineAsync($"scenariogrid silo: warning: {warning}");
-            }
-
             if (showConfig)
             {
                 await Console.Out.WriteLineAsync(SettingTable.FormatValues(source, settings));

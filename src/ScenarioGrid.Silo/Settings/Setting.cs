@@ -18,9 +18,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public string Key { get; } = string.Concat(
         Flag.Split('-').Select((word, i) => i == 0 ? word : char.ToUpperInvariant(word[0]) + word[1..]));
 
-    /// <summary>The earlier name of a renamed setting, or null. It is still accepted, with a warning.</summary>
-    public Setting? Former { get; private init; }
-
     public static Setting Redis { get; } = new("redis", "127.0.0.1:6379", "host:port of Redis");
 
     public static Setting RedisUser { get; } = new("redis-user", null, "Redis user name", RedisOptions.UserVariable);
@@ -70,10 +67,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting Workers { get; } = new("workers", null, "number of worker threads; default: one per core");
 
     public static Setting TimeSliceTimeoutSeconds { get; } = new(
-        "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced")
-    {
-        Former = new("window-seconds", null, ""),
-    };
+        "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced");
 
     public static Setting SharingMegabytes { get; } = new(
         "sharing-megabytes", null, "MiB for sharing work between cells; 0: off; default: 1/8 of memory, at most 1024",
@@ -92,10 +86,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "cells-waiting", "5000000", "maximum number of queued cells over all campaigns");
 
     public static Setting VerifiedPercent { get; } = new(
-        "verified-percent", "2", "percentage of cells that two silos compute, in order to detect a faulty silo")
-    {
-        Former = new("checked-percent", null, ""),
-    };
+        "verified-percent", "2", "percentage of cells that two silos compute, in order to detect a faulty silo");
 
     public static Setting ConnectionsFile { get; } = new(
         "connections-file", null, "file that names RPC endpoints and webhook targets, readable only by its owner");

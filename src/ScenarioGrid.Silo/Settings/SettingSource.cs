@@ -15,12 +15,7 @@ internal sealed class SettingSource
     /// <summary>The name of the settings file in the working directory.</summary>
     public const string FileName = "scenariogrid.config.yaml";
 
-    /// <summary>All accepted names: the settings and their former names.</summary>
-    private static readonly Setting[] Accepted =
-        [.. Setting.All, .. Setting.All.Select(setting => setting.Former).OfType<Setting>()];
-
     private readonly Dictionary<Setting, SettingValue> _values = [];
-    private readonly List<string> _warnings = [];
 
     private SettingSource()
     {
@@ -28,9 +23,6 @@ internal sealed class SettingSource
 
     /// <summary>The value of every setting, in the order of <see cref="Setting.All"/>.</summary>
     public IEnumerable<SettingValue> Values => Setting.All.Select(s => _values[s]);
-
-    /// <summary>One warning for each use of a setting's former name.</summary>
-    public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>Reads all settings.</summary>
     /// <param name="flags">The arguments, in the form <c>--redis host:port</c> or <c>--redis=host:port</c>.</param>
@@ -53,7 +45,7 @@ internal sealed class SettingSource
         ];
         foreach (var setting in Setting.All)
         {
-            var found = layers.Select(layer => source.ReadLayer(layer, setting)).OfType<SettingValue>().ToList();
+            var found = layers.Select(layer => ReadLayer(layer, setting)).OfType<SettingValue>();
             source._values[setting] = found.FirstOrDefault() ?? new(setting, setting.Default, "default");
         }
 
@@ -137,22 +129,12 @@ internal sealed class SettingSource
     }
 
     private static Setting? Find(Func<Setting, string> name, string text) =>
-        Accepted.FirstOrDefault(s => name(s) == text);
+        Setting.All.FirstOrDefault(s => name(s) == text);
 
-    /// <summary>Returns a setting's value in one layer, or null. The current name overrides the former one.</summary>
-    private SettingValue? ReadLayer(Layer layer, Setting setting)
-    {
-        SettingValue? formerValue = null;
-        if (setting.Former is { } former && layer.GetValue(former) is { } formerText)
-        {
-            _warnings.Add($"{layer.GetName(former)} is deprecated; use {layer.GetName(setting)}");
-            formerValue = new(setting, formerText, layer.FileName ?? layer.GetName(former));
-        }
-
-        return layer.GetValue(setting) is { } text
-            ? new(setting, text, layer.FileName ?? layer.GetName(setting))
-            : formerValue;
-    }
+    /// <summary>Returns a setting's value in one layer, or null.</summary>
+    private static SettingValue? ReadLayer(Layer layer, Setting setting) => layer.GetValue(setting) is { } text
+        ? new SettingValue(setting, text, layer.FileName ?? layer.GetName(setting))
+        : null;
 
     /// <summary>One place that can set values: the flags, the environment or the file.</summary>
     private sealed record Layer(

@@ -190,15 +190,6 @@ public sealed class ShardRecordTests
     }
 
     [Fact]
-    public void An_older_record_without_the_list_of_failed_silos_can_be_read()
-    {
-        var record = new ShardRecord(count: 1);
-        record.AcquireLease(s_ann, nowMs: 1);
-        KillHolders(record, currentCell: 0);
-        Assert.Equal(record.GetFailures(0), ShardRecord.Read(record.ToBytes()[..^1]).GetFailures(0));
-    }
-
-    [Fact]
     public void Released_and_idle_leases_do_not_count_as_failures()
     {
         var record = new ShardRecord(count: 1);

@@ -85,16 +85,6 @@ public sealed class SiloProgramTests : IDisposable
         Assert.Matches("(?m)^workers +3 +--workers\r?$", await silo.StandardOutput.ReadToEndAsync());
     }
 
-    [Fact]
-    public async Task The_former_name_of_a_setting_gives_a_warning()
-    {
-        using var silo = Start(["--show-config", "--window-seconds", "7"]);
-        await silo.WaitForExitAsync();
-
-        Assert.Equal(0, silo.ExitCode);
-        Assert.Contains("use --time-slice-timeout-seconds", await silo.StandardError.ReadToEndAsync());
-    }
-
     [SkippableTheory]
     [InlineData("text", @"^[-\dT:.]+Z (info|warning) ")]
     [InlineData("json", """^\{"Timestamp":"[-\dT:.]+Z","EventId":\d+,"LogLevel":"(Information|Warning)",""")]

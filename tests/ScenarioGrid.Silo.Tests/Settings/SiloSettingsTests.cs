@@ -26,30 +26,11 @@ public sealed class SiloSettingsTests : IDisposable
         Assert.Equal(3, Settings().Workers);
     }
 
-    [Theory]
-    [InlineData("--window-seconds=7", "", "", "--time-slice-timeout-seconds")]
-    [InlineData("--workers=1", "SCENARIOGRID_WINDOW_SECONDS", "", "SCENARIOGRID_TIME_SLICE_TIMEOUT_SECONDS")]
-    [InlineData("--workers=1", "", "windowSeconds: 7", "timeSliceTimeoutSeconds")]
-    public void A_former_name_still_works_and_its_warning_gives_the_new_name(
-        string flag, string variable, string fileText, string newName)
-    {
-        _variables[variable] = "7";
-        File.WriteAllText(ConfigFile, fileText);
-
-        var source = SettingSource.Read([flag], _variables.GetValueOrDefault, ConfigFile);
-
-        Assert.Equal(TimeSpan.FromSeconds(7), SiloSettings.From(source).TimeSliceTimeout);
-        Assert.EndsWith($"use {newName}", Assert.Single(source.Warnings), StringComparison.Ordinal);
-    }
-
     [Fact]
-    public void A_former_name_loses_to_the_new_name_only_at_the_same_or_a_higher_precedence()
+    public void Seconds_and_percentages_are_converted()
     {
-        _variables["SCENARIOGRID_VERIFIED_PERCENT"] = "10";
-        _variables["SCENARIOGRID_CHECKED_PERCENT"] = "20";
-
-        Assert.Equal(0.1, Settings().Limits.VerifiedShare);
-        Assert.Equal(0.3, Settings("--checked-percent", "30").Limits.VerifiedShare);
+        Assert.Equal(TimeSpan.FromSeconds(7), Settings("--time-slice-timeout-seconds", "7").TimeSliceTimeout);
+        Assert.Equal(0.3, Settings("--verified-percent", "30").Limits.VerifiedShare);
     }
 
     [Fact]

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Renames;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Reference;
 
@@ -53,7 +52,7 @@ internal static class ExplainCommand
             var glossary = new Glossary(parsed.GetDocumentedCatalog());
             var topic = string.Join(' ', parsed.GetValue(name) ?? []);
             var page = topic.Length > 0
-                ? glossary.Find(GetCurrentName(topic)) ?? throw new CommandException(
+                ? glossary.Find(topic) ?? throw new CommandException(
                     ExitCode.NotFound, glossary.DescribeUnknownName(topic))
                 : glossary.GetIndex();
             var terminal = new Terminal(parsed.GetValue(noColor));
@@ -81,7 +80,4 @@ internal static class ExplainCommand
             File.WriteAllText(Path.Combine(folder.FullName, file), text);
         }
     }
-
-    private static string GetCurrentName(string name) => RenameTable.RenameTopic(
-        name, rename => Terminal.WriteError($"warning: {Rename.WarningCode}: {rename.Warning}"));
 }

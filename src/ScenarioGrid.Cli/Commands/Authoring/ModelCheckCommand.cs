@@ -42,7 +42,6 @@ internal static class ModelCheckCommand
         var output = CommonOptions.Output("table", "json");
         var noColor = CommonOptions.NoColor();
         var command = new Command("model-check", Description) { file };
-        command.Aliases.Add("check");
         CommonOptions.AddTo(command, set, threads, stateLimit, memory, cluster, replay, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
@@ -60,7 +59,6 @@ internal static class ModelCheckCommand
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
-                Terminal.WriteWarnings(problems.Warnings);
                 if (parsed.GetValue(replay) is not null)
                 {
                     CheckReplay(model, parsed.GetCatalog());

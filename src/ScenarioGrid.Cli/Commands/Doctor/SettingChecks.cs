@@ -104,11 +104,6 @@ internal static class SettingChecks
 
     private static Diagnosis? CheckVariable(string name)
     {
-        if (Setting.All.FirstOrDefault(setting => setting.Former?.Environment == name) is { } renamed)
-        {
-            return Diagnosis.Warn($"{name} is an old name", $"Rename it to {renamed.Environment}.");
-        }
-
         if (!KnownVariables.Contains(name))
         {
             // The common prefix would make all names look similar.

@@ -191,7 +191,6 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
         {
             var problems = new DiagnosticBag();
             overrides.AddRange(CellFilter.CreateOverrides(campaign, filters, problems));
-            Terminal.WriteWarnings(problems.Warnings);
             campaign = problems.HasErrors ? throw new CommandException(problems) : await BindAsync(source, overrides);
         }
 

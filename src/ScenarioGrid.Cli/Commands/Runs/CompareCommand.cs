@@ -53,7 +53,6 @@ internal static class CompareCommand
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
                 .Select(text => ChangeLimit.Parse(text, toCell.Campaign, problems)).ToList();
-            Terminal.WriteWarnings(problems.Warnings);
             var unknown = changeLimits.OfType<ChangeLimit>().Where(l => fromCell.Find(l.Measure, l.Statistic) is null);
             foreach (var limit in unknown)
             {

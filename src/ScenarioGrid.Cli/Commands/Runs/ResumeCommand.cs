@@ -82,7 +82,7 @@ internal static class ResumeCommand
         if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.BaseCaseTable)))
         {
             terminal.WriteMessage($"all paths will be recomputed: {folder.Id} did not store them, because it has too "
-                + "many, uses importance splitting or was made by an earlier version");
+                + "many or uses importance splitting");
         }
 
         var campaign = await CampaignArguments.ReadAsync(

@@ -27,7 +27,6 @@ internal static class ReverseStressCommand
             + "Scales the stresses under 'uncertainties', individually and combined, until a limit is violated. A "
             + "severity of 1 is the stress that the campaign declares.\n\n"
             + "Example: scenariogrid reverse-stress campaign.yaml --cell 17" + ClusterOption.Help);
-        command.Aliases.Add("break");
         input.AddTo(command);
         search.AddTo(command);
         CommonOptions.AddTo(command, cell, output);

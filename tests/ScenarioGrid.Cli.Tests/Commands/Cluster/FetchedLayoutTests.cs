@@ -81,14 +81,11 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
     }
 
     [Fact]
-    public async Task A_campaign_without_a_layout_is_readable_only_by_the_same_version()
+    public async Task A_campaign_without_a_layout_is_rejected()
     {
-        var sameVersion = Status with { Layout = null };
-        Status = sameVersion with { Engine = OtherEngine };
-        AssertRejected(await RunAsync("show", Id));
+        Status = Status with { Layout = null };
 
-        Status = sameVersion;
-        (await RunAsync("show", Id)).Expect(ExitCode.Ok);
+        AssertRejected(await RunAsync("show", Id));
     }
 
     [Fact]

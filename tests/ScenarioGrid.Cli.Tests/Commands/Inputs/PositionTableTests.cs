@@ -63,16 +63,14 @@ public sealed class PositionTableTests : IDisposable
     public async Task An_invalid_option_causes_one_error(string setting, string code) =>
         Assert.Equal([code], GetCodes(await ValidateAsync("--set", setting), "problems"));
 
-    [Theory]
-    [InlineData("--data")]
-    [InlineData("--prices")]
-    public async Task A_file_in_an_allowed_folder_is_read_with_its_column_names(string option)
+    [Fact]
+    public async Task A_file_in_an_allowed_folder_is_read_with_its_column_names()
     {
         using var other = new TempFolder();
         var renamed = BookCampaign.Positions.Replace("account", "owner", StringComparison.Ordinal);
         await File.WriteAllTextAsync(other["export.csv"], renamed);
 
-        var result = await ValidateAsync(option, other.Path, "--set", $"aave.positions.file={other["export.csv"]}",
+        var result = await ValidateAsync("--data", other.Path, "--set", $"aave.positions.file={other["export.csv"]}",
             "--set", "aave.positions.columns.account=owner");
 
         var original = await ValidateAsync();
