@@ -32,7 +32,7 @@ public partial class WordTests
             HomePaths(), keepComments: true));
 
     private static IEnumerable<string> Find(IEnumerable<string> files, Regex words, bool keepComments) => files
-        .Where(f => f != Own)
+        .Where(f => f != Own && words.IsMatch(Repository.Read(f)))
         .SelectMany(f => words.Matches(
             keepComments ? Repository.Read(f) : SourceText.RemoveCommentsAndLiterals(Repository.Read(f)))
             .Select(m => $"{f}: {m.Value}"));

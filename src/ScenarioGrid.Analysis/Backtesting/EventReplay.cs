@@ -122,12 +122,12 @@ public sealed class EventReplay
         foreach (var (market, prices) in markets.Zip(recorded.Prices))
         {
             tables.Add(prices.Table.Encode());
-            overrides.Add($"{GetPath(market, ScenarioBinder.SeriesKey)}={tables[^1].Reference}");
+            overrides.Add($"{GetPath(market, "series")}={tables[^1].Reference}");
             overrides.Add($"{GetPath(market, "spot")}={QuantityFormat.Exact(prices.Spot, UsdPerToken.Info)}");
         }
 
-        var root = Remove(_root, null, "", [.. CriterionKeys, .. FindReplacedKeys(book.Book, problems)]);
-        return Bind((SpecMap)root, [.. overrides, .. settings], tables, recorded, problems);
+        var root = _root.Without([.. CriterionKeys, .. FindReplacedKeys(book.Book, problems)]);
+        return Bind(root, [.. overrides, .. settings], tables, recorded, problems);
     }
 
     private static bool IsLender(InstanceSpec instance) =>
@@ -152,23 +152,6 @@ public sealed class EventReplay
     private static string GetPath(string instance, string key) => $"scenario.instances.{instance}.{key}";
 
     private static string List(IEnumerable<string> names) => string.Join(" or ", names);
-
-    /// <summary>Copies a tree without the map entries that have the given paths.</summary>
-    private static SpecNode Remove(SpecNode node, SpecNode? parent, string segment, HashSet<string> paths)
-    {
-        var copy = node.CopyUnder(parent, segment);
-        foreach (var entry in (node as SpecMap)?.Entries.Where(entry => !paths.Contains(entry.Value.Path)) ?? [])
-        {
-            ((SpecMap)copy).Append(entry with { Value = Remove(entry.Value, copy, entry.Key, paths) });
-        }
-
-        foreach (var (index, item) in ((node as SpecList)?.Items ?? []).Index())
-        {
-            ((SpecList)copy).Append(Remove(item, copy, SpecList.Segment(index), paths));
-        }
-
-        return copy;
-    }
 
     private void ChooseMarkets(IEnumerable<string> assignments, DiagnosticBag problems)
     {

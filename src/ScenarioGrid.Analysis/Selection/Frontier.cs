@@ -138,7 +138,7 @@ public sealed record Frontier(
     public IEnumerable<EvaluatedCell> FindAssessed(Campaign campaign)
     {
         var current = Cells.FirstOrDefault(cell => cell.Index == campaign.Current);
-        EvaluatedCell?[] cells = [current, FindReported(campaign.Current), FindProposal(campaign)];
+        EvaluatedCell?[] cells = [current, FindReported(campaign.Current), this.FindProposal(campaign)];
         return cells.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index);
     }
 

@@ -30,7 +30,7 @@ public static class CampaignOverrides
         : null;
 
     /// <summary>Returns a copy of a tree with overrides applied, or null after reporting a problem.</summary>
-    internal static SpecMap? Apply(
+    public static SpecMap? Apply(
         string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
     {
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);

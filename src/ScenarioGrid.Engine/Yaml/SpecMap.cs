@@ -37,6 +37,9 @@ public sealed class SpecMap : SpecNode
         || (name.Split('.', 2) is [var outer, var inner] && _byKey.GetValueOrDefault(outer)?.Value is SpecMap map
             && map.TryGetNested(inner, out value));
 
+    /// <summary>Copies this root and its descendants, except for the map entries with the given paths.</summary>
+    public SpecMap Without(HashSet<string> paths) => (SpecMap)CopyWithout(this, null, "", paths);
+
     internal void Append(SpecEntry entry)
     {
         _entries.Add(entry);
@@ -44,4 +47,20 @@ public sealed class SpecMap : SpecNode
     }
 
     internal override SpecMap CopyUnder(SpecNode? parent, string segment) => new(parent, segment, File, Line, Column);
+
+    private static SpecNode CopyWithout(SpecNode node, SpecNode? parent, string segment, HashSet<string> paths)
+    {
+        var copy = node.CopyUnder(parent, segment);
+        foreach (var entry in (node as SpecMap)?.Entries.Where(entry => !paths.Contains(entry.Value.Path)) ?? [])
+        {
+            ((SpecMap)copy).Append(entry with { Value = CopyWithout(entry.Value, copy, entry.Key, paths) });
+        }
+
+        foreach (var (index, item) in ((node as SpecList)?.Items ?? []).Index())
+        {
+            ((SpecList)copy).Append(CopyWithout(item, copy, SpecList.Segment(index), paths));
+        }
+
+        return copy;
+    }
 }

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Models.Balancers.Parts;
 /// <param name="PacedShare">Share of the order that follows the first block at a limited pace.</param>
 /// <param name="PacedDuration">Share of the later blocks in which the paced part trades.</param>
 /// <param name="SteadyShare">Share of the order that is spread evenly over the later blocks.</param>
-public readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec SteadyShare)
+internal readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec SteadyShare)
 {
     /// <summary>Number of blocks for which the router's limits delay a part of the order.</summary>
     public Vec BlocksWaited { get; private init; }
@@ -58,7 +58,7 @@ public readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, Vec
 /// <summary>The extent to which an order uses the depth that venues restore within a tick.</summary>
 /// <param name="Duration">Share of the later blocks in which the order trades.</param>
 /// <param name="RestoresEveryBlock">True if each block counts as a full depth, whatever the refill time.</param>
-public readonly record struct DepthUse(Vec Duration, bool RestoresEveryBlock)
+internal readonly record struct DepthUse(Vec Duration, bool RestoresEveryBlock)
 {
     /// <summary>The use to which a slippage limit applies. It starts from the best quote of each block.</summary>
     public static DepthUse EveryBlock => new(1, RestoresEveryBlock: true);

@@ -21,7 +21,7 @@ public class BoundaryOptimumTests
         outcome = outcome with { Frontier = frontier with { Recommendation = recommendation } };
         outcome = outcome.Reassess();
 
-        var finding = Assert.Single(outcome.Assessment.Findings, f => f.Code == FindingCode.BoundaryOptimum);
+        var finding = Assert.Single(outcome.Assessment.Findings, f => f.Code == expected);
 
         Assert.Equal((expected, "vaults.liquidationThreshold"), (finding.Code, finding.Subject));
         Assert.Single(new ReportData(outcome).GetSentences(expected));

@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Models;
+using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Tests.Analysis.Refinement;
@@ -152,11 +153,11 @@ public sealed class ChangeCostStepTests : IDisposable
     {
         var campaign = Load(Options + ", marginModel: grid-35", "priceRange", 0.1, 0.2);
         var plan = new ScenarioPlan(campaign);
-        Models.Margin.PortfolioMargin Start(long cell)
+        PortfolioMargin Start(long cell)
         {
             var instances = ScenarioFactory.CreateInstances(plan);
             ScenarioFactory.StartBlock(plan, plan.Cells.Settings(cell), instances, 0, null);
-            return instances.Select(instance => instance.Component).OfType<Models.Margin.PortfolioMargin>().Single();
+            return instances.Select(instance => instance.Component).OfType<PortfolioMargin>().Single();
         }
 
         var before = Start(0);

@@ -105,7 +105,7 @@ public class PathTimelineTests
         Assert.Equal(onsets.Length, onsets.Distinct().Count());
     }
 
-    private static new PathTimeline(PathRecording.Record(ScenarioPlan plan)) => new(PathRecording.Record(plan, cell: 0, path: 0));
+    private static PathTimeline Replay(ScenarioPlan plan) => new(PathRecording.Record(plan, cell: 0, path: 0));
 
     private static ScenarioPlan Plan(string lender, string stress, string stressTick = "1h")
     {
