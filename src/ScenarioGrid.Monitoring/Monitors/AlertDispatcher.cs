@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Monitoring.Alerts;
+using ScenarioGrid.Monitoring.Persistence;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 

@@ -1,6 +1,7 @@
 using Orleans.Concurrency;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Monitors;

@@ -2,6 +2,7 @@ using Orleans.Concurrency;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Registry;
 
 namespace ScenarioGrid.Monitoring.Monitors;

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Persistence;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 

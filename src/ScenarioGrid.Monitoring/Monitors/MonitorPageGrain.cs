@@ -1,5 +1,6 @@
 using Orleans.Placement;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Persistence;
 
 namespace ScenarioGrid.Monitoring.Monitors;
 

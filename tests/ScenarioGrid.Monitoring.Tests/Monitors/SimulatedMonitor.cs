@@ -6,6 +6,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Monitoring.Alerts;
 using ScenarioGrid.Monitoring.Monitors;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Tests.Monitors;

@@ -1,7 +1,7 @@
 using Orleans.Core;
 using ScenarioGrid.Client.Contracts;
 
-namespace ScenarioGrid.Monitoring.Monitors;
+namespace ScenarioGrid.Monitoring.Persistence;
 
 /// <summary>The persistent state of a grain that stores one immutable value.</summary>
 [GenerateSerializer]
