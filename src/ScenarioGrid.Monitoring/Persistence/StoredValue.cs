@@ -36,6 +36,10 @@ internal sealed class StoredValue<T>(IStorage<StoredValueState<T>> storage, Acti
     /// <exception cref="GridException">STORE_DOWN.</exception>
     public Task<T?> GetAsync() => IsUncertain ? UpdateAsync(value => value) : Task.FromResult(Value);
 
+    /// <summary>Replaces the value, or deletes it if the argument is null.</summary>
+    /// <exception cref="GridException">STORE_DOWN.</exception>
+    public Task SetAsync(T? value) => UpdateAsync(_ => value);
+
     /// <summary>Changes the value and returns the new one once it is stored.</summary>
     /// <param name="change">Returns the new value, null to delete it, or its argument to write nothing.</param>
     /// <exception cref="GridException">STORE_DOWN.</exception>
@@ -90,8 +94,9 @@ internal sealed class StoredValue<T>(IStorage<StoredValueState<T>> storage, Acti
         catch (Exception e)
         {
             IsUncertain = true;
+            var cause = e.GetBaseException().GetType().Name;
             throw new GridException(
-                GridErrorCode.StoreDown, $"the storage of monitors failed ({e.GetBaseException().GetType().Name})");
+                GridErrorCode.StoreDown, $"the storage of monitors and instances failed ({cause}); try again");
         }
     }
 }

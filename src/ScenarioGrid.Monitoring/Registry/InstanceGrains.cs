@@ -3,6 +3,7 @@ using Orleans.Placement;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Registry;
@@ -12,7 +13,7 @@ namespace ScenarioGrid.Monitoring.Registry;
 [RandomPlacement]
 [GrainType("registered-protocol")]
 internal sealed class ProtocolGrain(
-    [PersistentState("protocol")] IPersistentState<InstanceState> state, RegistryContext context)
+    [PersistentState("protocol")] IPersistentState<StoredValueState<InstanceState>> state, RegistryContext context)
     : RegisteredInstanceGrain(state, context, InstanceCategory.Protocol), IProtocolGrain
 {
     public Task<InstanceAnswers> GetExposureAsync(int? version) => ReadAnswersAsync(version);
@@ -26,7 +27,7 @@ internal sealed class ProtocolGrain(
 [RandomPlacement]
 [GrainType("registered-venue")]
 internal sealed class VenueGrain(
-    [PersistentState("venue")] IPersistentState<InstanceState> state, RegistryContext context)
+    [PersistentState("venue")] IPersistentState<StoredValueState<InstanceState>> state, RegistryContext context)
     : RegisteredInstanceGrain(state, context, InstanceCategory.Venue), IVenueGrain
 {
     public Task<InstanceAnswers> GetDepthAsync(int? version) => ReadAnswersAsync(version);
@@ -40,7 +41,7 @@ internal sealed class VenueGrain(
 [RandomPlacement]
 [GrainType("registered-bridge")]
 internal sealed class BridgeGrain(
-    [PersistentState("bridge")] IPersistentState<InstanceState> state, RegistryContext context)
+    [PersistentState("bridge")] IPersistentState<StoredValueState<InstanceState>> state, RegistryContext context)
     : RegisteredInstanceGrain(state, context, InstanceCategory.Bridge), IBridgeGrain
 {
     public Task<InstanceAnswers> GetSecurityAsync(int? version) => ReadAnswersAsync(version);

@@ -3,6 +3,7 @@ using Orleans.CodeGeneration;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Settings;
 
 namespace ScenarioGrid.Monitoring.Registry;
@@ -65,21 +66,21 @@ internal sealed record InstanceIndexState
 [RandomPlacement]
 [GrainType("instance-index")]
 internal sealed class InstanceIndexGrain(
-    [PersistentState("instances")] IPersistentState<InstanceIndexState> storage, MonitoringOptions options)
-    : Grain, IInstanceIndexGrain
+    [PersistentState("instances")] IPersistentState<StoredValueState<InstanceIndexState>> storage,
+    MonitoringOptions options) : Grain, IInstanceIndexGrain
 {
     private const int MaxRemoved = 1000;
 
     /// <summary>The number of names beyond the quota that may have uploads, so that the state stays bounded.</summary>
     private const int MaxUnregistered = 100;
 
-    private readonly StateCell<InstanceIndexState> _state = new(storage);
+    private StoredValue<InstanceIndexState> Stored => field ??= new(storage);
 
     private string Owner => this.GetPrimaryKeyString();
 
     public async Task<IndexEntry?> FindAsync(string name) => Array.Find(await ListAsync(), entry => entry.Name == name);
 
-    public async Task<IndexEntry[]> ListAsync() => (await _state.ReadAsync()).Instances;
+    public async Task<IndexEntry[]> ListAsync() => (await ReadAsync()).Instances;
 
     public async Task<int> AddAsync(string name, InstanceCategory category)
     {
@@ -92,7 +93,7 @@ internal sealed class InstanceIndexGrain(
                         .ToLowerInvariant());
         }
 
-        var state = await _state.ReadAsync();
+        var state = await ReadAsync();
         RequireRoom(state.Instances.Length < options.MaxInstancesPerOwner, $"{options.MaxInstancesPerOwner} instances");
         if (state.Instances.Length == 0)
         {
@@ -100,7 +101,7 @@ internal sealed class InstanceIndexGrain(
         }
 
         var lastVersion = Array.Find(state.Removed, entry => entry.Name == name)?.LastVersion ?? 0;
-        await _state.WriteAsync(state with
+        await Stored.SetAsync(state with
         {
             Instances = [.. state.Instances, new IndexEntry(name, category, lastVersion)],
             Removed = Array.FindAll(state.Removed, entry => entry.Name != name),
@@ -112,8 +113,8 @@ internal sealed class InstanceIndexGrain(
     {
         if (await FindAsync(name) is { } entry)
         {
-            var state = await _state.ReadAsync();
-            await _state.WriteAsync(state with
+            var state = await ReadAsync();
+            await Stored.SetAsync(state with
             {
                 Instances = Array.FindAll(state.Instances, other => other.Name != name),
                 Removed = [.. state.Removed.TakeLast(MaxRemoved - 1), entry with { LastVersion = lastVersion }],
@@ -123,7 +124,7 @@ internal sealed class InstanceIndexGrain(
 
     public async Task SetBytesAsync(string name, long bytes)
     {
-        var state = await _state.ReadAsync();
+        var state = await ReadAsync();
         var sizes = bytes > 0 ? state.Bytes.SetItem(name, bytes) : state.Bytes.Remove(name);
         var before = state.Bytes.GetValueOrDefault(name);
         if (bytes > before)
@@ -136,12 +137,14 @@ internal sealed class InstanceIndexGrain(
 
         if (bytes != before)
         {
-            await _state.WriteAsync(state with { Bytes = sizes });
+            await Stored.SetAsync(state with { Bytes = sizes });
         }
     }
 
     public async Task<long> GetFreeBytesAsync() =>
-        options.MaxBytesPerOwner - (await _state.ReadAsync()).Bytes.Values.Sum();
+        options.MaxBytesPerOwner - (await ReadAsync()).Bytes.Values.Sum();
+
+    private async Task<InstanceIndexState> ReadAsync() => await Stored.GetAsync() ?? new InstanceIndexState();
 
     private void RequireRoom(bool hasRoom, string quota)
     {

@@ -1,4 +1,5 @@
 using Orleans.CodeGeneration;
+using ScenarioGrid.Monitoring.Persistence;
 
 namespace ScenarioGrid.Monitoring.Registry;
 
@@ -14,30 +15,21 @@ internal interface IInstanceOwnersGrain : IGrainWithIntegerKey
     Task<string[]> ListAsync();
 }
 
-/// <summary>The persistent list of owners.</summary>
-[GenerateSerializer]
-[Alias("ScenarioGrid.InstanceOwnersState")]
-[Immutable]
-internal sealed record InstanceOwnersState
-{
-    [Id(0)]
-    public string[] Owners { get; init; } = [];
-}
-
 [GrainType("instance-owners")]
 internal sealed class InstanceOwnersGrain(
-    [PersistentState("instanceOwners")] IPersistentState<InstanceOwnersState> storage) : Grain, IInstanceOwnersGrain
+    [PersistentState("instanceOwners")] IPersistentState<StoredValueState<string[]>> storage)
+    : Grain, IInstanceOwnersGrain
 {
-    private readonly StateCell<InstanceOwnersState> _state = new(storage);
+    private StoredValue<string[]> Owners => field ??= new(storage);
 
     public async Task AddAsync(string owner)
     {
         var owners = await ListAsync();
         if (!owners.Contains(owner))
         {
-            await _state.WriteAsync(new InstanceOwnersState { Owners = [.. owners, owner] });
+            await Owners.SetAsync([.. owners, owner]);
         }
     }
 
-    public async Task<string[]> ListAsync() => (await _state.ReadAsync()).Owners;
+    public async Task<string[]> ListAsync() => await Owners.GetAsync() ?? [];
 }

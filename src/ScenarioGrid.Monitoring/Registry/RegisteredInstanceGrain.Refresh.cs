@@ -111,7 +111,7 @@ internal abstract partial class RegisteredInstanceGrain
             DelayDeactivation(TimeSpan.Zero);
 
             // A request that arrived during the import asks for a later block.
-            var state = await _state.ReadAsync();
+            var state = await ReadAsync();
             if (state.Refresh?.RequestId != started.RequestId)
             {
                 StartRefreshIfDue(state);
@@ -178,7 +178,7 @@ internal abstract partial class RegisteredInstanceGrain
             var dueAt = refresh.RequestId == started.RequestId ? Now + GetWait(status) : refresh.DueAt;
             await write(state with { Refresh = refresh with { Status = status, DueAt = dueAt } });
             _firstTransientError = null;
-            await TryAsync(async () => await UpdateReminderAsync(await _state.ReadAsync()));
+            await TryAsync(async () => await UpdateReminderAsync(await ReadAsync()));
             return true;
         });
 

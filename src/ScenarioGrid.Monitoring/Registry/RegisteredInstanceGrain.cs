@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Snapshots;
 
 namespace ScenarioGrid.Monitoring.Registry;
@@ -16,7 +17,7 @@ namespace ScenarioGrid.Monitoring.Registry;
 /// state that needs it is written. It first fires when the work is due, and then repeats until the work is done.</para>
 /// </remarks>
 internal abstract partial class RegisteredInstanceGrain(
-    IPersistentState<InstanceState> storage, RegistryContext context, InstanceCategory category)
+    IPersistentState<StoredValueState<InstanceState>> storage, RegistryContext context, InstanceCategory category)
     : Grain, IRegisteredInstanceGrain, IRemindable, IDisposable
 {
     internal const string ReminderName = "maintain";
@@ -30,11 +31,14 @@ internal abstract partial class RegisteredInstanceGrain(
     /// <summary>The shortest wait, which lets a tick that came slightly early end before the next one.</summary>
     private static readonly TimeSpan s_minReminderWait = TimeSpan.FromSeconds(1);
 
-    private readonly StateCell<InstanceState> _state = new(storage);
+    private static readonly InstanceState s_unregistered = new();
+
     private readonly SemaphoreSlim _lock = new(1);
 
     /// <summary>The time from which the reminder fires, or null if this activation has not set it.</summary>
     private DateTimeOffset? _reminderTime;
+
+    private StoredValue<InstanceState> Stored => field ??= new(storage);
 
     private InstanceKey Key => InstanceKey.FromGrain(this);
 
@@ -47,7 +51,7 @@ internal abstract partial class RegisteredInstanceGrain(
     public Task<PushResponse> PushAsync(SnapshotContent content) => LockAsync(state => StoreAsync(state, content));
 
     public async Task<InstanceStatus?> GetStatusAsync() =>
-        await _state.ReadAsync() is { Kind: not null } state ? GetStatus(state) : null;
+        await ReadAsync() is { Kind: not null } state ? GetStatus(state) : null;
 
     public async Task<SnapshotSummary[]> GetHistoryAsync(int? before)
     {
@@ -156,7 +160,7 @@ internal abstract partial class RegisteredInstanceGrain(
         await _lock.WaitAsync();
         try
         {
-            return await change(await _state.ReadAsync());
+            return await change(await ReadAsync());
         }
         finally
         {
@@ -164,9 +168,11 @@ internal abstract partial class RegisteredInstanceGrain(
         }
     }
 
+    private async Task<InstanceState> ReadAsync() => await Stored.GetAsync() ?? s_unregistered;
+
     private InstanceState RequireRegistered(InstanceState state) => state.Kind is null ? throw Key.Unknown() : state;
 
-    private async Task<InstanceState> ReadRegisteredAsync() => RequireRegistered(await _state.ReadAsync());
+    private async Task<InstanceState> ReadRegisteredAsync() => RequireRegistered(await ReadAsync());
 
     private async Task<SnapshotBody> ReadBodyAsync(StoredVersion version) =>
         SnapshotBody.Decode((await Tables.ReadAsync(version.Body)).All.Single());
@@ -196,7 +202,7 @@ internal abstract partial class RegisteredInstanceGrain(
         state = repeated is null
             ? await AddVersionAsync(state, kind, content, hash)
             : VersionHistory.Confirm(state, repeated, content);
-        if (!ReferenceEquals(state, await _state.ReadAsync()))
+        if (!ReferenceEquals(state, await ReadAsync()))
         {
             state = await SaveAsync(VersionHistory.Trim(state, context.Options, Now));
             Notify(state);
@@ -218,7 +224,7 @@ internal abstract partial class RegisteredInstanceGrain(
         var fullBook = content.FullBook is { } full ? (await Tables.ReadAsync(full)).All.Single() : null;
         var body = await Task.Run(() => CreateBody(content, tables, fullBook));
         state = await RegisterAsync(state, kind);
-        var remaining = (await EvictAsync(await _state.ReadAsync(), body.Bytes.Length, tables)).Versions;
+        var remaining = (await EvictAsync(await ReadAsync(), body.Bytes.Length, tables)).Versions;
         await Tables.WriteAsync(body);
         var number = state.LastVersion + 1;
         var sizes = tables.All.Append(body).ToDictionary(table => table.Hash, table => table.Bytes.Length);
@@ -276,7 +282,7 @@ internal abstract partial class RegisteredInstanceGrain(
             await Index.RemoveAsync(Key.Name, lastVersion);
         }
 
-        await _state.WriteAsync(null);
+        await Stored.SetAsync(null);
     }
 
     /// <summary>Drops the oldest versions if that lets a new table fit into the owner's quota.</summary>
@@ -320,7 +326,7 @@ internal abstract partial class RegisteredInstanceGrain(
             await SetReminderAsync(time);
         }
 
-        await _state.WriteAsync(state);
+        await Stored.SetAsync(state);
         return state;
     }
 
@@ -332,7 +338,7 @@ internal abstract partial class RegisteredInstanceGrain(
     /// state may have earlier work.</summary>
     private async Task SetReminderAsync(DateTimeOffset time)
     {
-        var storedTime = GetNextWorkTime(await _state.ReadAsync());
+        var storedTime = GetNextWorkTime(await ReadAsync());
         time = storedTime < time ? storedTime.Value : time;
         if (!(_reminderTime <= time))
         {

@@ -1,6 +1,7 @@
 using Orleans.CodeGeneration;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Monitoring.Persistence;
 
 namespace ScenarioGrid.Monitoring.Registry;
 
@@ -17,31 +18,15 @@ internal interface ITableChunkGrain : IGrainWithStringKey
     Task WriteAsync(TableChunk? chunk);
 }
 
-/// <summary>The persistent state of a chunk.</summary>
-[GenerateSerializer]
-[Alias("ScenarioGrid.TableChunkState")]
-[Immutable]
-internal sealed record TableChunkState
-{
-    [Id(0)]
-    public TableChunk? Chunk { get; init; }
-}
-
 [RandomPlacement]
 [CollectionAgeLimit(Minutes = 2)]
 [GrainType("table-chunk")]
-internal sealed class TableChunkGrain([PersistentState("chunk")] IPersistentState<TableChunkState> storage)
-    : Grain, ITableChunkGrain
+internal sealed class TableChunkGrain(
+    [PersistentState("chunk")] IPersistentState<StoredValueState<TableChunk>> storage) : Grain, ITableChunkGrain
 {
-    private readonly StateCell<TableChunkState> _state = new(storage);
+    private StoredValue<TableChunk> Chunk => field ??= new(storage);
 
-    public async Task<TableChunk?> ReadAsync() => (await _state.ReadAsync()).Chunk;
+    public Task<TableChunk?> ReadAsync() => Chunk.GetAsync();
 
-    public async Task WriteAsync(TableChunk? chunk)
-    {
-        if ((await ReadAsync() ?? chunk) is not null)
-        {
-            await _state.WriteAsync(chunk is null ? null : new TableChunkState { Chunk = chunk });
-        }
-    }
+    public Task WriteAsync(TableChunk? chunk) => Chunk.SetAsync(chunk);
 }

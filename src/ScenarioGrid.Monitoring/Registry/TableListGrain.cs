@@ -3,6 +3,7 @@ using Orleans.CodeGeneration;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.MarketData;
+using ScenarioGrid.Monitoring.Persistence;
 using ScenarioGrid.Monitoring.Settings;
 using ScenarioGrid.Monitoring.Snapshots;
 
@@ -47,22 +48,11 @@ internal sealed record TableEntry(
     [property: Id(0)] int Length, [property: Id(1)] int Stored, [property: Id(2)] int Version,
     [property: Id(3)] DateTimeOffset StartedAt);
 
-/// <summary>The persistent list of tables.</summary>
-[GenerateSerializer]
-[Alias("ScenarioGrid.TableListState")]
-[Immutable]
-internal sealed record TableListState
-{
-    [Id(0)]
-    public ImmutableDictionary<string, TableEntry> Tables { get; init; } =
-        ImmutableDictionary<string, TableEntry>.Empty;
-}
-
 [RandomPlacement]
 [GrainType("table-list")]
 internal sealed class TableListGrain(
-    [PersistentState("tables")] IPersistentState<TableListState> storage, MonitoringOptions options, TimeProvider time)
-    : Grain, ITableListGrain, IRemindable
+    [PersistentState("tables")] IPersistentState<StoredValueState<ImmutableDictionary<string, TableEntry>>> storage,
+    MonitoringOptions options, TimeProvider time) : Grain, ITableListGrain, IRemindable
 {
     private const string ReminderName = "expire-uploads";
     private const int MaxUnusedTables = 64;
@@ -70,8 +60,9 @@ internal sealed class TableListGrain(
 
     private static readonly TimeSpan s_uploadLifetime = TimeSpan.FromHours(1);
 
-    private readonly StateCell<TableListState> _state = new(storage);
     private bool _hasReminder;
+
+    private StoredValue<ImmutableDictionary<string, TableEntry>> Tables => field ??= new(storage);
 
     private InstanceKey Key => InstanceKey.FromGrain(this);
 
@@ -147,10 +138,11 @@ internal sealed class TableListGrain(
             "every chunk but the last has 256 KiB, and starts at a multiple of that size");
     }
 
-    private async Task<ImmutableDictionary<string, TableEntry>> ReadAsync() => (await _state.ReadAsync()).Tables;
+    private async Task<ImmutableDictionary<string, TableEntry>> ReadAsync() =>
+        await Tables.GetAsync() ?? ImmutableDictionary<string, TableEntry>.Empty;
 
     private Task SaveAsync(ImmutableDictionary<string, TableEntry> tables) =>
-        _state.WriteAsync(tables.IsEmpty ? null : new TableListState { Tables = tables });
+        Tables.SetAsync(tables.IsEmpty ? null : tables);
 
     private Task ReportBytesAsync(ImmutableDictionary<string, TableEntry> tables) => GrainFactory
         .GetGrain<IInstanceIndexGrain>(Key.Owner).SetBytesAsync(Key.Name, tables.Values.Sum(e => (long)e.Length));
