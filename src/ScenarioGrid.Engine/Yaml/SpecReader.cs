@@ -8,19 +8,27 @@ namespace ScenarioGrid.Engine.Yaml;
 
 /// <summary>The parser that turns the bytes of a campaign file into a tree of nodes with locations.</summary>
 /// <remarks>
-/// Only a subset of YAML is accepted: maps, lists and scalars. Size, encoding and nesting are checked before the YAML
+/// Only a subset of YAML is accepted: maps, lists and scalars. Size and encoding are checked before the YAML
 /// parser runs. Anchors, aliases, tags, merge keys, directives, additional documents and duplicate keys are rejected.
 /// The parser's events are read one at a time, and no type named in the file is ever instantiated.
+/// Reading must stop at the first event beyond the depth limit, because YamlDotNet is very slow on deep nesting.
 /// </remarks>
 public sealed class SpecReader
 {
     /// <summary>Maximum number of nodes in a file, including lists and maps.</summary>
     public const int MaxNodes = 20_000;
 
+    /// <summary>Maximum number of lists and maps that may enclose a value.</summary>
+    private const int MaxDepth = 32;
+
     private readonly string _file;
     private readonly string _text;
     private readonly DiagnosticBag _problems;
+    private readonly Scanner _scanner;
     private readonly Parser _parser;
+
+    /// <summary>The lines that continue a quoted or block scalar, in which a leading tab is not indentation.</summary>
+    private readonly HashSet<long> _scalarLines = [];
     private int _nodes;
     private int _depth;
     private bool _hasAlias;
@@ -30,7 +38,8 @@ public sealed class SpecReader
         _file = file;
         _text = text;
         _problems = problems;
-        _parser = new Parser(new StringReader(text));
+        _scanner = new Scanner(new StringReader(text));
+        _parser = new Parser(_scanner);
     }
 
     /// <summary>Parses a file in the supported subset of YAML.</summary>
@@ -44,9 +53,7 @@ public sealed class SpecReader
     public static SpecNode? Read(string fileName, ReadOnlySpan<byte> bytes, DiagnosticBag problems)
     {
         var text = SpecText.Decode(fileName, bytes, problems);
-        return text is not null && new NestingScan(fileName, text, problems).Scan()
-            ? new SpecReader(fileName, text, problems).ReadStream()
-            : null;
+        return text is null ? null : new SpecReader(fileName, text, problems).ReadStream();
     }
 
     [SuppressMessage("Design", "CA1031", Justification = "The parser throws more than YamlException on bad text.")]
@@ -55,7 +62,8 @@ public sealed class SpecReader
         try
         {
             var root = ReadDocuments();
-            return _hasAlias ? null : root;
+            var hasTabs = ReportIndentationTabs();
+            return hasTabs || _hasAlias ? null : root;
         }
         catch (ParsingAbortedException)
         {
@@ -63,11 +71,37 @@ public sealed class SpecReader
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            var (line, column) = GetLocation(e is YamlException at ? at.Start : _parser.Current?.End ?? Mark.Empty);
-            _problems.Add(
-                _file, line, column, "YAML", ToDiagnosticStyle(e is YamlException ? e.Message : "unreadable text"));
+            if (!ReportIndentationTabs())
+            {
+                var error = e as YamlException;
+                var (line, column) = GetLocation(error?.Start ?? _parser.Current?.End ?? Mark.Empty);
+                _problems.Add(_file, line, column, "YAML", ToDiagnosticStyle(error?.Message ?? "unreadable text"));
+            }
+
             return null;
         }
+    }
+
+    /// <summary>Reports all lines that are indented with a tab, provided that the parser has reached one.</summary>
+    /// <remarks>The parser accepts some of these lines, and its errors for the others may not mention tabs.</remarks>
+    /// <returns>True if an error was reported.</returns>
+    private bool ReportIndentationTabs()
+    {
+        var lastLineRead = _scanner.CurrentPosition.Line;
+        var hasTabs = false;
+        var line = 0;
+        foreach (var text in _text.AsSpan().EnumerateLines())
+        {
+            line++;
+            var isIndentedWithTab = text.TrimStart(' ') is ['\t', ..] && text.TrimStart(" \t") is [not '#', ..];
+            if (isIndentedWithTab && !_scalarLines.Contains(line) && (hasTabs || line <= lastLineRead))
+            {
+                _problems.Add(_file, line, text.IndexOf('\t') + 1, "YAML", "tab used for indentation; use spaces");
+                hasTabs = true;
+            }
+        }
+
+        return hasTabs;
     }
 
     private SpecNode? ReadDocuments()
@@ -131,7 +165,22 @@ public sealed class SpecReader
         var written = scalar.End.Line == scalar.Start.Line ? scalar.End.Column - scalar.Start.Column : -1;
         var textColumn = written == scalar.Value.Length + (2 * quotes) ? column + quotes : 0;
         CheckControlCharacters(scalar);
+        if (!isPlain)
+        {
+            AddScalarLines(scalar);
+        }
+
         return new SpecScalar(parent, segment, _file, line, column, scalar.Value, isPlain, textColumn);
+    }
+
+    private void AddScalarLines(Scalar scalar)
+    {
+        // A block scalar ends at the start of the line after its text.
+        var lastLine = scalar.End.Column == 1 ? scalar.End.Line - 1 : scalar.End.Line;
+        for (var line = scalar.Start.Line + 1; line <= lastLine; line++)
+        {
+            _scalarLines.Add(line);
+        }
     }
 
     private SpecList ReadList(SpecList list)
@@ -178,8 +227,9 @@ public sealed class SpecReader
         {
             if (key is not AnchorAlias)
             {
-                Add(key, "YAML_KEY", "a key must be a plain name");
+                // The key is read first, so that excessive nesting gives one error instead of one per level.
                 ReadNode(key, map, "?");
+                Add(key, "YAML_KEY", "a key must be a plain name");
             }
 
             return null;
@@ -244,9 +294,9 @@ public sealed class SpecReader
 
     private void Descend()
     {
-        if (++_depth > NestingScan.MaxDepth)
+        if (++_depth > MaxDepth)
         {
-            Add(_parser.Current!, "YAML_DEPTH", NestingScan.DepthMessage);
+            Add(_parser.Current!, "YAML_DEPTH", $"lists and maps are nested more than {MaxDepth} levels deep");
             throw new ParsingAbortedException();
         }
     }

@@ -96,6 +96,23 @@ public class SpecReaderTests
         Assert.Equal(expected, TestYaml.Read(text).Problems);
 
     [Theory]
+    [InlineData("\ta: 1", "1:1")]
+    [InlineData("a:\n  b: 1\n\tc: 2", "3:1")]
+    [InlineData("a:\n  - b\n   \t- c", "3:4")]
+    [InlineData("a: [b,\n\tc]", "2:1")]
+    [InlineData("a: |\n  b\n\tc: 1", "3:1")]
+    public void A_tab_in_indentation_is_reported(string text, string location) =>
+        Assert.Equal((null, $"f:{location}: YAML: tab used for indentation; use spaces"), TestYaml.Read(text));
+
+    [Theory]
+    [InlineData("a: |\n  b\n  \tc\nd: 1")]
+    [InlineData("a: |\n  b\n  \tc")]
+    [InlineData("a: 'b\n \tc'")]
+    [InlineData("\t# comment\na: b\tc")]
+    public void A_tab_in_a_scalar_or_before_a_comment_is_accepted(string text) =>
+        Assert.Equal("", TestYaml.Read(text).Problems);
+
+    [Theory]
     [InlineData("a: [1, 2\n")]
     [InlineData("a: 'x\n")]
     [InlineData("a: b: c\n")]

@@ -1,6 +1,8 @@
+using ScenarioGrid.Engine.Yaml;
+
 namespace ScenarioGrid.Tests.Engine.Yaml;
 
-public class NestingScanTests
+public class SpecReaderNestingTests
 {
     private const string TooDeep = "YAML_DEPTH: lists and maps are nested more than 32 levels deep";
 
@@ -19,6 +21,26 @@ public class NestingScanTests
     [Fact]
     public void Ten_thousand_dashes_on_one_line_are_rejected_at_the_33rd() =>
         Assert.Equal($"f:1:65: {TooDeep}", TestYaml.Read(string.Concat(Enumerable.Repeat("- ", 10_000))).Problems);
+
+    /// <summary>The text ends in an unclosed quote, which would be reported if the parser read that far.</summary>
+    [Theory]
+    [InlineData("[")]
+    [InlineData("[\n ")]
+    [InlineData("{")]
+    [InlineData("{a: ")]
+    [InlineData("[{")]
+    [InlineData("- ")]
+    [InlineData("? ")]
+    public void The_reader_stops_at_the_depth_limit_in_a_file_of_the_maximum_size(string opening)
+    {
+        var nesting = string.Concat(Enumerable.Repeat(opening, (SpecText.MaxBytes - 16) / opening.Length));
+        Assert.All(["", "a:\n  ", "- ", "? ", "---\n", "a: 'b'\nc:\n  "], context =>
+        {
+            var (root, problems) = TestYaml.Read($"{context}{nesting}'");
+            Assert.Null(root);
+            Assert.Matches($@"^f:\d+:\d+: {TooDeep}$", problems);
+        });
+    }
 
     [Fact]
     public void Indented_keys_are_rejected_at_the_33rd()
