@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Reporting.Backtesting;
 
@@ -21,81 +20,70 @@ internal static class BacktestPrinter
     }
 
     /// <summary>Prints one JSON object. Amounts are in dollars.</summary>
-    public static void PrintJson(BacktestResult result) => JsonOutput.Print(json =>
+    public static void PrintJson(BacktestResult result) => JsonOutput.PrintValue(new
     {
-        json.WriteString("campaign", result.Campaign.Name);
-        json.WriteString("lender", result.Lender);
-        json.WriteNumber("eventCount", result.Events.Count);
-        WriteScores(json, result.Scores);
-        json.WriteNumber("actual", result.Actual);
-        json.WriteNumberOrNull("baselineCrps", result.BaselineCrps);
-        WriteObject(json, "leaveOneOut", result.LeaveOneOut, scores => WriteScores(json, scores));
-        WriteObject(json, "passive", result.Passive, scores => WriteScores(json, scores));
-        json.WriteString("resultHash", result.ResultHash);
-        json.WriteStartArray("events");
-        foreach (var score in result.Events)
-        {
-            WriteEvent(json, score);
-        }
-
-        json.WriteEndArray();
+        Campaign = result.Campaign.Name,
+        result.Lender,
+        EventCount = result.Events.Count,
+        result.Scores.Coverage,
+        result.Scores.TiesAtZero,
+        result.Scores.Ratio,
+        result.Scores.Crps,
+        Skill = result.Scores.Skill.Value,
+        SkillLow = result.Scores.Skill.Low,
+        SkillHigh = result.Scores.Skill.High,
+        result.Scores.RangeWidth,
+        result.Scores.Predicted,
+        result.Actual,
+        result.BaselineCrps,
+        LeaveOneOut = result.LeaveOneOut is { } scores ? ToDocument(scores) : JsonOutput.Null,
+        Passive = ToDocument(result.Passive),
+        result.ResultHash,
+        Events = result.Events.Select(ToDocument),
     });
 
-    private static void WriteObject<T>(Utf8JsonWriter json, string name, T? value, Action<T> writeMembers)
-        where T : class
+    private static object ToDocument(BacktestScores scores) => new
     {
-        if (value is null)
-        {
-            json.WriteNull(name);
-            return;
-        }
+        scores.Coverage,
+        scores.TiesAtZero,
+        scores.Ratio,
+        scores.Crps,
+        Skill = scores.Skill.Value,
+        SkillLow = scores.Skill.Low,
+        SkillHigh = scores.Skill.High,
+        scores.RangeWidth,
+        scores.Predicted,
+    };
 
-        json.WriteStartObject(name);
-        writeMembers(value);
-        json.WriteEndObject();
-    }
-
-    private static void WriteScores(Utf8JsonWriter json, BacktestScores scores)
+    private static object ToDocument(EventScore score) => new
     {
-        json.WriteNumber("coverage", scores.Coverage);
-        json.WriteNumber("tiesAtZero", scores.TiesAtZero);
-        json.WriteNumberOrNull("ratio", scores.Ratio);
-        json.WriteNumberOrNull("crps", scores.Crps);
-        json.WriteNumberOrNull("skill", scores.Skill.Value);
-        json.WriteNumberOrNull("skillLow", scores.Skill.Low);
-        json.WriteNumberOrNull("skillHigh", scores.Skill.High);
-        json.WriteNumberOrNull("rangeWidth", scores.RangeWidth);
-        json.WriteNumberOrNull("predicted", scores.Predicted);
-    }
+        Event = score.Event.Name,
+        Start = DateTime.UnixEpoch.AddSeconds(score.Event.Start),
+        End = DateTime.UnixEpoch.AddSeconds(score.Event.End),
+        Accounts = score.Event.Book.Accounts.Count,
+        score.Debt,
+        score.Actual,
+        Predicted = score.Forecast.Mean,
+        P5 = score.Forecast.Low,
+        P95 = score.Forecast.High,
+        Covered = score.Forecast.Covers(score.Actual),
+        score.Forecast.Crps,
+        Run = score.Run.Id,
+        score.Run.ResultHash,
+        Passive = score.Passive.Mean,
+        score.BaselineCrps,
+        LeaveOneOut = score.LeaveOneOut is { } refitted ? ToDocument(refitted, score.Actual) : JsonOutput.Null,
+    };
 
-    private static void WriteEvent(Utf8JsonWriter json, EventScore score)
+    private static object ToDocument(RefittedForecast refitted, double actual) => new
     {
-        json.WriteStartObject();
-        json.WriteString("event", score.Event.Name);
-        json.WriteString("start", DateTime.UnixEpoch.AddSeconds(score.Event.Start));
-        json.WriteString("end", DateTime.UnixEpoch.AddSeconds(score.Event.End));
-        json.WriteNumber("accounts", score.Event.Book.Accounts.Count);
-        json.WriteNumber("debt", score.Debt);
-        json.WriteNumber("actual", score.Actual);
-        WriteForecast(json, score.Forecast, score.Actual, score.Run);
-        json.WriteNumberOrNull("passive", score.Passive.Mean);
-        json.WriteNumberOrNull("baselineCrps", score.BaselineCrps);
-        WriteObject(json, "leaveOneOut", score.LeaveOneOut, refitted =>
-        {
-            json.WriteNumber("responsiveShare", refitted.ResponsiveShare);
-            WriteForecast(json, refitted.Forecast, score.Actual, refitted.Run);
-        });
-        json.WriteEndObject();
-    }
-
-    private static void WriteForecast(Utf8JsonWriter json, Forecast forecast, double actual, EventRun run)
-    {
-        json.WriteNumberOrNull("predicted", forecast.Mean);
-        json.WriteNumberOrNull("p5", forecast.Low);
-        json.WriteNumberOrNull("p95", forecast.High);
-        json.WriteBoolean("covered", forecast.Covers(actual));
-        json.WriteNumberOrNull("crps", forecast.Crps);
-        json.WriteString("run", run.Id);
-        json.WriteString("resultHash", run.ResultHash);
-    }
+        refitted.ResponsiveShare,
+        Predicted = refitted.Forecast.Mean,
+        P5 = refitted.Forecast.Low,
+        P95 = refitted.Forecast.High,
+        Covered = refitted.Forecast.Covers(actual),
+        refitted.Forecast.Crps,
+        Run = refitted.Run.Id,
+        refitted.Run.ResultHash,
+    };
 }

@@ -28,13 +28,8 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
     {
         if (isJson)
         {
-            JsonOutput.Print(json =>
-            {
-                json.WriteString("verdict", Verdict.ToCode());
-                json.WriteStartArray("models");
-                _entries.ForEach(entry => Write(json, entry.Model, entry.Outcome));
-                json.WriteEndArray();
-            });
+            var models = _entries.Select(entry => ToDocument(entry.Model, entry.Outcome));
+            JsonOutput.PrintValue(new { Verdict = Verdict.ToCode(), Models = models });
         }
         else if (_entries is [var entry])
         {
@@ -152,43 +147,25 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
             };
     }
 
-    private static void Write(System.Text.Json.Utf8JsonWriter json, CheckModel model, CheckOutcome outcome)
+    private static object ToDocument(CheckModel model, CheckOutcome outcome) => new
     {
-        json.WriteStartObject();
-        json.WriteString("model", model.Name);
-        json.WriteStartObject("constants");
-        foreach (var (name, value) in model.Constants)
+        Model = model.Name,
+        model.Constants,
+        Verdict = outcome.Verdict.ToCode(),
+        Exhaustive = outcome.IsExhaustive,
+        outcome.Progress.Distinct,
+        outcome.Progress.Generated,
+        outcome.Progress.Depth,
+        Rules = outcome.Rules.Select(rule => new
         {
-            json.WritePropertyName(name);
-            json.WriteRawValue(value.ToString(CultureInfo.InvariantCulture));
-        }
-
-        json.WriteEndObject();
-        json.WriteString("verdict", outcome.Verdict.ToCode());
-        json.WriteBoolean("exhaustive", outcome.IsExhaustive);
-        json.WriteNumber("distinct", outcome.Progress.Distinct);
-        json.WriteNumber("generated", outcome.Progress.Generated);
-        json.WriteNumber("depth", outcome.Progress.Depth);
-        json.WriteStartArray("rules");
-        foreach (var rule in outcome.Rules)
-        {
-            json.WriteStartObject();
-            json.WriteString("name", rule.Name);
-            json.WriteString("kind", rule.KindName);
-            json.WriteString("text", rule.Text);
-            json.WriteString("outcome", rule.Label);
-            if (rule.NotTested is { } reason)
-            {
-                json.WriteString("notTested", reason);
-            }
-
-            json.WriteStrings("trace", rule.Trace.Select(s => s.Action ?? InitialStep));
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
+            rule.Name,
+            Kind = rule.KindName,
+            rule.Text,
+            Outcome = rule.Label,
+            rule.NotTested,
+            Trace = rule.Trace.Select(step => step.Action ?? InitialStep),
+        }),
+    };
 
     private sealed record Entry(
         CheckModel Model, CheckOutcome Outcome, List<(string Constant, BigInteger Value)> Point, TimeSpan Time);

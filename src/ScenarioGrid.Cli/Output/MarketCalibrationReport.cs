@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
@@ -82,83 +81,66 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
         return string.Join('\n', lines) + "\n";
     }
 
-    /// <summary>Writes the results in base units.</summary>
-    public void WriteJson(Utf8JsonWriter json)
+    /// <summary>Returns the results in base units, for serialisation as JSON.</summary>
+    public object ToDocument() => new
     {
-        json.WriteString("model", result.Model);
-        json.WriteString("firstBar", FormatIsoTime(result.Window.FirstBar));
-        json.WriteString("firstTestBar", FormatIsoTime(result.Window.FirstTestBar));
-        json.WriteString("lastBar", FormatIsoTime(result.Window.LastBar));
-        json.WriteNumber("barSeconds", result.Window.BarSeconds);
-        WriteObjects(json, "comparison", result.Comparison, score =>
+        result.Model,
+        FirstBar = FormatIsoTime(result.Window.FirstBar),
+        FirstTestBar = FormatIsoTime(result.Window.FirstTestBar),
+        LastBar = FormatIsoTime(result.Window.LastBar),
+        result.Window.BarSeconds,
+        Comparison = result.Comparison.Select(score => new
         {
-            json.WriteString("model", score.Model);
-            json.WriteNumber("parameters", score.Parameters);
-            json.WriteNumberOrNull("logLikelihood", score.LogLikelihood);
-            json.WriteNumberOrNull("bic", score.Bic);
-            json.WriteNumber("rejectedTests", CountRejections(score));
-        });
-        WriteObjects(json, "markets", result.Markets.Zip(origins), pair => WriteMarket(json, pair.First, pair.Second));
-        WriteObjects(json, "correlations", result.Correlations, pair =>
+            score.Model,
+            score.Parameters,
+            score.LogLikelihood,
+            score.Bic,
+            RejectedTests = CountRejections(score),
+        }),
+        Markets = result.Markets.Zip(origins, ToDocument),
+        Correlations = result.Correlations.Select(pair => new
         {
-            json.WriteStrings("between", [pair.First, pair.Second]);
-            json.WriteNumber("correlation", pair.Value);
-            json.WriteNumber("observed", pair.Observed);
-            json.WriteNumber("standardError", pair.StandardError);
-            json.WriteNumber("simulated", pair.Simulated);
-        });
-        WriteObjects(json, "warnings", result.Warnings, warning =>
-        {
-            json.WriteString("code", warning.Code);
-            json.WriteString("message", warning.Message);
-        });
-    }
+            Between = new[] { pair.First, pair.Second },
+            Correlation = pair.Value,
+            pair.Observed,
+            pair.StandardError,
+            pair.Simulated,
+        }),
+        result.Warnings,
+    };
 
-    private static void WriteObjects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> writeMembers)
+    private static object ToDocument(FittedMarket market, PriceOrigin origin) => new
     {
-        json.WriteStartArray(name);
-        foreach (var item in items)
+        market.Name,
+        market.Kind,
+        origin.File,
+        Sha256 = origin.Hash,
+        market.Returns,
+        market.Spot,
+        market.SampleVolatility,
+        market.ModelVolatility,
+        market.SampleTrend,
+        IsRejected = market.Tests.Any(test => test.IsRejected),
+        Parameters = market.Parameters.Select(parameter => new
         {
-            json.WriteStartObject();
-            writeMembers(item);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
-
-    private static void WriteMarket(Utf8JsonWriter json, FittedMarket market, PriceOrigin origin)
-    {
-        json.WriteString("name", market.Name);
-        json.WriteString("kind", market.Kind);
-        json.WriteString("file", origin.File);
-        json.WriteString("sha256", origin.Hash);
-        json.WriteNumber("returns", market.Returns);
-        json.WriteNumber("spot", market.Spot);
-        json.WriteNumber("sampleVolatility", market.SampleVolatility);
-        json.WriteNumber("modelVolatility", market.ModelVolatility);
-        json.WriteNumber("sampleTrend", market.SampleTrend);
-        json.WriteBoolean("isRejected", market.Tests.Any(test => test.IsRejected));
-        WriteObjects(json, "parameters", market.Parameters, parameter =>
+            parameter.Info.Name,
+            parameter.Value,
+            parameter.StandardError,
+            IsEstimated = parameter.FixedBecause is null,
+            parameter.IsAtBound,
+        }),
+        ValueAtRiskTests = market.Tests.Select(test => new
         {
-            json.WriteString("name", parameter.Info.Name);
-            json.WriteNumber("value", parameter.Value);
-            json.WriteNumberOrNull("standardError", parameter.StandardError);
-            json.WriteBoolean("isEstimated", parameter.FixedBecause is null);
-            json.WriteBoolean("isAtBound", parameter.IsAtBound);
-        });
-        WriteObjects(json, "valueAtRiskTests", market.Tests, test =>
-        {
-            json.WriteNumber("horizonSeconds", test.HorizonSeconds);
-            json.WriteNumber("confidence", test.Confidence);
-            json.WriteNumber("periods", test.Periods);
-            json.WriteNumber("exceedances", test.Exceedances);
-            json.WriteNumber("kupiecPValue", test.KupiecPValue);
-            json.WriteNumber("independencePValue", test.IndependencePValue);
-            json.WriteNumber("christoffersenPValue", test.ChristoffersenPValue);
-            json.WriteString("outcome", JsonNamingPolicy.CamelCase.ConvertName(test.Outcome.ToString()));
-        });
-    }
+            test.HorizonSeconds,
+            test.Confidence,
+            test.Periods,
+            test.Exceedances,
+            test.KupiecPValue,
+            test.IndependencePValue,
+            test.ChristoffersenPValue,
+            test.Outcome,
+        }),
+    };
 
     private static IEnumerable<string> ToYaml(FittedMarket market, PriceOrigin origin)
     {

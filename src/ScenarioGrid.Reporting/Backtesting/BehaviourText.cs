@@ -39,7 +39,7 @@ public sealed class BehaviourText(BehaviourFit fit)
         [.. Fitted.Select(parameter => FormatParameter(parameter.Name, parameter.Estimate))]);
 
     /// <summary>The parameters for which the events have data, by their names in a campaign.</summary>
-    public IEnumerable<(string Name, Estimate Estimate)> Fitted =>
+    private IEnumerable<(string Name, Estimate Estimate)> Fitted =>
         new[] { ("responsiveShare", fit.ResponsiveShare), ("saleShare", fit.SaleShare) }
             .Where(parameter => parameter.Item2.HasData);
 

@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Backtesting;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
@@ -61,7 +61,7 @@ internal sealed class BehaviourCalibrationCommand
             terminal.WriteParagraph($"Borrower behaviour in {text.Window}.");
             terminal.WriteTable(text.Events);
             terminal.WriteTable(text.Parameters);
-        }, json => WriteJson(json, fit, text));
+        }, ToDocument(fit, text));
     }
 
     private static double ParseCloseFactor(string text)
@@ -75,36 +75,26 @@ internal sealed class BehaviourCalibrationCommand
         return share;
     }
 
-    private static void WriteJson(Utf8JsonWriter json, BehaviourFit fit, BehaviourText text)
+    private static object ToDocument(BehaviourFit fit, BehaviourText text) => new
     {
-        json.WriteString("from", DateTime.UnixEpoch.AddSeconds(fit.Events.Min(totals => totals.Event.Start)));
-        json.WriteString("to", DateTime.UnixEpoch.AddSeconds(fit.Events.Max(totals => totals.Event.End)));
-        json.WriteNumber("oracleDelay", fit.OracleDelay);
-        json.WriteNumber("closeFactor", fit.CloseFactor);
-        foreach (var (name, estimate) in text.Fitted)
+        From = DateTime.UnixEpoch.AddSeconds(fit.Events.Min(totals => totals.Event.Start)),
+        To = DateTime.UnixEpoch.AddSeconds(fit.Events.Max(totals => totals.Event.End)),
+        fit.OracleDelay,
+        fit.CloseFactor,
+        ResponsiveShare = ToDocument(fit.ResponsiveShare),
+        SaleShare = ToDocument(fit.SaleShare),
+        Warnings = text.GetWarnings(),
+        Events = fit.Events.Select(totals => new
         {
-            json.WriteStartObject(name);
-            json.WriteNumber("value", estimate.Value);
-            json.WriteNumberOrNull("standardError", estimate.StandardError);
-            json.WriteNumber("low", estimate.Low);
-            json.WriteNumber("high", estimate.High);
-            json.WriteEndObject();
-        }
+            Event = totals.Event.Name,
+            totals.AccountsAtRisk,
+            totals.DebtAtRisk,
+            totals.Event.Liquidated,
+            totals.Sold,
+            totals.PaidIn,
+        }),
+    };
 
-        json.WriteStrings("warnings", text.GetWarnings());
-        json.WriteStartArray("events");
-        foreach (var totals in fit.Events)
-        {
-            json.WriteStartObject();
-            json.WriteString("event", totals.Event.Name);
-            json.WriteNumber("accountsAtRisk", totals.AccountsAtRisk);
-            json.WriteNumber("debtAtRisk", totals.DebtAtRisk);
-            json.WriteNumber("liquidated", totals.Event.Liquidated);
-            json.WriteNumber("sold", totals.Sold);
-            json.WriteNumber("paidIn", totals.PaidIn);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
+    private static object? ToDocument(Estimate estimate) =>
+        estimate.HasData ? new { estimate.Value, estimate.StandardError, estimate.Low, estimate.High } : null;
 }

@@ -57,7 +57,7 @@ internal sealed partial class MarketCalibrationCommand
             var hashes = files.Distinct().ToDictionary(file => file, ComputeHash);
             var report = new MarketCalibrationReport(
                 result, [.. join.Files.Select((bars, i) => new PriceOrigin(bars.File, hashes[files[i]]))]);
-            output.Write(parsed, report.ToYaml(), report.Print, report.WriteJson);
+            output.Write(parsed, report.ToYaml(), report.Print, report.ToDocument());
             foreach (var warning in result.Warnings)
             {
                 Terminal.WriteError($"warning: {warning.Code}: {warning.Message}");

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
@@ -95,32 +94,23 @@ internal static class PlanCommand
         + $"{Terminal.FormatDuration(cost.CheckSeconds)} for the checks, "
         + $"{Terminal.FormatDuration(cost.FixedSeconds)} for starting and reporting";
 
-    private static void PrintJson(ScenarioPlan plan, RunForecast cost, int usedCores) =>
-        JsonOutput.Print(json => WriteJson(json, plan, cost, usedCores));
-
-    private static void WriteJson(Utf8JsonWriter json, ScenarioPlan plan, RunForecast cost, int usedCores)
+    private static void PrintJson(ScenarioPlan plan, RunForecast cost, int usedCores) => JsonOutput.PrintValue(new
     {
-        json.WriteString("campaign", plan.Campaign.Name);
-        json.WriteNumber("cells", plan.Cells.Count);
-        json.WriteNumber("paths", plan.Campaign.Paths);
-        json.WriteNumber("ticks", plan.Campaign.Ticks);
-        json.WriteString("timeGrid", plan.Campaign.Grid.Describe());
-        json.WriteNumber("instances", plan.Campaign.Instances.Count);
-        json.WriteNumber("shocks", plan.Campaign.Shocks.Count);
-        json.WriteNumber("memoryBytesPerWorker", WorkerMemory.Estimate(plan));
-        json.WriteNumber("workers", usedCores);
-        json.WriteNumber("secondsEstimated", cost.GetSeconds(usedCores));
-        json.WriteNumber("cpuSecondsEstimated", cost.CpuSeconds);
-        json.WriteNumber("pathTicks", Math.Round(cost.SweepPathTicks));
-        json.WriteNumber("nanosecondsPerPathTick", cost.SecondsPerPathTick * 1e9);
-        json.WriteStartObject("axes");
-        foreach (var axis in plan.Cells.Axes)
-        {
-            json.WriteNumber(axis.Name, axis.Levels);
-        }
-
-        json.WriteEndObject();
-    }
+        Campaign = plan.Campaign.Name,
+        Cells = plan.Cells.Count,
+        plan.Campaign.Paths,
+        plan.Campaign.Ticks,
+        TimeGrid = plan.Campaign.Grid.Describe(),
+        Instances = plan.Campaign.Instances.Count,
+        Shocks = plan.Campaign.Shocks.Count,
+        MemoryBytesPerWorker = WorkerMemory.Estimate(plan),
+        Workers = usedCores,
+        SecondsEstimated = cost.GetSeconds(usedCores),
+        CpuSecondsEstimated = cost.CpuSeconds,
+        PathTicks = Math.Round(cost.SweepPathTicks),
+        NanosecondsPerPathTick = cost.SecondsPerPathTick * 1e9,
+        Axes = plan.Cells.Axes.ToDictionary(axis => axis.Name, axis => axis.Levels),
+    });
 
     private static void PrintCells(ScenarioPlan plan, string output, Terminal terminal)
     {

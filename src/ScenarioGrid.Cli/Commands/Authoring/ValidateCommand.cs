@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -78,36 +77,14 @@ internal static class ValidateCommand
 
     private static void PrintJson(
         IReadOnlyList<Diagnostic> problems, IReadOnlyList<Diagnostic> warnings, Campaign? campaign) =>
-        JsonOutput.Print(json =>
+        JsonOutput.PrintValue(new
         {
-            json.WriteBoolean("valid", problems.Count == 0);
-            if (campaign is not null)
-            {
-                json.WriteNumber("cells", new CellGrid(campaign.Sweep, campaign.Seed).Count);
-                json.WriteNumber("ticks", campaign.Ticks);
-                json.WriteString("timeGrid", campaign.Grid.Describe());
-                json.WritePropertyName("inputData");
-                InputDataSummary.ToJson(campaign).WriteTo(json);
-            }
-
-            Write(json, "problems", problems);
-            Write(json, "warnings", warnings);
+            Valid = problems.Count == 0,
+            Cells = campaign is null ? (long?)null : new CellGrid(campaign.Sweep, campaign.Seed).Count,
+            campaign?.Ticks,
+            TimeGrid = campaign?.Grid.Describe(),
+            InputData = campaign is null ? null : InputDataSummary.ToJson(campaign),
+            Problems = problems,
+            Warnings = warnings,
         });
-
-    private static void Write(Utf8JsonWriter json, string name, IReadOnlyList<Diagnostic> problems)
-    {
-        json.WriteStartArray(name);
-        foreach (var problem in problems)
-        {
-            json.WriteStartObject();
-            json.WriteString("file", problem.File);
-            json.WriteNumber("line", problem.Line);
-            json.WriteNumber("column", problem.Column);
-            json.WriteString("code", problem.Code);
-            json.WriteString("message", problem.Message);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
 }

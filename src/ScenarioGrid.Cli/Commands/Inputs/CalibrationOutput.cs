@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Storage;
@@ -39,8 +38,8 @@ internal sealed class CalibrationOutput
     /// <param name="parsed">The command line.</param>
     /// <param name="yaml">The text that a campaign can include.</param>
     /// <param name="print">Prints the results for a reader.</param>
-    /// <param name="writeJson">Writes the results as the members of a JSON object.</param>
-    public void Write(ParseResult parsed, string yaml, Action<Terminal> print, Action<Utf8JsonWriter> writeJson)
+    /// <param name="document">The results for serialisation as JSON.</param>
+    public void Write(ParseResult parsed, string yaml, Action<Terminal> print, object document)
     {
         var file = parsed.GetValue(_file);
         if (file == "-")
@@ -56,7 +55,7 @@ internal sealed class CalibrationOutput
 
         if (IsJson(parsed))
         {
-            JsonOutput.Print(writeJson);
+            JsonOutput.PrintValue(document);
             return;
         }
 
