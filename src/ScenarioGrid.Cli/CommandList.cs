@@ -72,7 +72,6 @@ internal static class CommandList
             ClusterCommand.Create(),
             SubmitCommand.Create(),
             WatchCommand.Create(),
-            WaitCommand.Create(),
             LogsCommand.Create(),
             CancelCommand.Create(),
             RetryCommand.Create(),

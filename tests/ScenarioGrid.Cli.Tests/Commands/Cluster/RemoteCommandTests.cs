@@ -56,15 +56,17 @@ public class RemoteCommandTests(SmallRun run)
             (await child.WaitForExitAsync()).Expect(ExitCode.Interrupted).Error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Wait_prints_one_line_per_campaign_and_exits_with_the_worst_code()
+    [Theory]
+    [InlineData("wait")]
+    [InlineData("watch")]
+    public async Task Wait_and_watch_print_one_line_per_campaign_and_exit_with_the_worst_code(string command)
     {
         var small = await SmallCampaign.ReadAsync(run);
         await using var cluster = await StartFinishedAsync();
         cluster.Service.Campaigns["other"] = FakeCampaign.Completed(
             small.Submission with { Id = "other" }, small.WithFailed(2));
-        (await RunOnAsync(cluster, "wait", "small-01")).Expect(ExitCode.Ok);
-        var ended = (await RunOnAsync(cluster, "wait", "small-01", "oth", "--timeout", "1m")).Expect(ExitCode.Failed);
+        (await RunOnAsync(cluster, command, "small-01")).Expect(ExitCode.Ok);
+        var ended = (await RunOnAsync(cluster, command, "small-01", "oth", "--timeout", "1m")).Expect(ExitCode.Failed);
         Assert.Equal(2, ended.OutLines.Length);
         Assert.Contains("other completed in 60 s: 12/12 cells, 1 failed", ended.Out, StringComparison.Ordinal);
     }
@@ -95,7 +97,7 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.StartAsync();
         cluster.Service.Campaigns["small-01"] = FakeCampaign.Running(small.Submission);
         var ended = (await RunOnAsync(cluster, "wait", "small-01", "--timeout", "0.2s")).Expect(ExitCode.TimedOut);
-        Assert.Equal("timed out after 0.2s; the campaigns keep running", Assert.Single(ended.ErrorLines));
+        Assert.Equal("timed out after 0.2s; the campaigns keep running", ended.ErrorLines[^1]);
         (await RunOnAsync(cluster, "wait", "small-01", "--timeout", "soon")).Expect(ExitCode.Usage);
     }
 
