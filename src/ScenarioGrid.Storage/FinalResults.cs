@@ -17,13 +17,16 @@ public sealed class FinalResults
         var evidence = folder.Manifest.ResultHash is { } hash
             ? StoredDecision.GetOrCompute(folder, hash)
             : DecisionEvidence.None;
-        var campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
+        Campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
         _folder = folder;
         _revisedByCell = evidence.Results.ToDictionary(result => result.Cell);
         Revised = evidence.Results;
-        Grid = evidence.ExtraCells.Count == 0 ? folder.Grid : new CellGrid(campaign.Sweep, campaign.Seed);
-        Table = new ResultTable(campaign, Grid);
+        Grid = evidence.ExtraCells.Count == 0 ? folder.Grid : new CellGrid(Campaign.Sweep, Campaign.Seed);
+        Table = new ResultTable(Campaign, Grid);
     }
+
+    /// <summary>The campaign, including the cells that were added after the sweep.</summary>
+    public Campaign Campaign { get; }
 
     /// <summary>The cells, including those that were added after the sweep.</summary>
     public CellGrid Grid { get; }

@@ -46,8 +46,8 @@ public sealed class ResultTable
         _grid = grid;
         _partialMeasures =
             [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
-        var estimates = campaign.Measures.SelectMany(m =>
-    campaign.Statistics.SelectMany(s => EstimateSuffixes.Select(suffix => GetColumnName(m.Name, s) + suffix)));
+        var estimates = campaign.Measures.SelectMany(m => campaign.Statistics
+            .SelectMany(s => EstimateSuffixes.Select(suffix => GetColumnName(m.Name, s) + suffix)));
         var pathCounts = _partialMeasures.Select(m => GetColumnName(campaign.Measures[m].Name, "paths"));
         _fields =
         [

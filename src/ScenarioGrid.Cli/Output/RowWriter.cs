@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
+using static ScenarioGrid.Reporting.Formatting.CellValues;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -39,7 +40,7 @@ internal sealed class RowWriter : IDisposable
         _terminal = terminal;
         if (format == "csv")
         {
-            AddLine(string.Join(',', columns.Select(CsvReport.Escape)));
+            AddLine(CsvReport.FormatRow(columns));
         }
         else if (format == "json")
         {
@@ -54,7 +55,7 @@ internal sealed class RowWriter : IDisposable
         {
             case "csv":
                 var values = row.Select(value => value is FormattedValue formatted ? formatted.Value : value);
-                AddLine(string.Join(',', values.Select(value => CsvReport.Escape(FormatInvariant(value)))));
+                AddLine(CsvReport.FormatRow(values));
                 break;
             case "jsonl":
                 AddLine(JsonText(row));
@@ -84,16 +85,6 @@ internal sealed class RowWriter : IDisposable
 
         Flush(0);
     }
-
-    /// <summary>Formats a value in the invariant culture. Numbers get the shortest text that round-trips.</summary>
-    public static string FormatInvariant(object? value) => value switch
-    {
-        null => "",
-        double number => double.IsFinite(number) ? number.ToString("R", CultureInfo.InvariantCulture) : "",
-        bool flag => flag ? "true" : "false",
-        IFormattable other => other.ToString(null, CultureInfo.InvariantCulture),
-        _ => value.ToString() ?? "",
-    };
 
     /// <summary>Writes a cell value as JSON.</summary>
     public static void WriteValue(Utf8JsonWriter json, object? value)

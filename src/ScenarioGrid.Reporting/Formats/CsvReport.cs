@@ -2,16 +2,17 @@ using System.Globalization;
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>A CSV report with one row per cell and one column per number, for spreadsheets and scripts.</summary>
 /// <remarks>
-/// The file is UTF-8 with commas and line feeds. Numbers use the invariant culture and base units, and the column name
-/// contains the unit. Text that a spreadsheet would run as a formula (starting with =, +, -, @, a tab or a carriage
-/// return) gets a leading apostrophe. A field is empty if the cell could not be computed or if there are too few paths
-/// for a confidence bound.
+/// The columns are those of <see cref="CellRows"/>, with the assessment inserted after the number of the cell.
+/// The file is UTF-8 with commas and line feeds. Numbers use the invariant culture and base units. Text that a
+/// spreadsheet would run as a formula (starting with =, +, -, @, a tab or a carriage return) gets a leading apostrophe.
+/// A field is empty if the cell could not be computed or if there are too few paths for a confidence bound.
 /// </remarks>
 [ReportFormat("csv")]
 public sealed class CsvReport : ReportFormat
@@ -21,51 +22,43 @@ public sealed class CsvReport : ReportFormat
     public override void Write(ReportData data, Stream to)
     {
         using var writer = new StreamWriter(to, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
-        WriteRow(writer, GetHeadings(data));
+        var rows = new CellRows(data.Campaign, data.Outcome.Grid);
+        var headings = rows.GetHeadings();
+        writer.WriteLine(FormatRow([headings[0], .. GetAssessmentColumns(data), .. headings.Skip(1)]));
         foreach (var result in data.Outcome.Results.OrderBy(r => r.Cell))
         {
-            WriteRow(writer, GetFields(data, result));
+            var values = rows.GetValues(result);
+            writer.WriteLine(FormatRow([values[0], .. GetAssessment(data, result), .. values.Skip(1)]));
         }
     }
 
-    private static IEnumerable<string> GetHeadings(ReportData data)
-    {
-        string[] leading = ["cell", "status", "onFrontier", "frontierProbability", "name"];
-        var axes = data.Axes.Select(a => AppendUnit(a.Name, a.Unit?.Symbol));
-        var campaign = data.Campaign;
-        var numbers = campaign.Measures.SelectMany((m, i) => campaign.Statistics.SelectMany(s =>
-        {
-            var unit = data.Campaign.GetUnit(i, s).Symbol;
-            return new[] { "", ".ciLow", ".ciHigh" }.Select(suffix => AppendUnit($"{m.Name}.{s}{suffix}", unit));
-        }));
-        return [.. leading, .. axes, .. numbers, .. campaign.Limits.Select(t => t.Text), "runStatus", "error"];
-    }
+    /// <summary>Formats values as one line of CSV, without a line ending.</summary>
+    public static string FormatRow(IEnumerable<object?> values) =>
+        string.Join(',', values.Select(CellValues.FormatInvariant).Select(Escape));
 
-    private static IEnumerable<string> GetFields(ReportData data, CellResult result)
+    private static string[] GetAssessmentColumns(ReportData data) =>
+    [
+        "status",
+        "onFrontier",
+        "frontierProbability",
+        "name",
+        .. data.Campaign.Limits.Select(limit => limit.Text),
+        "runStatus",
+    ];
+
+    private static object?[] GetAssessment(ReportData data, CellResult result)
     {
         var cell = data.FindCell(result.Cell);
-
-        // Each estimate has three fields: the value and both ends of its confidence interval.
-        var numberCount = data.Campaign.Measures.Count * data.Campaign.Statistics.Count * 3;
-        var settings = data.Outcome.Grid.Settings(result.Cell)
-            .Select((v, i) => data.Axes[i].Unit is null || !double.IsFinite(v) ? data.Label(i, v) : Number(v));
-        var numbers = result.Error is null
-            ? result.Estimates.SelectMany(e => new[] { Number(e.Value), Number(e.Low), Number(e.High) })
-            : Enumerable.Repeat("", numberCount);
         var verdicts = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
             ?? Enumerable.Repeat("", data.Campaign.Limits.Count);
         return
         [
-            result.Cell.ToString(CultureInfo.InvariantCulture),
             GetStatus(result),
-            data.IsOnFrontier(result.Cell) ? "1" : "0",
-            cell is null ? "" : Number(data.GetFrontierProbability(result.Cell)),
-            data.Campaign.GetCellName(result.Cell) ?? "",
-            .. settings,
-            .. numbers,
+            data.IsOnFrontier(result.Cell) ? 1 : 0,
+            cell is null ? null : data.GetFrontierProbability(result.Cell),
+            data.Campaign.GetCellName(result.Cell),
             .. verdicts,
             data.Assessment.Status.ToCode(),
-            result.Error ?? "",
         ];
     }
 
@@ -76,17 +69,8 @@ public sealed class CsvReport : ReportFormat
         _ => "measured",
     };
 
-    private static string AppendUnit(string name, string? unit) =>
-        string.IsNullOrEmpty(unit) ? name : $"{name} [{unit}]";
-
-    private static string Number(double value) =>
-        double.IsFinite(value) ? value.ToString("R", CultureInfo.InvariantCulture) : "";
-
-    private static void WriteRow(StreamWriter writer, IEnumerable<string> fields) =>
-        writer.WriteLine(string.Join(',', fields.Select(Escape)));
-
     /// <summary>Quotes a field if necessary, and prevents a spreadsheet from running it as a formula.</summary>
-    public static string Escape(string field)
+    private static string Escape(string field)
     {
         var isFormula = field.Length > 0 && field[0] is '=' or '+' or '-' or '@' or '\t' or '\r'
             && !double.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out _);

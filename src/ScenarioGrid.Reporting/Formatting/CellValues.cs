@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 
@@ -8,6 +9,16 @@ public static class CellValues
 {
     /// <summary>The value of a cap or limit that is not set.</summary>
     public static FormattedValue None { get; } = new(Kernel.Units.Quantity.NoneText, Kernel.Units.Quantity.NoneText);
+
+    /// <summary>Formats a value in the invariant culture. Numbers get the shortest text that round-trips.</summary>
+    public static string FormatInvariant(object? value) => value switch
+    {
+        null => "",
+        double number => double.IsFinite(number) ? number.ToString("R", CultureInfo.InvariantCulture) : "",
+        bool flag => flag ? "true" : "false",
+        IFormattable other => other.ToString(null, CultureInfo.InvariantCulture),
+        _ => value.ToString() ?? "",
+    };
 
     /// <summary>Formats a setting. The value is in base units and the text is as in a campaign file.</summary>
     public static FormattedValue Setting(Axis axis, double value)

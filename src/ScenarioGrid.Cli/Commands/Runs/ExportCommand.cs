@@ -4,7 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Storage;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -93,14 +93,12 @@ internal static class ExportCommand
 
     private static void WriteRows(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)
     {
-        var table = final.Table;
-        using var rows = new RowWriter(to, format, table.Columns, new Terminal(noColor: true));
+        var cells = new CellRows(final.Campaign, final.Grid);
+        var columns = format == "csv" ? cells.GetHeadings() : final.Table.Columns;
+        using var rows = new RowWriter(to, format, columns, new Terminal(noColor: true));
         foreach (var result in results)
         {
-            var settings = final.Grid.Settings(result.Cell)
-                .Select((v, a) => (object?)CellValues.Setting(final.Grid.Axes[a], v));
-            rows.Add([result.Cell, .. settings, result.Paths,
-                result.Error ?? "", .. table.GetValues(result)]);
+            rows.Add(cells.GetValues(result));
         }
     }
 }

@@ -182,7 +182,7 @@ internal static partial class QueryCommand
         {
             throw new QueryException(FormattableString.Invariant(
                 $"the table cells has {table.Columns.Count:N0} columns, too many for *, COLUMNS or DESCRIBE. ")
-                + $"Name the columns that you need; the first line of 'scenariogrid export {folder.Id}' lists them");
+                + $"Name the columns that you need; 'scenariogrid export {folder.Id} --format json' lists them");
         }
 
         var files = new List<string>();

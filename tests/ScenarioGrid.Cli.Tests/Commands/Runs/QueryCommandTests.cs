@@ -118,7 +118,7 @@ public class QueryCommandTests(SmallRun run)
     public async Task Query_and_export_print_the_same_numbers()
     {
         var export = (await ConsoleRun.RunAsync("export", "done", "--runs", run.Root)).Expect(ExitCode.Ok).OutLines;
-        var column = Array.IndexOf(export[0].Split(','), "pool_volume_mean");
+        var column = Array.IndexOf(export[0].Split(','), "pool.volume.mean [USD]");
         using var json = JsonDocument.Parse(
             (await Of(ExitCode.Ok, "select pool_volume_mean from cells order by cell", "-o", "json")).Out);
         Assert.Equal(export.Skip(1).Select(r => r.Split(',')[column]),

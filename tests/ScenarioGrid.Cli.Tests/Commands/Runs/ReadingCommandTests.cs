@@ -91,6 +91,18 @@ public class ReadingCommandTests(SmallRun run)
     }
 
     [Fact]
+    public async Task The_CSV_report_without_its_assessment_equals_the_export()
+    {
+        var lines = await File.ReadAllLinesAsync(Path.Combine(run.Run, "cells.csv"));
+        var rows = lines.Select(line => line.Split(',')).ToList();
+        var firstSetting = Array.IndexOf(rows[0], "runStatus") + 1;
+
+        Assert.Equal(
+            (await Of("export", "done")).OutLines,
+            rows.Select(row => string.Join(',', row[firstSetting..].Prepend(row[0]))));
+    }
+
+    [Fact]
     public async Task An_export_to_a_missing_folder_exits_with_74() => Assert.Single(
         (await ConsoleRun.RunAsync("export", "done", "--runs", run.Root, "--out", "/no/such/folder/x.csv"))
             .Expect(ExitCode.CannotWrite).ErrorLines);
