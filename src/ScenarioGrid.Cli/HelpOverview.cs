@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli;
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
@@ -18,7 +19,7 @@ internal static class ExposurePrinter
             terminal.WriteParagraph(sentence);
         }
 
-        FormattedTable[] tables =
+        MemoTable[] tables =
         [
             Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
             Shorten(text.Depegs), Shorten(text.DepegShortfalls), Shorten(text.ThresholdCuts),
@@ -36,7 +37,7 @@ internal static class ExposurePrinter
         }
     }
 
-    private static FormattedTable Shorten(FormattedTable table) => table.Rows.Count <= MaxRows
+    private static MemoTable Shorten(MemoTable table) => table.Rows.Count <= MaxRows
         ? table
         : table with
         {

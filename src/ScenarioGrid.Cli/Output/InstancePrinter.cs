@@ -1,8 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -43,7 +43,7 @@ internal static class InstancePrinter
         terminal.WriteParagraph(
             StyledText.Bold(status.Name) + $": {FormatCategory(status)} of kind {status.Kind}, owner {status.Owner}");
         terminal.WriteItem("Latest:   ", status.Latest is { } latest ? Describe(latest) : "no snapshot yet");
-        terminal.WriteItem("Refresh:  ", FormatRefresh(status.Refresh));
+        terminal.WriteItem("Refresh:  ", StyledText.From(FormatRefresh(status.Refresh)));
         if (status.Refresh is { Schedule: var schedule } refresh)
         {
             var options = string.Concat((schedule.Options ?? []).Select(option => $", {option.Key}={option.Value}"));
@@ -131,34 +131,34 @@ internal static class InstancePrinter
         row => [FormatNumber(row.Version), TimeText.Format(row.DataTime), FormatNumber(row.Block?.Number)], terminal);
 
     private static void PrintTable<T>(
-        string caption, string[] headings, T[] items, Func<T, string[]> createRow, Terminal terminal)
+        string caption, string[] headings, T[] items, Func<T, MemoValue[]> createRow, Terminal terminal)
     {
         if (items.Length > 0)
         {
-            terminal.WriteTable(new FormattedTable(caption, headings, [.. items.Select(createRow)]));
+            terminal.WriteTable(MemoTable.FromValues(headings, items.Select(createRow)) with { Caption = caption });
         }
     }
 
-    private static StyledText[] CreateRow(InstanceStatus status) =>
+    private static MemoValue[] CreateRow(InstanceStatus status) =>
     [
         status.Name, status.Owner, FormatCategory(status), status.Kind, FormatNumber(status.Latest?.Version),
         TimeText.FormatAge(status.Latest?.ConfirmedTime), FormatRefresh(status.Refresh),
         FormatNumber(status.Monitors.Length),
     ];
 
-    private static string[] CreateMoveRow(DebtAfterMove row) =>
+    private static MemoValue[] CreateMoveRow(DebtAfterMove row) =>
         [row.Factor, FormatShare(row.Move), FormatUsd(row.LiquidatableDebt), FormatUsd(row.DebtAboveCollateral)];
 
-    private static StyledText FormatRefresh(RefreshStatus? refresh)
+    private static MemoValue FormatRefresh(RefreshStatus? refresh)
     {
         if (refresh is null)
         {
             return "not scheduled";
         }
 
-        StyledText text = $"every {Terminal.FormatDuration(refresh.Schedule.IntervalSeconds)}"
+        var text = $"every {Terminal.FormatDuration(refresh.Schedule.IntervalSeconds)}"
             + (refresh.IsPending ? ", pending" : "");
-        return refresh.Error is null ? text : text + ", " + StyledText.Red("FAILED");
+        return refresh.Error is null ? text : new MemoValue($"{text}, FAILED", Verdict.Fail);
     }
 
     private static string FormatRange(DebtByHealth row) => row.To is { } to

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Storage;

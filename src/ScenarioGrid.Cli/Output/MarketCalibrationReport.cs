@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -22,7 +23,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
     /// <summary>Prints the comparison of models, the estimates and the tests.</summary>
     public void Print(Terminal terminal)
     {
-        void PrintSection(string title, string[] headings, IEnumerable<StyledText[]> rows)
+        void PrintSection(string title, string[] headings, IEnumerable<MemoValue[]> rows)
         {
             Terminal.WriteLine();
             terminal.WriteParagraph(title);
@@ -41,7 +42,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
         {
             PrintSection($"{market.Name}: {market.Kind}. {DescribeSample(market)}",
                 ["parameter", "value", "standard error"],
-                market.Parameters.Select(p => new StyledText[] { p.Info.Name, p.Text, DescribeError(p) }));
+                market.Parameters.Select(p => new MemoValue[] { p.Info.Name, p.Text, DescribeError(p) }));
         }
 
         if (result.Correlations.Count > 0)
@@ -205,19 +206,19 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
 
     private static int CountRejections(ModelScore score) => score.Tests.Sum(tests => tests.Count(t => t.IsRejected));
 
-    private static StyledText[] GetCells(FittedCorrelation pair) =>
+    private static MemoValue[] GetCells(FittedCorrelation pair) =>
     [
         $"{pair.First}, {pair.Second}", $"{pair.Observed:0.000}", $"{pair.StandardError:0.000}",
         $"{pair.Simulated:0.000}", $"{pair.Value:0.000}",
     ];
 
-    private static StyledText[] GetCells(FittedMarket market, ValueAtRiskTest test) =>
+    private static MemoValue[] GetCells(FittedMarket market, ValueAtRiskTest test) =>
     [
         market.Name, DescribeLevel(test), $"{test.Periods}", $"{test.Exceedances}", $"{test.ExpectedExceedances:0.0}",
         FormatPValue(test.KupiecPValue), FormatPValue(test.ChristoffersenPValue), DescribeOutcome(test),
     ];
 
-    private StyledText[] GetCells(ModelScore score) =>
+    private MemoValue[] GetCells(ModelScore score) =>
     [
         score.Model, $"{score.Parameters}", $"{score.LogLikelihood:0.0}", $"{score.Bic - result.Comparison[0].Bic:0.0}",
         $"{CountRejections(score)} of {score.Tests.Sum(tests => tests.Count)}",

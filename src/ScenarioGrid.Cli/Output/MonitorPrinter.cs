@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -24,7 +25,7 @@ internal static class MonitorPrinter
     /// <summary>Prints the state of a monitor and its settings.</summary>
     public static void PrintStatus(MonitorStatus status, Terminal terminal)
     {
-        terminal.WriteParagraph(StyledText.Bold($"{status.Name}: ") + FormatState(status.State)
+        terminal.WriteParagraph(StyledText.Bold($"{status.Name}: ") + StyledText.From(FormatState(status.State))
             + $" since {TimeText.Format(status.Since)}: {status.Reason}");
         var interval = status.Interval is { } every ? $" and every {TimeText.Format(every)}" : "";
         terminal.WriteItem("Schedule: ",
@@ -79,7 +80,7 @@ internal static class MonitorPrinter
         Array.ForEach(evaluation.Changes, change => terminal.WriteItem("Changed:  ", change));
     }
 
-    private static StyledText[] CreateRow(MonitorStatus status) =>
+    private static MemoValue[] CreateRow(MonitorStatus status) =>
     [
         status.Name, FormatState(status.State), TimeText.FormatAge(status.Since),
         status.LastEvaluation is { } evaluation ? TimeText.Format(evaluation.Time) : "-",
@@ -87,16 +88,18 @@ internal static class MonitorPrinter
         Format(status.UndeliveredAlerts),
     ];
 
-    private static StyledText[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
+    private static MemoValue[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
     [
         limit.Text, limit.ValueText, limit.Case ?? "base case",
-        isCurrent || limit.Verdict != Verdict.Pass ? FormatVerdict(limit.Verdict) : StyledText.Yellow("not current"),
+        isCurrent || limit.Verdict != Verdict.Pass
+            ? FormatVerdict(limit.Verdict)
+            : new MemoValue("not current", Verdict.Undecided),
     ];
 
     private static string FormatInput(MonitorInput input) =>
         input.IsFixed ? $"{input.Instance} (fixed at version {Format(input.Version)})" : input.Instance;
 
-    private static StyledText[] CreateHistoryRow(MonitorEntry entry) =>
+    private static MemoValue[] CreateHistoryRow(MonitorEntry entry) =>
     [
         Format(entry.Number), TimeText.Format(entry.Time), FormatKind(entry.Kind), FormatState(entry.State),
         entry.Run ?? "-", string.Join(", ", entry.Alerts.Select(FormatAlert).DefaultIfEmpty("-")),
@@ -108,19 +111,19 @@ internal static class MonitorPrinter
     private static string FormatKind(MonitorEntryKind kind) =>
         kind == MonitorEntryKind.StateChange ? "change of status" : kind.ToString().ToLowerInvariant();
 
-    private static StyledText FormatVerdict(Verdict verdict) => verdict switch
+    private static MemoValue FormatVerdict(Verdict verdict) => verdict switch
     {
-        Verdict.Pass => StyledText.Green("pass"),
-        Verdict.Fail => StyledText.Red("fail"),
-        _ => StyledText.Yellow("undecided"),
+        Verdict.Pass => new("pass", Verdict.Pass),
+        Verdict.Fail => new("fail", Verdict.Fail),
+        _ => new("undecided", Verdict.Undecided),
     };
 
-    private static StyledText FormatState(MonitorState state) => state switch
+    private static MemoValue FormatState(MonitorState state) => state switch
     {
-        MonitorState.Pass => StyledText.Green("PASS"),
-        MonitorState.Fail or MonitorState.Error => StyledText.Red(state.ToString().ToUpperInvariant()),
-        MonitorState.NotTested => StyledText.Yellow("NOT TESTED"),
-        _ => StyledText.Yellow(state.ToString().ToUpperInvariant()),
+        MonitorState.Pass => new("PASS", Verdict.Pass),
+        MonitorState.Fail or MonitorState.Error => new(state.ToString().ToUpperInvariant(), Verdict.Fail),
+        MonitorState.NotTested => new("NOT TESTED", Verdict.Undecided),
+        _ => new(state.ToString().ToUpperInvariant(), Verdict.Undecided),
     };
 
     private static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);

@@ -45,11 +45,11 @@ internal static class OutcomePrinter
     public static string FormatValue(double value, UnitInfo? unit) => DisplayUnit.Format(value, unit);
 
     /// <summary>Formats a verdict with a symbol and a colour.</summary>
-    public static StyledText FormatVerdict(Verdict verdict) => verdict switch
+    public static MemoValue FormatVerdict(Verdict verdict) => verdict switch
     {
-        Verdict.Pass => StyledText.Green("✓ pass"),
-        Verdict.Fail => StyledText.Red("✗ FAIL"),
-        _ => StyledText.Yellow("? undecided"),
+        Verdict.Pass => new("✓ pass", Verdict.Pass),
+        Verdict.Fail => new("✗ FAIL", Verdict.Fail),
+        _ => new("? undecided", Verdict.Undecided),
     };
 
     /// <summary>Prints the memo, shortened to one screen.</summary>
@@ -57,7 +57,7 @@ internal static class OutcomePrinter
     {
         var outcome = data.Outcome;
         var memo = DecisionMemo.Create(data, runFolder);
-        Print(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutSummary(), terminal);
+        terminal.WriteLines(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutSummary());
     }
 
     /// <summary>Prints the whole memo, its appendix and the errors of cells.</summary>
@@ -68,7 +68,7 @@ internal static class OutcomePrinter
     {
         var data = new ReportData(outcome);
         var memo = DecisionMemo.Create(data, runFolder);
-        Print(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutDetails(), terminal);
+        terminal.WriteLines(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutDetails());
         Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Bold("Appendix"));
         foreach (var sentence in MemoAppendix.GetSentences(data, memo))
@@ -90,24 +90,6 @@ internal static class OutcomePrinter
         PrintFailed(outcome.Provenance.Run, outcome.Grid, failed.Take(MaxFailedCells), terminal);
         PrintOmittedCount("Failed cells", failed.Count - MaxFailedCells);
     }
-
-    private static void Print(IEnumerable<TextSpan[]> lines, Terminal terminal)
-    {
-        foreach (var line in lines)
-        {
-            terminal.WriteUnwrapped(line.Aggregate((StyledText)"", (text, span) => text + ToStyledText(span)));
-        }
-    }
-
-    private static StyledText ToStyledText(TextSpan span) => span switch
-    {
-        { Verdict: Verdict.Pass } => StyledText.Green(span.Text),
-        { Verdict: Verdict.Fail } => StyledText.Red(span.Text),
-        { Verdict: Verdict.Undecided } => StyledText.Yellow(span.Text),
-        { Emphasis: TextEmphasis.Strong } => StyledText.Bold(span.Text),
-        { Emphasis: TextEmphasis.Faint } => StyledText.Faint(span.Text),
-        _ => span.Text,
-    };
 
     /// <summary>Prints the error and the settings of each failed cell, and the command that replays it.</summary>
     public static void PrintFailed(string run, CellGrid grid, IEnumerable<CellResult> cells, Terminal terminal)
@@ -136,7 +118,7 @@ internal static class OutcomePrinter
                 FormatValue(
                     GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
 
-            var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<StyledText>)[m.Name, .. FormatStatistics(i)]);
+            var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<MemoValue>)[m.Name, .. FormatStatistics(i)]);
             terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);
         }
 

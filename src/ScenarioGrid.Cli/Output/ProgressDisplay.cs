@@ -1,3 +1,4 @@
+using ScenarioGrid.Reporting.Formatting;
 using Spectre.Console;
 
 namespace ScenarioGrid.Cli.Output;

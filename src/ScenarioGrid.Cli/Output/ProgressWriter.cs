@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Spectre.Console;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -147,81 +147,63 @@ internal sealed class Terminal
     public void HideProgress() => CloseProgress();
 
     /// <summary>Writes a paragraph to standard output.</summary>
-    public void WriteParagraph(StyledText text)
-    {
-        if (_screen is null)
-        {
-            Console.Out.WriteLine(text.ToString());
-            return;
-        }
-
-        _screen.Write(text.ToRenderable(_useStyles));
-        _screen.WriteLine();
-    }
-
-    /// <summary>Writes a line that is already laid out, or a command that must stay on one line.</summary>
-    public void WriteUnwrapped(StyledText text)
-    {
-        if (_screen is null || text.ToString().Length > Width)
-        {
-            Console.Out.WriteLine(text.ToString());
-            return;
-        }
-
-        WriteParagraph(text);
-    }
+    public void WriteParagraph(StyledText text) => WriteItem("", text);
 
     /// <summary>Writes a label and a text, whose wrapped lines are indented by the width of the label.</summary>
-    public void WriteItem(StyledText label, StyledText text)
-    {
-        if (_screen is null)
-        {
-            WriteParagraph(label + text);
-            return;
-        }
+    public void WriteItem(StyledText label, StyledText text) => WriteLines(
+        _screen is null ? [label + text] : new TextLayout(Width).LayOutParagraph(label, text).DefaultIfEmpty(label));
 
-        var grid = new Grid()
-            .AddColumn(new GridColumn { Width = label.ToString().Length, Padding = new Padding(0), NoWrap = true })
-            .AddColumn(new GridColumn { Padding = new Padding(0) });
-        _screen.Write(grid.AddRow(label.ToRenderable(_useStyles), text.ToRenderable(_useStyles)));
-    }
-
-    /// <summary>Writes a table to standard output.</summary>
+    /// <summary>Writes a table to standard output. Columns of numbers are aligned to the right.</summary>
     /// <param name="headings">The column headings.</param>
-    /// <param name="rows">The rows, each with one cell per heading.</param>
+    /// <param name="rows">The rows, each with one value per heading.</param>
     /// <param name="keyColumns">The number of leading columns to repeat if the table is too wide and is split.</param>
     public void WriteTable(
-        IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<StyledText>> rows, int keyColumns = 1)
-    {
-        var table = new TextTable(headings, rows);
-        if (_screen is null)
-        {
-            foreach (var line in table.ToPlainLines())
-            {
-                Console.Out.WriteLine(line);
-            }
+        IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<MemoValue>> rows, int keyColumns = 1) =>
+        WriteTable(MemoTable.FromValues(headings, rows) with { KeyColumns = keyColumns });
 
-            return;
+    /// <summary>Writes a table to standard output. An empty line precedes its caption, if it has one.</summary>
+    public void WriteTable(MemoTable table)
+    {
+        if (table.Caption is { } caption)
+        {
+            WriteLine();
+            WriteParagraph(StyledText.Bold(caption));
         }
 
-        foreach (var (index, grid) in table.ToGrids(_screen.Profile.Width, keyColumns, _useStyles).Index())
+        WriteLines(new TextLayout(Width).LayOutTable(table));
+    }
+
+    /// <summary>Writes lines that are already laid out. A longer line, such as a command, is not wrapped.</summary>
+    public void WriteLines(IEnumerable<StyledText> lines)
+    {
+        foreach (var line in lines)
         {
-            if (index > 0)
+            if (_screen is null || line.Length > Width)
             {
-                _screen.WriteLine();
+                Console.Out.WriteLine(line.ToString());
+                continue;
             }
 
-            _screen.Write(grid);
+            var paragraph = new Paragraph();
+            foreach (var (text, style) in line.Segments)
+            {
+                paragraph.Append(text.Replace('\t', ' '), _useStyles ? ToScreenStyle(style) : Style.Plain);
+            }
+
+            _screen.Write(paragraph);
+            _screen.WriteLine();
         }
     }
 
-    /// <summary>Writes an empty line, the caption of a table and the table to standard output.</summary>
-    public void WriteTable(FormattedTable table)
+    private static Style ToScreenStyle(TextStyle style) => style switch
     {
-        WriteLine();
-        WriteParagraph(StyledText.Bold(table.Caption));
-        WriteTable(table.Headings, table.Rows.Select(row => row.Select(text => (StyledText)text).ToArray()));
-    }
+        TextStyle.Bold => new Style(decoration: Decoration.Bold),
+        TextStyle.Faint => new Style(decoration: Decoration.Dim),
+        TextStyle.Green => new Style(Color.Green),
+        TextStyle.Red => new Style(Color.Red),
+        TextStyle.Yellow => new Style(Color.Olive),
+        _ => Style.Plain,
+    };
 
     private static ProgressWriter CreateWriter(ProgressMode mode) =>
         new(mode, TimeProvider.System, line => Console.Error.WriteLine(line));

@@ -2,7 +2,6 @@ using System.Globalization;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Backtesting;
 
@@ -15,13 +14,13 @@ public sealed class BacktestText(BacktestResult result)
     private const int MinEventsForDominance = 3;
 
     /// <summary>One row per event.</summary>
-    public FormattedTable Events => new(
+    public MemoTable Events => new(
         $"Debt of {result.Lender} that was liquidated in each event, in USD",
         ["Event", "Debt", "Passive", "Predicted", "5 %", "95 %", "Actual", "In range", "CRPS"],
         [.. result.Events.Select(FormatEvent)]);
 
     /// <summary>One row per kind of forecast.</summary>
-    public FormattedTable Scores
+    public MemoTable Scores
     {
         get
         {

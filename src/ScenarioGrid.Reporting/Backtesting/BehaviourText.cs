@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.MarketData;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Backtesting;
 
@@ -27,13 +26,13 @@ public sealed class BehaviourText(BehaviourFit fit)
     }
 
     /// <summary>One row per event, in dollars.</summary>
-    public FormattedTable Events => new(
+    public MemoTable Events => new(
         "Debt at risk and the borrowers' response, in USD",
         ["Event", "Accounts at risk", "Debt at risk", "Liquidated", "Sold", "Paid in"],
         [.. fit.Events.Select(FormatEvent)]);
 
     /// <summary>One row per fitted parameter.</summary>
-    public FormattedTable Parameters => new(
+    public MemoTable Parameters => new(
         "Fitted parameters, with standard errors that treat each event as a cluster",
         ["Parameter", "Estimate", "Standard error", "95 % interval", "Events"],
         [.. Fitted.Select(parameter => FormatParameter(parameter.Name, parameter.Estimate))]);

@@ -1,6 +1,7 @@
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
@@ -30,7 +31,7 @@ internal sealed class MarkdownReport : ReportFormat
         paragraphs.AddRange(memo.BlocksAfterChart.SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.Add(string.Join('\n', MemoAppendix.GetSentences(data, memo).Select(text => $"- {Escape(text)}")));
-        paragraphs.AddRange(MemoAppendix.GetTables(data).SelectMany(Format));
+        paragraphs.AddRange(MemoAppendix.GetTables(data).Select(Format));
         paragraphs.Add("</details>\n");
         to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs)));
     }
@@ -40,21 +41,13 @@ internal sealed class MarkdownReport : ReportFormat
         yield return $"### {block.Title}";
         foreach (var table in block.Tables)
         {
-            var rows = table.Rows.Select(row => row.Values.Select(Format));
-            yield return FormatTable(table.Columns, rows);
+            yield return Format(table);
         }
 
         if (block.Notes.Count > 0)
         {
             yield return string.Join('\n', block.Notes.Select(Format));
         }
-    }
-
-    private static IEnumerable<string> Format(FormattedTable table)
-    {
-        var columns = table.Headings.Select((heading, index) => new MemoColumn(heading, index >= table.TextColumns));
-        var rows = table.Rows.Select(row => row.Select(Escape));
-        return [$"**{Escape(table.Caption)}**", FormatTable([.. columns], rows)];
     }
 
     private static string Format(MemoValue value) =>
@@ -67,12 +60,14 @@ internal sealed class MarkdownReport : ReportFormat
         return $"- **{note.Label}:** {Escape(note.Text)}{command}";
     }
 
-    private static string FormatTable(IReadOnlyList<MemoColumn> columns, IEnumerable<IEnumerable<string>> rows)
+    private static string Format(MemoTable table)
     {
-        var headings = columns.Select(column => Escape(column.Heading));
-        var alignments = columns.Select(column => column.IsNumeric ? "--:" : "---");
+        var headings = table.Columns.Select(column => Escape(column.Heading));
+        var alignments = table.Columns.Select(column => column.IsNumeric ? "--:" : "---");
+        var rows = table.Rows.Select(row => row.Values.Select(Format));
         var lines = rows.Prepend(alignments).Prepend(headings).Select(row => $"| {string.Join(" | ", row)} |");
-        return string.Join('\n', lines);
+        var caption = table.Caption is null ? "" : $"**{Escape(table.Caption)}**\n\n";
+        return caption + string.Join('\n', lines);
     }
 
     /// <summary>Escapes text so that none of it is interpreted as Markdown, HTML or a formula.</summary>

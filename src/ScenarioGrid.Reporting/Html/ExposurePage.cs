@@ -2,6 +2,7 @@ using System.Text;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Reporting.Summary;
@@ -50,7 +51,7 @@ public sealed class ExposurePage : IDocumentView
             Sentences = [.. warnings.Select(warning => warning.ToString())],
         };
         List<FiguresView> sections = [summary, input];
-        void Add(string id, string title, Chart? chart, params FormattedTable[] tables) =>
+        void Add(string id, string title, Chart? chart, params MemoTable[] tables) =>
             sections.Add(new FiguresView(id, title, title) { Chart = chart, Tables = tables });
 
         Add("moves", "Price moves", ExposureCharts.CreatePriceMoves(exposure), text.PriceMoves, text.Shortfalls);

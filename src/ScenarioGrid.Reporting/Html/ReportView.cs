@@ -1,4 +1,5 @@
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Reporting.Summary;
@@ -48,7 +49,7 @@ public sealed class ReportView : IDocumentView
 
     private static FiguresView CreateTimeStepSection(ReportData data)
     {
-        List<FormattedTable> tables = [.. TimeStepText.GetTables(data.Campaign, data.Assessment)];
+        List<MemoTable> tables = [.. TimeStepText.GetTables(data.Campaign, data.Assessment)];
         return new FiguresView("time-step", "Time step", "Time step")
         {
             Sentences =

@@ -43,13 +43,13 @@ public sealed class ConsoleMemo
     }
 
     /// <summary>Returns the lines of the whole memo. Only commands can exceed the width.</summary>
-    public IReadOnlyList<TextSpan[]> LayOutDetails()
+    public IReadOnlyList<StyledText> LayOutDetails()
     {
-        List<TextSpan[]> lines = [.. LayOutVerdict(), .. LayOut(_warnings, _warnings.Count, isSummary: false)];
+        List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, _warnings.Count, isSummary: false)];
         foreach (var block in _sections.Where(section => section.Count > 0).GroupBy(section => section.Block))
         {
-            lines.AddRange([], [new TextSpan(block.Key.Title, TextEmphasis.Strong)]);
-            lines.AddRange(block.SelectMany(section => LayOut(section, section.Count, isSummary: false).Prepend([]))
+            lines.AddRange("", StyledText.Bold(block.Key.Title));
+            lines.AddRange(block.SelectMany(section => LayOut(section, section.Count, isSummary: false).Prepend(""))
                 .Skip(1));
         }
 
@@ -57,7 +57,7 @@ public sealed class ConsoleMemo
     }
 
     /// <summary>Returns at most <see cref="MaxLines"/> lines, with as many rows and notes as fit.</summary>
-    public IReadOnlyList<TextSpan[]> LayOutSummary()
+    public IReadOnlyList<StyledText> LayOutSummary()
     {
         var counts = _sections.Append(_warnings).ToDictionary(section => section, _ => 0);
         foreach (var (section, target) in GetPriorities())
@@ -95,9 +95,9 @@ public sealed class ConsoleMemo
         return order.Concat(_sections.Where(s => s.Block != _memo.Method).Select(section => (section, MaxLines)));
     }
 
-    private List<TextSpan[]> LayOutSummary(Dictionary<Section, int> counts)
+    private List<StyledText> LayOutSummary(Dictionary<Section, int> counts)
     {
-        List<TextSpan[]> lines = [.. LayOutVerdict(), .. LayOut(_warnings, counts[_warnings], isSummary: true)];
+        List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, counts[_warnings], isSummary: true)];
 
         // The notes of the later blocks are collected below their tables, which saves empty lines.
         var shown = _sections.Where(section => counts[section] > 0).OrderBy(section => IsLateNotes(section) ? 1 : 0);
@@ -106,7 +106,7 @@ public sealed class ConsoleMemo
         {
             if (section.Table is not null || (IsLateNotes(section) && !hasLateNotes))
             {
-                lines.Add([]);
+                lines.Add("");
             }
 
             hasLateNotes = IsLateNotes(section);
@@ -114,8 +114,7 @@ public sealed class ConsoleMemo
         }
 
         var byPath = ShellCommand.Format(["show", _runFolder ?? _run, "--details"]);
-        var command = new TextSpan(
-            byPath.Length <= _width - LabelWidth ? byPath : ShellCommand.Format(["show", _run, "--details"]));
+        var command = byPath.Length <= _width - LabelWidth ? byPath : ShellCommand.Format(["show", _run, "--details"]);
         lines.AddRange(_layout.LayOutParagraph(CreateLabel("Full memo"), command));
         return lines;
     }
@@ -123,7 +122,7 @@ public sealed class ConsoleMemo
     private bool IsLateNotes(Section section) =>
         section.Table is null && _memo.BlocksAfterChart.Contains(section.Block);
 
-    private List<TextSpan[]> LayOutVerdict()
+    private List<StyledText> LayOutVerdict()
     {
         var verdict = _memo.Status switch
         {
@@ -131,51 +130,66 @@ public sealed class ConsoleMemo
             RunStatus.Fail => Verdict.Fail,
             _ => Verdict.Undecided,
         };
-        var status = new TextSpan($"{VerdictText.Label(_memo.Status)}: ", TextEmphasis.Strong, verdict);
-        var noLabel = new TextSpan("");
+        var status = StyledText.From(new MemoValue($"{VerdictText.Label(_memo.Status)}: ", verdict));
         var morePaths = _memo.MorePaths is { } note ? LayOut(note, isWarning: false, isSummary: false) : [];
         return
         [
-            .. _layout.LayOutParagraph(noLabel, new TextSpan($"{_run}: {_memo.Scope}", TextEmphasis.Faint)),
-            .. _layout.LayOutParagraph(status, new TextSpan(_memo.Title, TextEmphasis.Strong)),
-            .. _layout.LayOutParagraph(noLabel, new TextSpan(string.Join(' ', _memo.Verdict))),
+            .. _layout.LayOutParagraph("", StyledText.Faint(JoinLines($"{_run}: {_memo.Scope}"))),
+            .. _layout.LayOutParagraph(status, StyledText.Bold(JoinLines(_memo.Title))),
+            .. _layout.LayOutParagraph("", JoinLines(string.Join(' ', _memo.Verdict))),
             .. morePaths,
         ];
     }
 
     /// <summary>Lays out the first rows or notes of a section, and counts important omissions.</summary>
-    private List<TextSpan[]> LayOut(Section section, int count, bool isSummary)
+    private List<StyledText> LayOut(Section section, int count, bool isSummary)
     {
-        List<TextSpan[]> lines = section.Table is { } table
-            ? [.. _layout.LayOutTable(table, count)]
+        List<StyledText> lines = section.Table is { } table
+            ? [.. _layout.LayOutTable(Shorten(table, count))]
             : [.. section.Block.Notes.Take(count).SelectMany(note => LayOut(note, section == _warnings, isSummary))];
         var isDecisive = section == _warnings
             || (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block));
         if (isDecisive && count < section.Count)
         {
             var omitted = Prose.Count(section.Count - count, section == _warnings ? "more warning" : "more row");
-            lines.Add([new TextSpan($"({omitted} in the full memo)", TextEmphasis.Faint)]);
+            lines.Add(StyledText.Faint($"({omitted} in the full memo)"));
         }
 
         return lines;
     }
 
-    private IEnumerable<TextSpan[]> LayOut(MemoNote note, bool isWarning, bool isSummary)
+    private IEnumerable<StyledText> LayOut(MemoNote note, bool isWarning, bool isSummary)
     {
-        var label = isWarning ? new TextSpan($"{note.Label}: ", Verdict: Verdict.Undecided) : CreateLabel(note.Label);
+        var label = isWarning ? StyledText.Yellow($"{note.Label}: ") : CreateLabel(note.Label);
         var fits = note.Command?.Length <= _width - LabelWidth;
         if (isSummary && note == _memo.Reproduction.Notes[0])
         {
-            return fits ? [[CreateLabel("Reproduce"), new TextSpan(note.Command!)]] : [];
+            return fits ? [CreateLabel("Reproduce") + note.Command!] : [];
         }
 
-        var lines = _layout.LayOutParagraph(label, new TextSpan(note.Text));
+        var lines = _layout.LayOutParagraph(label, JoinLines(note.Text));
         return note.Command is null || (isSummary && !fits)
             ? lines
-            : lines.Append([new TextSpan(new string(' ', LabelWidth) + note.Command)]);
+            : lines.Append(new string(' ', LabelWidth) + note.Command);
     }
 
-    private static TextSpan CreateLabel(string text) => new($"{text} ".PadRight(LabelWidth), TextEmphasis.Faint);
+    private static StyledText CreateLabel(string text) => StyledText.Faint($"{text} ".PadRight(LabelWidth));
+
+    /// <summary>Replaces white space with single spaces, so that text from a campaign cannot start a line.</summary>
+    private static string JoinLines(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Returns the first rows of a table, without the columns that are empty in these rows.</summary>
+    private static MemoTable Shorten(MemoTable table, int rowCount)
+    {
+        var shortened = new TableBuilder<MemoRow>(table.Rows.Take(rowCount));
+        foreach (var (index, column) in table.Columns.Index())
+        {
+            shortened.Add(column, row => row.Values[index]);
+        }
+
+        return shortened.Build()[0];
+    }
 
     /// <summary>One table of a block or, without a table, its notes.</summary>
     private sealed class Section(MemoBlock block, MemoTable? table)

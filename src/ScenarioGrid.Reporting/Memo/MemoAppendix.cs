@@ -27,13 +27,13 @@ public static class MemoAppendix
     ];
 
     /// <summary>Returns the Pareto frontier, the results with passive borrowers and the feedback loops.</summary>
-    public static IEnumerable<FormattedTable> GetTables(ReportData data)
+    public static IEnumerable<MemoTable> GetTables(ReportData data)
     {
-        var feedback = new FormattedTable(
+        var feedback = new MemoTable(
             $"Liquidation feedback loops (means over {DiagnosticReruns.GetPathCount(data.Campaign)} paths)",
             FeedbackText.Headings,
-            [.. FeedbackText.GetRows(data).Select(row => row.Texts)], TextColumns: 2);
-        FormattedTable[] tables =
+            [.. FeedbackText.GetRows(data).Select(row => row.Texts)], textColumns: 2);
+        MemoTable[] tables =
             [CreateFrontier(new MemoContext(data, null)), .. PassiveBorrowerText.GetTables(data), feedback];
         return tables.Where(table => table.Rows.Count > 0);
     }
@@ -43,7 +43,7 @@ public static class MemoAppendix
         && data.Cells.Any(cell => data.IsOnFrontier(cell.Index));
 
     /// <summary>Lists the frontier, and the memo's configurations and presets even if they are dominated.</summary>
-    private static FormattedTable CreateFrontier(MemoContext context)
+    private static MemoTable CreateFrontier(MemoContext context)
     {
         var data = context.Data;
         var members = data.Cells.Where(cell => data.IsOnFrontier(cell.Index)).ToList();
@@ -76,6 +76,6 @@ public static class MemoAppendix
             .. context.Objectives.Select(objective => objective.Label), context.Limits.Count > 0 ? "Verdict" : "",
         ];
         var rows = members.Count == 0 || data.Cells.Count == 1 ? [] : shown.OrderBy(cell => cell.Index).ToList();
-        return new FormattedTable(caption, headings, [.. rows.Select(CreateRow)], TextColumns: 2);
+        return new MemoTable(caption, headings, [.. rows.Select(CreateRow)], textColumns: 2);
     }
 }

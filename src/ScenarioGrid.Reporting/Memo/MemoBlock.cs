@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -24,30 +24,3 @@ public sealed record MemoNote(string Label, string Text)
     /// <summary>A shell command that follows the text, or null.</summary>
     public string? Command { get; init; }
 }
-
-/// <summary>A table of formatted values. The first column names the rows.</summary>
-/// <param name="Columns">The columns.</param>
-/// <param name="Rows">The rows, most important first.</param>
-public sealed record MemoTable(IReadOnlyList<MemoColumn> Columns, IReadOnlyList<MemoRow> Rows);
-
-/// <summary>A column of a <see cref="MemoTable"/>.</summary>
-/// <param name="Heading">The heading.</param>
-/// <param name="IsNumeric">True if the values are aligned to the right.</param>
-public sealed record MemoColumn(string Heading, bool IsNumeric = false)
-{
-    /// <summary>True if a narrow layout may leave the column out.</summary>
-    public bool IsOptional { get; init; }
-}
-
-/// <summary>A row of a <see cref="MemoTable"/>.</summary>
-/// <param name="Values">One value per column.</param>
-public sealed record MemoRow(IReadOnlyList<MemoValue> Values)
-{
-    /// <summary>The number of the cell that the row describes, for links. It is null for other rows.</summary>
-    public long? Cell { get; init; }
-}
-
-/// <summary>One entry of a <see cref="MemoTable"/>.</summary>
-/// <param name="Text">The text, which is complete without colour. It may be empty.</param>
-/// <param name="Verdict">The verdict by which to colour the text, or null for none.</param>
-public sealed record MemoValue(string Text, Verdict? Verdict = null);

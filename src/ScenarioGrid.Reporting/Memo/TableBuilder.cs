@@ -1,3 +1,5 @@
+using ScenarioGrid.Reporting.Formatting;
+
 namespace ScenarioGrid.Reporting.Memo;
 
 /// <summary>Builds a <see cref="MemoTable"/> column by column from one item per row.</summary>

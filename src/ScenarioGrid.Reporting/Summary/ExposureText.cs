@@ -58,51 +58,51 @@ public sealed class ExposureText(BookExposure exposure)
     }
 
     /// <summary>The totals of each asset, largest first.</summary>
-    public FormattedTable Assets => new(
+    public MemoTable Assets => new(
         "Assets, in USD. The mean threshold is that of the positions, including e-mode",
         ["asset", "follows", "price", "threshold", "mean threshold", "supplied", "borrowed"],
         [.. exposure.Assets.OrderByDescending(asset => asset.Supplied + asset.Borrowed).Select(FormatAsset)],
-        TextColumns: 2);
+        textColumns: 2);
 
     /// <summary>The accounts with the most debt.</summary>
-    public FormattedTable LargestAccounts => new(
+    public MemoTable LargestAccounts => new(
         "Largest borrowers, in USD, and the smallest move of all volatile assets, or of one, that liquidates each",
         ["account", "mainly supplies", "mainly owes", "supplied", "debt", "share", "health", "all assets", "one asset"],
         [.. exposure.LargestAccounts.Select(FormatAccount)],
-        TextColumns: 3);
+        textColumns: 3);
 
     /// <summary>The distribution of health factors.</summary>
-    public FormattedTable Health => new(
+    public MemoTable Health => new(
         "Borrowers by health factor, with their debt in USD",
         ["health factor", "accounts", "debt", "share"],
         [.. exposure.Health.Select(FormatBand)]);
 
     /// <summary>The liquidatable debt after moves of the price factors.</summary>
-    public FormattedTable PriceMoves => Tabulate(
+    public MemoTable PriceMoves => Tabulate(
         "Liquidatable debt in USD after one factor moves and the others stay (all: every factor but USD)", "factor",
         exposure.PriceMoves, ShownMoves, FormatMove);
 
     /// <summary>The debt above collateral after moves of the price factors.</summary>
-    public FormattedTable Shortfalls => PriceMoves with
+    public MemoTable Shortfalls => PriceMoves with
     {
         Caption = "Debt above collateral in USD after the same moves",
         Rows = FormatCurves(exposure.PriceMoves, ShownMoves, risk => risk.DebtAboveCollateral),
     };
 
     /// <summary>The liquidatable debt after moves of single assets.</summary>
-    public FormattedTable Depegs => Tabulate(
+    public MemoTable Depegs => Tabulate(
         "Liquidatable debt in USD after a depeg: one asset moves and all other prices stay", "asset",
         exposure.Depegs, ShownDepegs, FormatMove);
 
     /// <summary>The debt above collateral after moves of single assets.</summary>
-    public FormattedTable DepegShortfalls => Depegs with
+    public MemoTable DepegShortfalls => Depegs with
     {
         Caption = "Debt above collateral in USD after the same depegs",
         Rows = FormatCurves(exposure.Depegs, ShownDepegs, risk => risk.DebtAboveCollateral),
     };
 
     /// <summary>The liquidatable debt after cuts of thresholds.</summary>
-    public FormattedTable ThresholdCuts => Tabulate(
+    public MemoTable ThresholdCuts => Tabulate(
         "Liquidatable debt in USD after a liquidation threshold is cut, in e-mode too", "asset",
         exposure.ThresholdCuts, [0.01, 0.02, 0.03, 0.05, 0.1], cut => $"-{QuantityFormat.Number(100 * cut)} pt");
 
@@ -140,16 +140,16 @@ public sealed class ExposureText(BookExposure exposure)
         Percent(total.Asset.Threshold), Percent(total.MeanThreshold), Amount(total.Supplied), Amount(total.Borrowed),
     ];
 
-    private static FormattedTable Tabulate(
+    private static MemoTable Tabulate(
         string caption, string subject, IReadOnlyList<RiskCurve> curves, double[] changes, Func<double, string> format)
     {
         var rows = FormatCurves(curves, changes, risk => risk.LiquidatableDebt);
-        return new FormattedTable(caption, [subject, .. changes.Select(format)], rows);
+        return new MemoTable(caption, [subject, .. changes.Select(format)], []) { Rows = rows };
     }
 
-    private static string[][] FormatCurves(
+    private static MemoRow[] FormatCurves(
         IReadOnlyList<RiskCurve> curves, double[] changes, Func<DebtAtRisk, double> select) =>
-        [.. curves.Select(curve => changes.Select(x => Amount(select(curve.At(x)))).Prepend(curve.Name).ToArray())];
+        [.. curves.Select(curve => new MemoRow([curve.Name, .. changes.Select(x => Amount(select(curve.At(x))))]))];
 
     private string[] FormatAccount(AccountExposure account) =>
     [

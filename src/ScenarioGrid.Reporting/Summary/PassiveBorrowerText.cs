@@ -13,9 +13,9 @@ public static class PassiveBorrowerText
 {
     /// <summary>Returns a table of objectives and limits for each cell that has a result with passive borrowers.
     /// </summary>
-    public static IEnumerable<FormattedTable> GetTables(ReportData data) => data.Outcome.Passive
+    public static IEnumerable<MemoTable> GetTables(ReportData data) => data.Outcome.Passive
         .Where(comparison => comparison.Passive is not null)
-        .Select(comparison => new FormattedTable(
+        .Select(comparison => new MemoTable(
             $"With passive borrowers: {Name(data, comparison.Assumed.Index)}, base case",
             ["Objective or limit", "Assumed behaviour", "Passive borrowers"],
             [.. GetObjectiveRows(data, comparison), .. GetLimitRows(data, comparison)]))

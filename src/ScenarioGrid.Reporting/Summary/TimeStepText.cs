@@ -80,13 +80,13 @@ public static class TimeStepText
         .Prepend($"Each path has {campaign.Grid.Describe()}.");
 
     /// <summary>Returns a table of the means on both grids for every case that was compared.</summary>
-    internal static IEnumerable<FormattedTable> GetTables(Campaign campaign, RunAssessment assessment) =>
+    internal static IEnumerable<MemoTable> GetTables(Campaign campaign, RunAssessment assessment) =>
         (assessment.TimeStep?.Cases ?? [])
         .Where(result => result.Means.Count > 0)
         .Select(result => CreateTable(campaign, Prose.Capitalise(DescribeCase(campaign, result)), result.Means));
 
     /// <summary>Returns a table of the means on both grids.</summary>
-    public static FormattedTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
+    public static MemoTable CreateTable(Campaign campaign, string caption, IEnumerable<MeanComparison> means)
     {
         string[] CreateRow(MeanComparison mean)
         {
@@ -97,7 +97,7 @@ public static class TimeStepText
         }
 
         string[] headings = ["mean of", "own grid", "finer grid", "standard error", "tolerance", "result"];
-        return new FormattedTable(caption, headings, [.. means.Select(CreateRow)]);
+        return new MemoTable(caption, headings, [.. means.Select(CreateRow)]);
     }
 
     /// <summary>Returns the reason why the check makes a run undecided, or null if it does not.</summary>

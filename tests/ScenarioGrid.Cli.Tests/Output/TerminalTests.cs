@@ -1,4 +1,5 @@
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Reporting.Formatting;
 using Spectre.Console;
 
 namespace ScenarioGrid.Cli.Tests.Output;

@@ -8,6 +8,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Storage;
 
@@ -176,7 +177,7 @@ internal static class CompareCommand
         else
         {
             terminal.WriteTable(["SETTING", from, to],
-                [.. comparison.Settings.Select(s => (IReadOnlyList<StyledText>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
+                [.. comparison.Settings.Select(s => (IReadOnlyList<MemoValue>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
         }
 
         Terminal.WriteLine();
@@ -187,11 +188,11 @@ internal static class CompareCommand
             Terminal.WriteLine();
             terminal.WriteTable(["FAIL IF", "VERDICT"],
                 [.. comparison.Limits.Select(l =>
-                    (IReadOnlyList<StyledText>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
+                    (IReadOnlyList<MemoValue>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }
     }
 
-    private static IReadOnlyList<StyledText> CreateRow(ComparedMeasure measure) =>
+    private static IReadOnlyList<MemoValue> CreateRow(ComparedMeasure measure) =>
     [
         measure.Label,
         OutcomePrinter.FormatValue(measure.From.Value, measure.Unit),
@@ -201,10 +202,10 @@ internal static class CompareCommand
         FormatChange(measure),
     ];
 
-    private static StyledText FormatChange(ComparedMeasure measure) => measure.Change switch
+    private static MemoValue FormatChange(ComparedMeasure measure) => measure.Change switch
     {
-        Change.Better => StyledText.Green(measure.ChangeText),
-        Change.Worse => StyledText.Red(measure.ChangeText),
+        Change.Better => new(measure.ChangeText, Verdict.Pass),
+        Change.Worse => new(measure.ChangeText, Verdict.Fail),
         _ => measure.ChangeText,
     };
 

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -127,13 +128,13 @@ internal static class ReverseStressCommand
     }
 
     /// <summary>Returns the row for one uncertainty that is stressed on its own.</summary>
-    private static IReadOnlyList<StyledText> CreateRow(ReverseStressResult result, int index)
+    private static IReadOnlyList<MemoValue> CreateRow(ReverseStressResult result, int index)
     {
         var text = result.CreateText();
         string Format(double severity) => text.FormatValue(index, severity);
 
         var direction = result.Directions[index];
-        StyledText[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
+        MemoValue[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
         if (result.SingleStresses[index] is not { } point)
         {
             var maxSeverity = Math.Min(direction.MaxSeverity, ReverseStressSearch.MaxDistance);

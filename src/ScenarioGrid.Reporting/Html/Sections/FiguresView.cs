@@ -1,6 +1,6 @@
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
@@ -21,5 +21,5 @@ public sealed class FiguresView(string id, string menuLabel, string title)
 
     public FigureView? Figure => Chart is null ? null : FigureView.FromChart(Chart);
 
-    public IReadOnlyList<FormattedTable> Tables { get; init; } = [];
+    public IReadOnlyList<MemoTable> Tables { get; init; } = [];
 }

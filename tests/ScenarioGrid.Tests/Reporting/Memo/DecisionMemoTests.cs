@@ -142,14 +142,6 @@ public class DecisionMemoTests
     }
 
     [Fact]
-    public void A_line_does_not_break_between_a_figure_and_its_unit()
-    {
-        var lines = new TextLayout(14).LayOutParagraph(new TextSpan(""), new TextSpan("the limit is < 8M USD or 5 %"));
-
-        Assert.Equal(["the limit is", "< 8M USD or", "5 %"], lines.Select(line => line[1].Text));
-    }
-
-    [Fact]
     public void A_tactic_that_breaks_the_current_configuration_is_shown_with_its_figures_and_command()
     {
         var tactic = CreateTactic(cell: 2, loss: 24e6, profit: 5e6, Verdict.Fail);

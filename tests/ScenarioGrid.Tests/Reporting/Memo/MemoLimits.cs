@@ -26,7 +26,7 @@ internal static partial class MemoLimits
     }
 
     public static string[] GetSummary(DecisionMemo memo, string run = "run-01") =>
-        [.. new ConsoleMemo(memo, run).LayOutSummary().Select(line => string.Concat(line.Select(span => span.Text)))];
+        [.. new ConsoleMemo(memo, run).LayOutSummary().Select(line => line.ToString())];
 
     [GeneratedRegex(@"\S*\w\S*")]
     private static partial Regex Word();
