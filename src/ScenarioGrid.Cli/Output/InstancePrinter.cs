@@ -114,7 +114,8 @@ internal static class InstancePrinter
         if (answers.Exposure is { } exposure)
         {
             PrintTable("Debt by health factor", ["health factor", exposure.IsFullBook ? "accounts" : "rows", "debt"],
-                exposure.Health, row => [FormatRange(row), FormatNumber(row.Accounts), FormatUsd(row.Debt)], terminal);
+                exposure.Health,
+                row => [FormatRange(row), FormatNumber(row.Accounts), Figures.FormatDollars(row.Debt)], terminal);
             var moves = exposure.PriceMoves.Where(row => s_shownMoves.Contains(Math.Round(100 * row.Move)));
             PrintTable("Debt at risk after a price move (--output json has further moves)",
                 ["factor", "move", "liquidatable debt", "debt above collateral"], [.. moves], CreateMoveRow, terminal);
@@ -122,7 +123,8 @@ internal static class InstancePrinter
 
         PrintTable("Price impact of an immediate sale", ["sale", "price impact", "slippage"],
             answers.Depth?.Sales ?? [],
-            sale => [FormatUsd(sale.Size), FormatShare(sale.PriceImpact), FormatShare(sale.Slippage)], terminal);
+            sale => [Figures.FormatDollars(sale.Size), FormatShare(sale.PriceImpact), FormatShare(sale.Slippage)],
+            terminal);
     }
 
     private static void PrintVersions(InstanceDetails details, Terminal terminal) => PrintTable(
@@ -147,7 +149,10 @@ internal static class InstancePrinter
     ];
 
     private static MemoValue[] CreateMoveRow(DebtAfterMove row) =>
-        [row.Factor, FormatShare(row.Move), FormatUsd(row.LiquidatableDebt), FormatUsd(row.DebtAboveCollateral)];
+    [
+        row.Factor, FormatShare(row.Move), Figures.FormatDollars(row.LiquidatableDebt),
+        Figures.FormatDollars(row.DebtAboveCollateral),
+    ];
 
     private static MemoValue FormatRefresh(RefreshStatus? refresh)
     {
@@ -169,7 +174,5 @@ internal static class InstancePrinter
 
     private static string FormatNumber(long? number) => number?.ToString(CultureInfo.InvariantCulture) ?? "-";
 
-    private static string FormatUsd(double amount) => QuantityFormatter.Format(amount, Usd.Info);
-
-    private static string FormatShare(double share) => QuantityFormatter.Format(share, Fraction.Info);
+    private static string FormatShare(double share) => Figures.Format(share, Fraction.Info);
 }

@@ -80,8 +80,9 @@ internal static class LargeRunPrinter
             }
 
             var objective = campaign.Objectives[o];
-            var value = OutcomePrinter.FormatValue(
-                cell.Objectives[o].Value, campaign.GetUnit(objective.Measure, objective.Statistic));
+            var value = Figures.Format(
+                cell.Objectives[o].Value, campaign.GetUnit(objective.Measure, objective.Statistic),
+                Figures.GetLimits(campaign, objective.Measure, objective.Statistic));
             Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"best {objective.Text(campaign)}: {value} in {cell.Title} ")
                 + $"({OutcomePrinter.FormatSettings(folder.Grid, cell.Settings)})");

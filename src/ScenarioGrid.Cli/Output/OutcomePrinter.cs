@@ -41,9 +41,6 @@ internal static class OutcomePrinter
         }
     }
 
-    /// <summary>Formats a value with its unit.</summary>
-    public static string FormatValue(double value, UnitInfo? unit) => DisplayUnit.Format(value, unit);
-
     /// <summary>Formats a verdict with a symbol and a colour.</summary>
     public static MemoValue FormatVerdict(Verdict verdict) => verdict switch
     {
@@ -115,8 +112,9 @@ internal static class OutcomePrinter
             Terminal.WriteLine($"cell {result.Cell}");
             var campaign = outcome.Campaign;
             IEnumerable<string> FormatStatistics(int measure) => campaign.Statistics.Select(statistic =>
-                FormatValue(
-                    GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic)));
+                Figures.Format(
+                    GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic),
+                    Figures.GetLimits(campaign, measure, statistic)));
 
             var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<MemoValue>)[m.Name, .. FormatStatistics(i)]);
             terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);

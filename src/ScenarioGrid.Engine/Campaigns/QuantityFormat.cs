@@ -1,9 +1,10 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
-/// <summary>The formatting of numbers with units for display.</summary>
+/// <summary>The formatting of settings and other inputs with their units.</summary>
 public static class QuantityFormat
 {
     /// <summary>The text for an undefined value, such as a measure of an event that never occurred.</summary>
@@ -62,6 +63,26 @@ public static class QuantityFormat
     /// <summary>Formats the value of a parameter, which is "none" for a limit that is not set.</summary>
     public static string Setting(double value, UnitInfo? unit, UnitSuffix suffix) =>
         value is Quantity.None ? Quantity.NoneText : Text(value, unit, suffix);
+
+    /// <summary>Formats an input that has no suffix of its own. A rate gets its usual one, as in "93 %/yr".</summary>
+    public static string Input(double value, UnitInfo? unit) => value switch
+    {
+        double.NaN => NoData,
+        double.PositiveInfinity => "\u221e",
+        double.NegativeInfinity => "\u2212\u221e",
+        _ when ChooseRateSuffix(unit, Math.Abs(value)) is { Suffix: not null } suffix => Text(value, unit, suffix),
+        _ => Text(value, unit),
+    };
+
+    /// <summary>Returns true for a unit such as "1/yr" or "1/s".</summary>
+    public static bool IsRate([NotNullWhen(true)] UnitInfo? unit) => unit?.Symbol is ['1', '/', ..];
+
+    /// <summary>Chooses a multiple per year for a rate from 1,000 % upwards, and otherwise a percentage.</summary>
+    /// <returns>The suffix, or the default value if the unit is not a rate or has no such suffix.</returns>
+    public static UnitSuffix ChooseRateSuffix(UnitInfo? unit, double size) => IsRate(unit)
+        ? unit.Suffixes.FirstOrDefault(
+            a => size >= 10 && a.Suffix == "/yr", unit.Suffixes.FirstOrDefault(a => a.Suffix.StartsWith('%')))
+        : default;
 
     /// <summary>Formats the value of a parameter so that it parses back to exactly the same number.</summary>
     public static string Exact(double value, UnitInfo unit)

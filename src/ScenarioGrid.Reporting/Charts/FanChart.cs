@@ -63,7 +63,7 @@ internal static class FanChart
             Head = [$"time ({time.Name})", "1 %", "99 %", "5 %", "95 %", "25 %", "75 %", "median"],
             Notes =
             [
-                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {QuantityFormatter.FormatDuration(o.Seconds)}"),
+                .. Onsets(data).Select(o => $"{o.Number} {o.Name} at {Prose.Duration(o.Seconds)}"),
                 .. constant.Count == 0 ? Array.Empty<string>() : [$"unchanged: {string.Join(", ", constantTexts)}"],
             ],
             Height = 340,
@@ -73,8 +73,8 @@ internal static class FanChart
     private static string FormatConstant(ReportData data, CellSeries series)
     {
         var measure = data.Campaign.IndexOfMeasure(series.Measure);
-        var unit = measure >= 0 ? data.Campaign.Measures[measure].Port.Unit : null;
-        return DisplayUnit.Format(series.Quantiles[0][0], unit);
+        var unit = measure >= 0 ? data.Campaign.Measures[measure].Port.Unit : Fraction.Info;
+        return Figures.Format(series.Quantiles[0][0], unit);
     }
 
     private static string GetLabel(ReportData data, CellSeries series) =>

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -36,7 +37,8 @@ public static class ComparedMeasureText
     private static string FormatSigned(double value, UnitInfo unit) => value switch
     {
         0 => "none",
-        > 0 => "+" + DisplayUnit.FormatDifference(value, unit),
-        _ => DisplayUnit.FormatDifference(value, unit),
+        > 0 => "+" + Figures.FormatDistance(value, unit),
+        < 0 => "-" + Figures.FormatDistance(value, unit),
+        _ => QuantityFormat.NoData,
     };
 }

@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Comparisons;
@@ -29,9 +28,9 @@ public static class SettingsText
         {
             ["seed"] = campaign.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture),
             ["paths"] = QuantityFormat.Number(campaign.Paths),
-            ["tick"] = DisplayUnit.Format(campaign.Grid.BaseTick, Second.Info),
-            ["stressTick"] = DisplayUnit.Format(campaign.Grid.ShortestTick, Second.Info),
-            ["horizon"] = DisplayUnit.Format(campaign.Grid.Horizon, Second.Info),
+            ["tick"] = QuantityFormat.Input(campaign.Grid.BaseTick, Second.Info),
+            ["stressTick"] = QuantityFormat.Input(campaign.Grid.ShortestTick, Second.Info),
+            ["horizon"] = QuantityFormat.Input(campaign.Grid.Horizon, Second.Info),
         };
         foreach (var instance in campaign.Instances)
         {
@@ -70,7 +69,7 @@ public static class SettingsText
             if (time is not null)
             {
                 settings[$"{name}.{field}"] = i == StressTime.SeverityField || field == "scale"
-                    ? QuantityFormat.Number(time.Field(i)) : DisplayUnit.Format(time.Field(i), Second.Info);
+                    ? QuantityFormat.Number(time.Field(i)) : QuantityFormat.Input(time.Field(i), Second.Info);
             }
         }
     }

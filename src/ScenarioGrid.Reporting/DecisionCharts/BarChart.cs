@@ -58,7 +58,7 @@ internal sealed class BarChart
         }
     }
 
-    private bool IsLogarithmic => Limit is { } limit && DisplayUnit.IsTinyShare(limit, _figure.Unit);
+    private bool IsLogarithmic => Limit is { } limit && Figures.IsTinyShare(limit, _figure.Unit);
 
     private double? Limit => _figure.Limit?.Limit;
 

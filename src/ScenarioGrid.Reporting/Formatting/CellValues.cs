@@ -4,7 +4,7 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
 
-/// <summary>Formats settings and measures for table rows.</summary>
+/// <summary>Formats settings and other inputs for table rows.</summary>
 public static class CellValues
 {
     /// <summary>The value of a cap or limit that is not set.</summary>
@@ -41,6 +41,6 @@ public static class CellValues
         return new FormattedValue(value != 0, value != 0 ? "true" : "false");
     }
 
-    /// <summary>Formats a quantity. The value is in base units and the text uses a unit that suits its size.</summary>
-    public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, DisplayUnit.Format(value, unit));
+    /// <summary>Formats an input. The value is in base units and the text uses a unit that suits its size.</summary>
+    public static FormattedValue Quantity(double value, UnitInfo unit) => new(value, QuantityFormat.Input(value, unit));
 }

@@ -16,9 +16,9 @@ public readonly record struct DisplayUnit(double Factor, string Name)
     public static DisplayUnit Choose(UnitInfo? unit, IEnumerable<double> values)
     {
         var largest = values.Where(double.IsFinite).Select(Math.Abs).DefaultIfEmpty(0).Max();
-        if (unit is null || IsRate(unit))
+        if (unit is null || QuantityFormat.IsRate(unit))
         {
-            return RateSuffix(unit, largest) is { Suffix: { } name } suffix
+            return QuantityFormat.ChooseRateSuffix(unit, largest) is { Suffix: { } name } suffix
                 ? new(suffix.Factor, name) : new(1, unit?.Symbol ?? "");
         }
 
@@ -48,46 +48,6 @@ public readonly record struct DisplayUnit(double Factor, string Name)
 
     /// <summary>Appends the unit to a name, as in "vaults.badDebt.es99 (M USD)".</summary>
     public string Label(string name) => Name.Length == 0 ? name : $"{name} ({Name})";
-
-    /// <summary>Formats a value that is given in base units, with a unit that suits its size.</summary>
-    public static string Format(double value, UnitInfo? unit)
-    {
-        return value switch
-        {
-            double.NaN => QuantityFormat.NoData,
-            double.PositiveInfinity => "\u221e",
-            double.NegativeInfinity => "\u2212\u221e",
-            _ when unit is not null && IsTinyShare(value, unit) => FormatOneIn(value),
-            _ when unit is not null && IsRate(unit) && RateSuffix(unit, Math.Abs(value)) is { Suffix: not null } suffix
-                => QuantityFormat.Text(value, unit, suffix),
-            _ => QuantityFormat.Text(value, unit),
-        };
-    }
-
-    /// <summary>Returns true if a share is too small to be readable as a percentage.</summary>
-    internal static bool IsTinyShare(double value, UnitInfo unit) =>
-        unit.IsCompatibleWith(Fraction.Info) && value is > 0 and < 1e-5;
-
-    /// <summary>Formats a small probability, as in "1 in 2.7M".</summary>
-    internal static string FormatOneIn(double probability) =>
-        $"1 in {QuantityFormat.Text(QuantityFormat.Rounded(1 / probability, 2), Count.Info)}";
-
-    /// <summary>Formats a difference between two values. That of two percentages is in percentage points.</summary>
-    public static string FormatDifference(double value, UnitInfo unit)
-    {
-        var text = Format(value, unit);
-        return unit.IsCompatibleWith(Fraction.Info) && text.EndsWith(" %", StringComparison.Ordinal)
-            ? $"{text[..^2]} points" : text;
-    }
-
-    private static bool IsRate(UnitInfo unit) => unit.Symbol.StartsWith("1/", StringComparison.Ordinal);
-
-    /// <summary>
-    /// Chooses the suffix of a rate: a multiple per year from 1,000 % upwards, and otherwise a percentage.
-    /// </summary>
-    private static UnitSuffix RateSuffix(UnitInfo? unit, double largest) => unit is null ? default
-        : unit.Suffixes.FirstOrDefault(
-            a => largest >= 10 && a.Suffix == "/yr", unit.Suffixes.FirstOrDefault(a => a.Suffix.StartsWith('%')));
 
     private static double Round(double value) =>
         double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);

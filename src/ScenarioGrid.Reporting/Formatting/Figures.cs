@@ -10,6 +10,7 @@ namespace ScenarioGrid.Reporting.Formatting;
 public static class Figures
 {
     private const int Digits = 3;
+    private const int PreciseDigits = 4;
     private const int MaxDigits = 17;
     private const double Cent = 0.01;
     private const double SecondsPerDay = 86_400;
@@ -22,34 +23,30 @@ public static class Figures
     private const double RareShare = 0.01;
 
     /// <summary>Formats a value so that it is never rounded across or onto one of the limits.</summary>
-    /// <remarks>A share is also never rounded onto 100 %.</remarks>
-    public static string Format(double value, UnitInfo unit, params double[] limits)
+    /// <remarks>A share, price or ratio close to 1, such as a peg or a health factor, has four digits. It is also
+    /// never rounded onto 1.</remarks>
+    public static string Format(double value, UnitInfo unit, params double[] limits) =>
+        FormatBesideLimits(value, unit, IsNearPar(value, unit) ? PreciseDigits : Digits, limits);
+
+    /// <summary>Formats a value with at least four digits, for tables in which close values are compared.</summary>
+    public static string FormatPrecise(double value, UnitInfo unit, params double[] limits) =>
+        FormatBesideLimits(value, unit, PreciseDigits, limits);
+
+    /// <summary>Formats two values, with more digits if they would otherwise look equal.</summary>
+    public static (string From, string To) FormatPair(double from, double to, UnitInfo unit)
     {
-        if (!double.IsFinite(value))
-        {
-            return DisplayUnit.Format(value, unit);
-        }
-
-        if (unit == Usd.Info && value is > 0 and < Cent && !limits.Any(limit => limit is >= 0 and < Cent))
-        {
-            return "< 0.01 USD";
-        }
-
-        double[] bounds = IsShare(unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
-        var isRare = value < RareShare && limits.Any(limit => DisplayUnit.IsTinyShare(limit, unit));
-        if (isRare && value is > 0 and < MinRareShare && limits.All(limit => limit >= MinRareShare))
-        {
-            return $"< {FormatExact(MinRareShare, unit)}";
-        }
-
-        return FormatUntil(value, unit, isRare, shown => bounds.All(
-            limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
+        double[] midpoint = Axis.IsSame(from, to) ? [] : [(from + to) / 2];
+        return (Format(from, unit, midpoint), Format(to, unit, midpoint));
     }
+
+    /// <summary>Returns the limits on a statistic of a measure, across which its values must not be rounded.</summary>
+    public static double[] GetLimits(Campaign campaign, int measure, string statistic) =>
+        [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
 
     /// <summary>Formats a limit with as many digits as it has.</summary>
     public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
-        ? FormatUntil(value, unit, isRare: false, shown => Axis.IsSame(shown, value))
-        : DisplayUnit.Format(value, unit);
+        ? FormatUntil(value, unit, Digits, isRare: false, shown => Axis.IsSame(shown, value))
+        : QuantityFormat.Input(value, unit);
 
     /// <summary>Formats the value of a parameter. A rate is given per day or per year, according to its size.</summary>
     /// <param name="parameter">The parameter.</param>
@@ -66,7 +63,7 @@ public static class Figures
             $"{Format(value / DaysPerYear, Number.Info)} /d",
         _ when parameter.Unit == PerYear.Info && Math.Max(value, other) >= 2 => $"{Format(value, Number.Info)} /yr",
         _ when parameter.Unit.Symbol == "s" || IsShare(parameter.Unit) => Format(value, parameter.Unit),
-        _ => DisplayUnit.Format(value, parameter.Unit),
+        _ => QuantityFormat.Input(value, parameter.Unit),
     };
 
     /// <summary>Formats an amount of money.</summary>
@@ -86,20 +83,33 @@ public static class Figures
             return "0";
         }
 
-        if (DisplayUnit.IsTinyShare(size, unit))
+        if (IsTinyShare(size, unit))
         {
             return "under 0.001 points";
         }
 
-        var points = FormatNumber(QuantityFormat.Rounded(100 * size, Digits));
-        var pointsText = $"{points} point{(points == "1" ? "" : "s")}";
-        return (difference < 0 ? "-" : "+") + (IsShare(unit) ? pointsText : Format(size, unit));
+        return (difference < 0 ? "-" : "+") + FormatDistance(size, unit);
     }
+
+    /// <summary>Formats the size of a difference, however small. That of two shares is in percentage points.</summary>
+    public static string FormatDistance(double difference, UnitInfo unit)
+    {
+        var size = Math.Abs(difference);
+        return ToPoints(double.IsFinite(size) ? Round(size, unit, Digits).Text : Format(size, unit));
+    }
+
+    /// <summary>Rewrites a formatted percentage as percentage points, and leaves other figures unchanged.</summary>
+    internal static string ToPoints(string figure) => figure switch
+    {
+        "1 %" => "1 point",
+        [.. var number, ' ', '%'] => $"{number} points",
+        _ => figure,
+    };
 
     /// <summary>Formats the change between two values. That between two rare probabilities is a factor.</summary>
     public static string FormatChange(double from, double to, UnitInfo unit)
     {
-        if (from == to || !DisplayUnit.IsTinyShare(from, unit) || !DisplayUnit.IsTinyShare(to, unit))
+        if (from == to || !IsTinyShare(from, unit) || !IsTinyShare(to, unit))
         {
             return FormatChange(to - from, unit);
         }
@@ -134,11 +144,41 @@ public static class Figures
         return $"{(isSameUnit ? first[..unitStart] : first)} {separator} {second}";
     }
 
+    /// <summary>Returns true if a share is too small to be readable as a percentage.</summary>
+    internal static bool IsTinyShare(double value, UnitInfo unit) => IsShare(unit) && value is > 0 and < 1e-5;
+
     private static bool IsShare(UnitInfo unit) => unit.IsCompatibleWith(Fraction.Info);
 
-    private static string FormatUntil(double value, UnitInfo unit, bool isRare, Func<double, bool> isAccurate)
+    private static bool IsNearPar(double value, UnitInfo unit) =>
+        value is > 0.99 and < 1.1 && (IsShare(unit) || unit == UsdPerToken.Info || unit == Number.Info);
+
+    private static string FormatBesideLimits(double value, UnitInfo unit, int minDigits, double[] limits)
     {
-        for (var digits = Digits; ; digits++)
+        if (!double.IsFinite(value))
+        {
+            return QuantityFormat.Input(value, unit);
+        }
+
+        if (unit == Usd.Info && value is > 0 and < Cent && !limits.Any(limit => limit is >= 0 and < Cent))
+        {
+            return "< 0.01 USD";
+        }
+
+        double[] bounds = IsNearPar(value, unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
+        var isRare = value < RareShare && limits.Any(limit => IsTinyShare(limit, unit));
+        if (isRare && value is > 0 and < MinRareShare && limits.All(limit => limit >= MinRareShare))
+        {
+            return $"< {FormatExact(MinRareShare, unit)}";
+        }
+
+        return FormatUntil(value, unit, minDigits, isRare, shown => bounds.All(
+            limit => (Axis.IsSame(shown, limit) ? 0 : shown.CompareTo(limit)) == value.CompareTo(limit)));
+    }
+
+    private static string FormatUntil(
+        double value, UnitInfo unit, int minDigits, bool isRare, Func<double, bool> isAccurate)
+    {
+        for (var digits = minDigits; ; digits++)
         {
             var (text, shown) = Round(value, unit, digits, isRare);
             if (digits == MaxDigits || isAccurate(shown))
@@ -151,7 +191,7 @@ public static class Figures
     /// <summary>Returns the text of a rounded value and the value in base units that the text denotes.</summary>
     private static (string Text, double Shown) Round(double value, UnitInfo unit, int digits, bool isRare = false)
     {
-        if ((isRare || DisplayUnit.IsTinyShare(value, unit)) && value >= MinRareShare)
+        if ((isRare || IsTinyShare(value, unit)) && value >= MinRareShare)
         {
             var (text, shown) = Round(1 / value, Count.Info, digits);
             return ($"1 in {text}", 1 / shown);

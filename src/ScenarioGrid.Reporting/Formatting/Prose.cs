@@ -1,8 +1,16 @@
+using ScenarioGrid.Engine.Campaigns;
+
 namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>Helpers for assembling English sentences.</summary>
 public static class Prose
 {
+    /// <summary>The largest count of a unit of time that is preferred to a fraction of a larger unit.</summary>
+    private const int MaxTimeCount = 200;
+
+    private static readonly (double Seconds, string Name)[] TimeUnits =
+        [(86_400, "day"), (3600, "hour"), (60, "minute"), (1, "second"), (1e-3, "millisecond")];
+
     /// <summary>Joins items as in "one, two and three".</summary>
     public static string List(IEnumerable<string> items)
     {
@@ -24,4 +32,19 @@ public static class Prose
     /// <summary>Returns a number followed by a regular noun, such as "1 cell" or "3 cells".</summary>
     public static string Count(long number, string noun) =>
         FormattableString.Invariant($"{number} {noun}{(number == 1 ? "" : "s")}");
+
+    /// <summary>Spells out a duration that is a setting, such as "54 hours".</summary>
+    /// <remarks>The unit is the largest that gives a small integer, or else the largest that fits twice. Seconds are
+    /// used from one second upwards.</remarks>
+    public static string Duration(double seconds)
+    {
+        static bool IsSmallInteger(double count) =>
+            count is >= 1 and <= MaxTimeCount && Math.Abs(count - Math.Round(count)) < 1e-9;
+        bool Fits(double length) => length > 1 ? Math.Abs(seconds) >= 2 * length : Math.Abs(seconds) is 0 or >= 1;
+
+        var fitting = TimeUnits.FirstOrDefault(time => Fits(time.Seconds), TimeUnits[^1]);
+        var unit = TimeUnits.FirstOrDefault(time => IsSmallInteger(seconds / time.Seconds), fitting);
+        var number = QuantityFormat.Number(seconds / unit.Seconds);
+        return $"{number} {unit.Name}{(number == "1" ? "" : "s")}";
+    }
 }

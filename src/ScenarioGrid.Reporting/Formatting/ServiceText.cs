@@ -24,19 +24,18 @@ internal static class ServiceText
             return "is never degraded";
         }
 
+        var lowest = Figures.Format(loss.LowestLevel, Fraction.Info, fullService);
         if (loss.LowestLevel >= fullService)
         {
-            return $"never falls below {Percent(loss.LowestLevel)}";
+            return $"never falls below {lowest}";
         }
 
         var recovery = double.IsInfinity(loss.RecoverySeconds)
             ? "It has not recovered when the scenario ends"
             : $"The longest recovery takes {Duration(loss.RecoverySeconds)}";
-        return $"falls to {Percent(loss.LowestLevel)} and is below {Percent(fullService)} for "
+        return $"falls to {lowest} and is below {Figures.FormatExact(fullService, Fraction.Info)} for "
             + $"{Duration(loss.DegradedSeconds)} in total. {recovery}";
     }
 
-    private static string Percent(double level) => QuantityFormatter.Format(level, Fraction.Info);
-
-    private static string Duration(double seconds) => QuantityFormatter.Format(seconds, Second.Info);
+    private static string Duration(double seconds) => Figures.Format(seconds, Second.Info);
 }

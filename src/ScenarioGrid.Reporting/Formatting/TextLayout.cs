@@ -51,7 +51,7 @@ public sealed partial class TextLayout(int width)
 
         // A table that can be split has room for longer words, such as the ID of a run.
         var maxWholeWord = table.KeyColumns > 0 ? int.MaxValue : MaxWholeWord;
-        var textWidth = Math.Clamp(texts.Max(GetLongestWord), MinTextWidth, maxWholeWord);
+        var textWidth = Math.Min(valueWidth, Math.Clamp(texts.Max(GetLongestWord), MinTextWidth, maxWholeWord));
         var minWidth = Math.Max(definition.IsNumeric ? valueWidth : textWidth, GetLongestWord(definition.Heading));
         return new Column(definition, index, valueWidth, Math.Max(1, Math.Min(minWidth, width / 2)));
     }
@@ -65,8 +65,7 @@ public sealed partial class TextLayout(int width)
         foreach (var column in columns.Skip(keyColumns))
         {
             var canSplit = keyColumns > 0 && parts[^1].Count > keyColumns;
-            var minWidths = parts[^1].Append(column).Select(other => Math.Min(other.MinWidth, other.Width));
-            if (canSplit && GetTotal(minWidths) > width)
+            if (canSplit && GetTotal(parts[^1].Append(column).Select(other => other.MinWidth)) > width)
             {
                 parts.Add(CopyKeys());
             }

@@ -24,8 +24,7 @@ internal sealed class Criterion
         var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
         StatisticLabel = GetStatisticLabel(campaign);
         Label = $"{Prose.Capitalise(noun)}, {StatisticLabel}";
-        _limitValues =
-            [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
+        _limitValues = Figures.GetLimits(campaign, measure, statistic);
     }
 
     /// <summary>The index of the measure in the campaign.</summary>

@@ -104,7 +104,7 @@ internal static class MethodBlock
             : $"A limit passes if its whole 95 % confidence interval meets it. {stress}";
     }
 
-    private static string FormatHorizon(Campaign campaign) => QuantityFormatter.FormatDuration(campaign.Grid.Horizon);
+    private static string FormatHorizon(Campaign campaign) => Prose.Duration(campaign.Grid.Horizon);
 
     private static string Shorten(string hash) => hash[..Math.Min(HashLength, hash.Length)];
 }

@@ -50,9 +50,9 @@ internal static class ProposalConditions
 
         double Get(string parameter) => shock.Values[shock.Kind.IndexOf(parameter)];
         var direction = Get("size") < 0 ? "falls" : "rises";
-        var duration = Get("fall") > 0 ? $"over {QuantityFormatter.FormatDuration(Get("fall"))}" : "at once";
+        var duration = Get("fall") > 0 ? $"over {Prose.Duration(Get("fall"))}" : "at once";
         var recovery = Get("recovery") > 0
-            ? $"returns with a half-life of {QuantityFormatter.FormatDuration(Get("recovery"))}"
+            ? $"returns with a half-life of {Prose.Duration(Get("recovery"))}"
             : "does not return";
         var size = Figures.Format(Math.Abs(Get("size")), Fraction.Info);
         return $"{market} {direction} by {size} {duration} and {recovery}.{DescribeSeverity(campaign, shock)}";

@@ -28,7 +28,7 @@ internal static class BlockedAttackText
         }
 
         var currentNote = finding.GetFigure("currentSuccessRate") is > 0 and var share
-            ? $" In the current configuration it succeeds on {QuantityFormatter.Format(share, Fraction.Info)} of paths."
+            ? $" In the current configuration it succeeds on {Figures.Format(share, Fraction.Info)} of paths."
             : "";
         return $"{subject} never started with the file's tactic: {reason}.{currentNote}";
     }
@@ -79,7 +79,7 @@ internal static class BlockedAttackText
         var holdTime = attack.Kind.IndexOf(WellKnownNames.Parameters.HoldTime) is >= 0 and var parameter
             ? attack.Values[parameter] : 0;
         return holdTime > 0
-            ? $"{costAndGain}. The price is held for {QuantityFormatter.FormatDuration(holdTime)}. "
+            ? $"{costAndGain}. The price is held for {Prose.Duration(holdTime)}. "
                 + $"A different {attack.Name}.holdTime may cost less"
             : costAndGain;
     }
@@ -89,15 +89,12 @@ internal static class BlockedAttackText
 
     private static string FormatCost(Finding finding)
     {
-        var cost = FormatDollars(finding.Figures["cost"]);
-        var currentCost = finding.GetFigure("currentCost") is { } value ? FormatDollars(value) : cost;
+        var cost = Figures.FormatDollars(finding.Figures["cost"]);
+        var currentCost = finding.GetFigure("currentCost") is { } value ? Figures.FormatDollars(value) : cost;
         return currentCost == cost ? cost : $"{cost} (currently {currentCost})";
     }
 
-    private static string FormatGain(Finding finding) => FormatDollars(finding.Figures["potentialGain"]);
-
-    private static string FormatDollars(double value) =>
-        value is > 0 and < 0.01 ? "less than a cent" : QuantityFormatter.Format(value, Usd.Info);
+    private static string FormatGain(Finding finding) => Figures.FormatDollars(finding.Figures["potentialGain"]);
 
     /// <summary>Follows a chain of slot names and returns the name of the last instance. If an instance has no slot of
     /// the given name, its first slot is used.</summary>

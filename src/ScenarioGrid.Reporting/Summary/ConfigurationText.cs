@@ -71,7 +71,8 @@ public static class ConfigurationText
         // The margin is the headroom relative to the size of the limit, so the estimate can be recovered from it.
         var headroom = worst.Margin * (limit.Limit == 0 ? 1 : Math.Abs(limit.Limit));
         var estimate = limit.Limit + (isUpperLimit ? -headroom : headroom);
-        var (value, bound) = QuantityFormatter.FormatPair(estimate, limit.Limit, unit);
+        var value = Figures.Format(estimate, unit, limit.Limit);
+        var bound = Figures.FormatExact(limit.Limit, unit);
         var result = $"{MeasureLabels.Get(campaign, limit.Measure, limit.Statistic)} is {value}";
         var side = isUpperLimit ? "above" : "below";
         return worst.Margin < 0
@@ -88,6 +89,6 @@ public static class ConfigurationText
 
     /// <summary>Formats a value of a parameter. Durations are spelled out, as in "15 minutes".</summary>
     public static string FormatValue(Axis axis, double value) => axis.Unit?.Symbol == "s" && double.IsFinite(value)
-        ? QuantityFormatter.FormatDuration(value)
+        ? Prose.Duration(value)
         : axis.FormatValue(value);
 }

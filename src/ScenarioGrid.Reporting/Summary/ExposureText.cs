@@ -123,7 +123,7 @@ public sealed class ExposureText(BookExposure exposure)
     private static string Dollars(double value) => $"{Amount(value)} USD";
 
     private static string Amount(double dollars) =>
-        dollars is > 0 and < 1 ? "<1" : QuantityFormat.Text(Math.Round(dollars), Count.Info);
+        dollars is > 0 and < 1 ? "<1" : Figures.FormatPrecise(Math.Round(dollars), Count.Info);
 
     private static string Percent(double share) => (100 * share).ToString("0.0", CultureInfo.InvariantCulture) + " %";
 
@@ -159,7 +159,7 @@ public sealed class ExposureText(BookExposure exposure)
         Amount(account.Value.Collateral),
         Amount(account.Value.Debt),
         Percent(account.Value.Debt / exposure.Debt),
-        QuantityFormat.Number(account.Value.HealthFactor),
+        Figures.FormatPrecise(account.Value.HealthFactor, Number.Info),
         account.LiquidationMove is { } move ? FormatMove(Math.Round(move, 3)) : "never",
         account.NearestMove is { } nearest ? $"{nearest.Asset} {FormatMove(Math.Round(nearest.Move, 3))}" : "-",
     ];

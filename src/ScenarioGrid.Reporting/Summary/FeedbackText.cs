@@ -46,10 +46,10 @@ public static class FeedbackText
         $"{NameCell(data, loop.Cell)}: {ListSettings(data, loop.Cell)}",
         loop.Instance,
         FormatGain(loop),
-        FormatDollars(loop.Liquidated.WithImpact),
-        FormatDollars(loop.Liquidated.WithoutImpact),
-        FormatDollars(loop.BadDebt.WithImpact),
-        FormatDollars(loop.BadDebt.WithoutImpact),
+        Figures.FormatDollars(loop.Liquidated.WithImpact),
+        Figures.FormatDollars(loop.Liquidated.WithoutImpact),
+        Figures.FormatDollars(loop.BadDebt.WithImpact),
+        Figures.FormatDollars(loop.BadDebt.WithoutImpact),
     ];
 
     private static string Describe(ReportData data, FeedbackAttribution loop)
@@ -62,8 +62,8 @@ public static class FeedbackText
             var cell => $"{ConfigurationText.DescribeCell(data, data.FindCell(cell)!, reported)}, ",
         };
         var subject = Prose.Capitalise($"{context}forced sales of {loop.Instance}");
-        var badDebt = $"Average bad debt is {FormatDollars(loop.BadDebt.WithImpact)} with price impact and "
-            + $"{FormatDollars(loop.BadDebt.WithoutImpact)} without.";
+        var badDebt = $"Average bad debt is {Figures.FormatDollars(loop.BadDebt.WithImpact)} with price impact and "
+            + $"{Figures.FormatDollars(loop.BadDebt.WithoutImpact)} without.";
         if (!loop.AddsLiquidations)
         {
             return $"{subject} lower their own sale price. {badDebt}";
@@ -88,7 +88,5 @@ public static class FeedbackText
         : data.Campaign.GetCellName(cell) ?? "for comparison";
 
     private static string FormatGain(FeedbackAttribution loop) =>
-        QuantityFormatter.Format(Math.Round(loop.Gain, 2), null);
-
-    private static string FormatDollars(double value) => QuantityFormatter.Format(value, Usd.Info);
+        Figures.Format(Math.Round(loop.Gain, 2), Number.Info);
 }

@@ -60,7 +60,7 @@ internal static class FindingText
             FindingCode.LosingTacticExcluded => DescribeExclusion(findings),
             FindingCode.TimeStepChangesTactic => $"The best tactic of {finding.Subject} meets the limits only at this "
                 + "tick. Run the campaign again with a tick of "
-                + $"{QuantityFormatter.Format(finding.Figures["fineTick"], Second.Info)}.",
+                + $"{Prose.Duration(finding.Figures["fineTick"])}.",
             FindingCode.OnlySuccessLimited => $"The success of {finding.Subject} measures the attacker's profit, not "
                 + $"the victims' loss. Add a limit on {finding.Subject}.victimLoss.",
             FindingCode.PauseOutlastsHorizon => DescribePause(finding),
@@ -89,7 +89,7 @@ internal static class FindingText
     private static string DescribeExclusion(IReadOnlyList<Finding> findings)
     {
         var attack = findings[0].Subject;
-        var loss = QuantityFormatter.Format(findings.Min(finding => -finding.Figures["profit"]), Usd.Info);
+        var loss = Figures.FormatDollars(findings.Min(finding => -finding.Figures["profit"]));
         var stressCases = findings.Select(finding => finding.Parent).OfType<string>().Distinct().Count();
         var cases = new List<string>();
         if (findings.Any(finding => finding.Parent is null))
@@ -109,7 +109,7 @@ internal static class FindingText
     private static string DescribeBlindSpot(Campaign campaign, Finding finding)
     {
         var direction = campaign.RareEvent!.Falls ? "fall" : "rise";
-        var probability = QuantityFormatter.Format(finding.Figures["probability"], Fraction.Info);
+        var probability = Figures.Format(finding.Figures["probability"], Fraction.Info);
         var measure = MeasureLabels.Get(campaign, campaign.RareEvent.Measure);
         return $"Importance splitting finds events that follow a gradual {direction} of {measure}. "
             + $"An event that occurs in one jump can be missed if its probability is below {probability}.";
@@ -136,19 +136,19 @@ internal static class FindingText
 
     private static string FormatMean(Finding finding, UnitInfo unit)
     {
-        var mean = QuantityFormatter.Format(finding.Figures["mean"], unit);
-        var currentMean = finding.GetFigure("currentMean") is { } value ? QuantityFormatter.Format(value, unit) : mean;
+        var mean = Figures.Format(finding.Figures["mean"], unit);
+        var currentMean = finding.GetFigure("currentMean") is { } value ? Figures.Format(value, unit) : mean;
         return currentMean == mean ? mean : $"{mean} (currently {currentMean})";
     }
 
     private static string DescribePause(Finding finding) =>
         $"The pause by {finding.Subject} outlasts the scenario on "
-        + $"{QuantityFormatter.Format(finding.Figures["share"], Fraction.Info)} of the paths, "
+        + $"{Figures.Format(finding.Figures["share"], Fraction.Info)} of the paths, "
         + "so losses after it are not counted.";
 
     private static string DescribeDecision(Finding finding) =>
         $"A decision by {finding.Subject} takes "
-        + $"{QuantityFormatter.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
+        + $"{Figures.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
 
     private static string DescribeRecovery(IReadOnlyList<Finding> findings) =>

@@ -66,6 +66,6 @@ public sealed class InputDataSummary
     {
         _ when unit == Count.Info => value.ToString("N0", CultureInfo.InvariantCulture),
         _ when unit == Fraction.Info => value.ToString("0.### %", CultureInfo.InvariantCulture),
-        _ => DisplayUnit.Format(value, unit),
+        _ => QuantityFormat.Input(value, unit),
     };
 }

@@ -147,12 +147,16 @@ public sealed class ReportData : ResultLookup
         { Choices: { } choices } => choices[Math.Clamp((int)value, 0, choices.Count - 1)],
         { IsSwitch: true } => value != 0 ? "on" : "off",
         _ when value is Quantity.None => Quantity.NoneText,
-        _ => DisplayUnit.Format(value, parameter.Unit),
+        _ => QuantityFormat.Input(value, parameter.Unit),
     };
 
     /// <summary>Formats a value of an objective, as in "1.2M USD".</summary>
-    public string ObjectiveText(int objective, double value) => DisplayUnit.Format(
-        value, Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic));
+    public string ObjectiveText(int objective, double value)
+    {
+        var spec = Campaign.Objectives[objective];
+        var limits = Figures.GetLimits(Campaign, spec.Measure, spec.Statistic);
+        return Figures.Format(value, Campaign.GetUnit(spec.Measure, spec.Statistic), limits);
+    }
 
     /// <summary>
     /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".
@@ -163,34 +167,9 @@ public sealed class ReportData : ResultLookup
         var unit = Campaign.GetUnit(Campaign.Objectives[objective].Measure, Campaign.Objectives[objective].Statistic);
         var low = Math.Abs(difference.Low);
         var high = Math.Abs(difference.High);
-        return FormatRange(
-            DisplayUnit.FormatDifference(Math.Min(low, high), unit),
-            DisplayUnit.FormatDifference(Math.Max(low, high), unit));
-    }
-
-    /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
-    public static string FormatInterval(Estimate estimate, UnitInfo unit) => (estimate.Low, estimate.High) switch
-    {
-        _ when !estimate.HasData => "not observed on any path",
-        (double.NegativeInfinity, double.PositiveInfinity) => "too few paths for an interval",
-        (double.NegativeInfinity, var high) => $"at most {DisplayUnit.Format(high, unit)}",
-        (var low, double.PositiveInfinity) => $"at least {DisplayUnit.Format(low, unit)}",
-        var (low, high) when low == high => "no variation observed",
-        var (low, high) => FormatRange(DisplayUnit.Format(low, unit), DisplayUnit.Format(high, unit)),
-    };
-
-    /// <summary>Formats a range, as in "74.99 to 76.78 %". A unit that both ends share is written once.</summary>
-    private static string FormatRange(string low, string high)
-    {
-        var lowUnitStart = low.LastIndexOf(' ');
-        var highUnitStart = high.LastIndexOf(' ');
-        if (low == high)
-        {
-            return high;
-        }
-
-        var isSameUnit = lowUnitStart > 0 && highUnitStart > 0 && low[lowUnitStart..] == high[highUnitStart..];
-        return $"{(isSameUnit ? low[..lowUnitStart] : low)} to {high}";
+        var smallest = Figures.FormatDistance(Math.Min(low, high), unit);
+        var largest = Figures.FormatDistance(Math.Max(low, high), unit);
+        return smallest == largest ? largest : Figures.Join(smallest, "to", largest);
     }
 
     /// <summary>Returns, for example, ", on 12 of 64 paths" if the measure has no value on the other paths.</summary>

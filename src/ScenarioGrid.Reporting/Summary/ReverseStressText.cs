@@ -101,7 +101,7 @@ public sealed class ReverseStressText(
         }
 
         return axis.Unit?.Symbol == "s"
-            ? QuantityFormatter.Format(value, Second.Info)
+            ? Prose.Duration(value)
             : QuantityFormat.Text(value, axis.Unit, axis.Suffix);
     }
 
@@ -116,7 +116,7 @@ public sealed class ReverseStressText(
     private string DescribeReserve(DepletedReserve reserve)
     {
         var measure = searchCampaign.Measures[reserve.Measure];
-        var share = QuantityFormatter.Format(reserve.RemainingShare, Fraction.Info);
+        var share = Figures.Format(reserve.RemainingShare, Fraction.Info);
         return $"At that point, the {measure.Port.DisplayName} of {searchCampaign.Instances[measure.Instance].Name} "
             + $"is down to {share} of its base case value.";
     }

@@ -92,7 +92,7 @@ public static class TimeStepText
         {
             var unit = GetUnit(campaign, mean);
             double[] values = [mean.Coarse, mean.Fine, mean.StandardError, mean.Tolerance];
-            var amounts = values.Select(value => QuantityFormat.Text(value, unit));
+            var amounts = values.Select(value => Figures.FormatPrecise(value, unit));
             return [mean.Measure, .. amounts, mean.IsMaterial ? "DIFFERS" : "within tolerance"];
         }
 
@@ -139,7 +139,7 @@ public static class TimeStepText
     private static IEnumerable<string> DescribeChangedMeans(Campaign campaign, CheckedCase result, string? other) =>
         result.Means.Where(mean => mean.IsMaterial).Select(mean =>
         {
-            var (coarse, fine) = QuantityFormatter.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
+            var (coarse, fine) = Figures.FormatPair(mean.Coarse, mean.Fine, GetUnit(campaign, mean));
             var label = MeasureLabels.Get(campaign, campaign.IndexOfMeasure(mean.Measure), "mean");
             return $"{Prose.Capitalise(label)} is {fine} instead of {coarse} "
                 + $"in {DescribeCase(campaign, result, other)}.";
@@ -167,13 +167,13 @@ public static class TimeStepText
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)
     {
-        var tick = QuantityFormatter.FormatDuration(check.Tick);
+        var tick = Prose.Duration(check.Tick);
         if (FineGrids.IsOneBlock(campaign, check.Tick))
         {
             return $"a tick of {tick} (one block)";
         }
 
-        var stressTick = QuantityFormatter.FormatDuration(check.StressTick);
+        var stressTick = Prose.Duration(check.StressTick);
         return $"a tick of {tick}{(stressTick == tick ? "" : $", down to {stressTick}")} (the finest affordable)";
     }
 

@@ -57,7 +57,7 @@ public static class VerdictText
         {
             var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
             var estimate = data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value;
-            var interval = ReportData.FormatInterval(estimate, unit)
+            var interval = Figures.FormatInterval(estimate, unit, [limit.Limit])
                 + ReportData.DescribePathCount(estimate, data.Results[cell.Index])
                 + data.DescribeEffectiveSampleSize(limit.Statistic, estimate);
             var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);

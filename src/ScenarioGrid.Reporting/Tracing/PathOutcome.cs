@@ -41,13 +41,14 @@ internal static class PathOutcome
         var port = campaign.Measures[measure].Port;
         string DescribeLimit(LimitSpec limit) =>
             $", {(Meets(limit, value) ? "within" : "beyond")} the limit of "
-            + QuantityFormatter.Format(limit.Limit, port.Unit);
+            + Figures.FormatExact(limit.Limit, port.Unit);
 
         var limits = campaign.Limits.Where(t => t.Measure == measure && AppliesToValues(t) && !double.IsNaN(value))
             .DistinctBy(t => (t.Sign, t.Limit))
-            .Select(DescribeLimit);
+            .ToList();
+        var figure = Figures.Format(value, port.Unit, [.. limits.Select(limit => limit.Limit)]);
         var occurred = value > 0 ? ": yes" : ": no";
-        var result = port.IsEvent ? occurred : $" {QuantityFormatter.Format(value, port.Unit)}";
-        return MeasureLabels.Get(campaign, measure) + result + string.Concat(limits);
+        var result = port.IsEvent ? occurred : $" {figure}";
+        return MeasureLabels.Get(campaign, measure) + result + string.Concat(limits.Select(DescribeLimit));
     }
 }

@@ -48,7 +48,7 @@ internal static class PathStress
     {
         var sizes = kind.Parameters.Zip(values)
             .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
-            .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {DisplayUnit.Format(p.Second, p.First.Unit)}");
+            .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {QuantityFormat.Input(p.Second, p.First.Unit)}");
         return string.Join(", ", sizes);
     }
 

@@ -160,7 +160,7 @@ public sealed class PathTimeline
         var change = after / before - 1;
         if (Math.Abs(change) >= MinPriceMove)
         {
-            var percent = (change > 0 ? "+" : "") + QuantityFormatter.Format(change, Fraction.Info);
+            var percent = (change > 0 ? "+" : "") + Figures.Format(change, Fraction.Info);
             var text = $"price of {Name(source)} {(change < 0 ? "falls" : "rises")} from {Text(before, source)} to "
                 + $"{Text(after, source)} by {FormatTime(until)} ({percent})";
             yield return new PathEvent(from, [], text, Rank.Stress, 1 + Math.Abs(change));
@@ -225,7 +225,7 @@ public sealed class PathTimeline
         var spans = source.Track.FindIntervals(predicate);
         PathEvent CreateEvent(double from, double seconds, string detail) =>
             new(from, [Name(source)], $"{state} {detail}", Rank.State, seconds, state);
-        string Duration(double seconds) => QuantityFormatter.Format(seconds, Second.Info);
+        string Duration(double seconds) => Figures.Format(seconds, Second.Info);
         if (spans.Count <= MaxIntervalsListed)
         {
             return spans.Select(s => CreateEvent(s.From, s.Until - s.From, $"for {Duration(s.Until - s.From)}"));
@@ -271,7 +271,7 @@ public sealed class PathTimeline
 
     private string Name(RecordedPort source) => _campaign.Instances[source.Instance].Name;
 
-    private static string Text(double value, RecordedPort source) => QuantityFormatter.Format(value, source.Port.Unit);
+    private static string Text(double value, RecordedPort source) => Figures.Format(value, source.Port.Unit);
 
     /// <summary>Formats a time, as in "1d 02:10". Seconds are included if the horizon is under two hours.</summary>
     public string FormatTime(double seconds)

@@ -200,7 +200,7 @@ internal static class EditorRoutes
     private static string EstimateRunTime(Campaign campaign)
     {
         var seconds = RunForecast.Measure(campaign).GetSeconds(Environment.ProcessorCount);
-        return $"It takes about {QuantityFormatter.Format(Math.Max(1, seconds), Second.Info)} on this machine.";
+        return $"It takes about {Figures.Format(Math.Max(1, Math.Round(seconds)), Second.Info)} on this machine.";
     }
 
     private static string DescribeSize(ScenarioPlan plan) => string.Create(

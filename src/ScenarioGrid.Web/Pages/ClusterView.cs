@@ -42,7 +42,7 @@ public sealed class ClusterView(
     private List<string> BusyWorkers =>
         field ??= [.. ResponsiveSilos.SelectMany(silo => silo.Slots).Where(worker => worker != IdleWorker)];
 
-    private static string FormatRate(double perSecond) => DisplayUnit.Format(Math.Round(perSecond), Count.Info);
+    private static string FormatRate(double perSecond) => Figures.Format(Math.Round(perSecond), Count.Info);
 
     private static BadgeView CreateBadge(string state) => new(state, state switch
     {

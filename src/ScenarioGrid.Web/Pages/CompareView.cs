@@ -82,10 +82,11 @@ public sealed class CompareView : IPageView
             from entry in run.Campaign.Limits.Index()
             let limit = entry.Item
             where Applies(limit)
-            let text = $"{limit.Sign} {DisplayUnit.Format(limit.Limit, measure.Unit)}"
+            let text = $"{limit.Sign} {Figures.FormatExact(limit.Limit, measure.Unit)}"
             select (text, BadgeView.FromVerdict(run.Evaluation!.Limits[entry.Index].Verdict));
-        var value = DisplayUnit.Format(estimate.Value, measure.Unit);
-        return new Outcome(value, ReportData.FormatInterval(estimate, measure.Unit), limits);
+        double[] bounds = [.. run.Campaign.Limits.Where(Applies).Select(limit => limit.Limit)];
+        var value = Figures.FormatPrecise(estimate.Value, measure.Unit, bounds);
+        return new Outcome(value, Figures.FormatInterval(estimate, measure.Unit, bounds), limits);
     }
 
     private ValueRow CreateSettingRow(Axis axis) => new(

@@ -72,7 +72,7 @@ public sealed class ConfigurationView
 
             foreach (var (i, limit) in campaign.Limits.Index())
             {
-                var bound = DisplayUnit.Format(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
+                var bound = Figures.FormatExact(limit.Limit, campaign.GetUnit(limit.Measure, limit.Statistic));
                 var row = CreateResultRow(
                     campaign.Objectives.Count + i, limit.Measure, limit.Statistic, $"{limit.Sign} {bound}");
                 yield return row with { Verdict = BadgeView.FromVerdict(_cell.Limits[i].Verdict) };
@@ -114,8 +114,9 @@ public sealed class ConfigurationView
         var estimate = _model.GetCriteria(Cell)[index];
         var unit = _data.Campaign.GetUnit(measure, statistic);
         var label = Prose.Capitalise(MeasureLabels.Get(_data.Campaign, measure, statistic));
+        var limits = Figures.GetLimits(_data.Campaign, measure, statistic);
         var value = new EstimateView(
-            DisplayUnit.Format(estimate.Value, unit), ReportData.FormatInterval(estimate, unit));
+            Figures.Format(estimate.Value, unit, limits), Figures.FormatInterval(estimate, unit, limits));
         return new ResultRow(label, value, criterion);
     }
 

@@ -56,5 +56,5 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         _ => $"The report covers only some of the cells. Continue with: scenariogrid resume {run.Id}",
     };
 
-    internal static string FormatDuration(double seconds) => QuantityFormatter.Format(Math.Round(seconds), Second.Info);
+    internal static string FormatDuration(double seconds) => Figures.Format(Math.Round(seconds), Second.Info);
 }

@@ -63,8 +63,8 @@ public sealed class SystemMapView : IPageView
         {
             var summary = _totalLoss == 0
                 ? $"This configuration has no losses {LossScope}."
-                : $"Darker instances have a larger share of the losses, which total {FormatUsd(_totalLoss)} "
-                    + $"{LossScope}.";
+                : "Darker instances have a larger share of the losses, which total "
+                    + $"{Figures.FormatDollars(_totalLoss)} {LossScope}.";
             return $"{summary} Liquidation penalties are not counted.";
         }
     }
@@ -92,8 +92,6 @@ public sealed class SystemMapView : IPageView
 
     private string LossScope => _series.MeanLosses is null ? "on this path" : "on average over all paths";
 
-    private static string FormatUsd(double amount) => QuantityFormatter.Format(amount, Usd.Info);
-
     private object CreateScriptData(int index, DisplayUnit unit)
     {
         var losses = _series.Losses.Where(loss => loss.Instance == index).ToList();
@@ -115,7 +113,7 @@ public sealed class SystemMapView : IPageView
         {
             Dependencies = ListDependencies(index),
             Share = hasShare ? $"{FormatShare(index)} of the loss" : "",
-            Loss = hasShare ? $"{FormatUsd(_losses[index])}, {FormatShare(index)}" : "none",
+            Loss = hasShare ? $"{Figures.FormatDollars(_losses[index])}, {FormatShare(index)}" : "none",
             PathLosses = _pathLosses[index] > 0 ? ListPathLosses(index) : "none",
             AbnormalStates = ListStates(index),
         };
@@ -129,7 +127,8 @@ public sealed class SystemMapView : IPageView
             XmlDocs.Summary(spec.Kind.Type),
             dependencies.Length > 0 ? $"Depends on {dependencies}." : "",
             _losses[index] > 0
-                ? $"Accounts for {FormatShare(index)} of all losses: {FormatUsd(_losses[index])} {LossScope}."
+                ? $"Accounts for {FormatShare(index)} of all losses: "
+                    + $"{Figures.FormatDollars(_losses[index])} {LossScope}."
                 : "",
             _pathLosses[index] > 0 ? $"On this path: {ListPathLosses(index)}." : "No losses on this path.",
         ];
@@ -143,13 +142,13 @@ public sealed class SystemMapView : IPageView
         Prose.List(_edges.Where(edge => edge.To == index).Select(edge => _series.System[edge.From].Name));
 
     private string ListPathLosses(int index) => string.Join(", ", _series.Losses.Where(loss => loss.Instance == index)
-        .Select(loss => $"{loss.Port.DisplayName} {FormatUsd(loss.Last)}"));
+        .Select(loss => $"{loss.Port.DisplayName} {Figures.FormatDollars(loss.Last)}"));
 
     private string ListStates(int index) => string.Join(", ",
         from state in _series.States
         where state.Instance == index
         let seconds = state.Spans.Sum(span => span.Until - span.From)
-        select $"{state.Label} {QuantityFormatter.Format(seconds, Second.Info)}");
+        select $"{state.Label} {Figures.Format(seconds, Second.Info)}");
 
     public sealed record Instance(int Index, string Name, string Kind, string Description)
     {

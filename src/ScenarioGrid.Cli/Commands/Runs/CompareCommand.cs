@@ -195,8 +195,8 @@ internal static class CompareCommand
     private static IReadOnlyList<MemoValue> CreateRow(ComparedMeasure measure) =>
     [
         measure.Label,
-        OutcomePrinter.FormatValue(measure.From.Value, measure.Unit),
-        OutcomePrinter.FormatValue(measure.To.Value, measure.Unit),
+        Figures.FormatPrecise(measure.From.Value, measure.Unit),
+        Figures.FormatPrecise(measure.To.Value, measure.Unit),
         measure.DifferenceText,
         measure.IntervalText,
         FormatChange(measure),
@@ -206,7 +206,7 @@ internal static class CompareCommand
     {
         Change.Better => new(measure.ChangeText, Verdict.Pass),
         Change.Worse => new(measure.ChangeText, Verdict.Fail),
-        _ => measure.ChangeText,
+        _ => new(measure.ChangeText),
     };
 
     private static void Write(CellComparison comparison, string output, Terminal terminal)

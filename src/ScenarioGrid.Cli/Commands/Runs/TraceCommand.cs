@@ -251,7 +251,8 @@ public static class TraceCommand
         public FormattedValue Read(IReadOnlyList<Instance> instances, int path)
         {
             var lane = instances[At.Instance].Lanes[At.Port][At.Item];
-            return CellValues.Quantity(lane.AllRows[Row * lane.Paths + path], Unit);
+            var value = lane.AllRows[Row * lane.Paths + path];
+            return new FormattedValue(value, Figures.FormatPrecise(value, Unit));
         }
     }
 

@@ -28,7 +28,7 @@ public sealed record ConfigurationRow(
         var limits = data.Campaign.Limits.Count == 0 ? null : CreateVerdict(cell);
         var probability = data.Campaign.Objectives.Count == 0
             ? null
-            : DisplayUnit.Format(data.GetFrontierProbability(cell.Index), Fraction.Info);
+            : Figures.Format(data.GetFrontierProbability(cell.Index), Fraction.Info);
         var status = BadgeView.FromStatus(data, cell.Index);
         return new ConfigurationRow(cell.Index, status, FormatSettings(data, cell), objectives, limits, probability);
     }
@@ -42,7 +42,8 @@ public sealed record ConfigurationRow(
         var spec = data.Campaign.Objectives[objective];
         var unit = data.Campaign.GetUnit(spec.Measure, spec.Statistic);
         var value = data.ObjectiveText(objective, estimate.Value);
-        return new EstimateView(value, ReportData.FormatInterval(estimate, unit));
+        var limits = Figures.GetLimits(data.Campaign, spec.Measure, spec.Statistic);
+        return new EstimateView(value, Figures.FormatInterval(estimate, unit, limits));
     }
 
     private static BadgeView CreateVerdict(EvaluatedCell cell)

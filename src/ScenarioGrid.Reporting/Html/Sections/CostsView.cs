@@ -33,7 +33,8 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
     public string RecommendationTitle => data.ChoiceName;
 
     public IEnumerable<CostRow> Costs => Total.Lines.Select(line => new CostRow(
-        Prose.Capitalise(line.Cause), FormatUsd(line.From), FormatUsd(line.To), FormatChange(line.Increase)));
+        Prose.Capitalise(line.Cause), Figures.FormatDollars(line.From), Figures.FormatDollars(line.To),
+        FormatChange(line.Increase)));
 
     /// <summary>The net benefit of changing each setting on its own.</summary>
     public IReadOnlyList<ChangeRow> SingleChanges =>
@@ -45,11 +46,10 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
 
     private double HorizonSeconds => data.Campaign.Grid.Horizon;
 
-    private string Horizon => QuantityFormatter.FormatDuration(HorizonSeconds);
+    private string Horizon => Prose.Duration(HorizonSeconds);
 
-    private static string FormatUsd(double value) => DisplayUnit.Format(value, Usd.Info);
-
-    private static string FormatSigned(double value) => (value < 0 ? "\u2212" : "+") + FormatUsd(Math.Abs(value));
+    private static string FormatSigned(double value) =>
+        (value < 0 ? "\u2212" : "+") + Figures.FormatDistance(value, Usd.Info);
 
     private static EstimateView FormatChange(Estimate change) =>
         new(FormatSigned(change.Value), $"{FormatSigned(change.Low)} to {FormatSigned(change.High)}");
@@ -60,8 +60,8 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
 
     private string DescribeNetBenefit()
     {
-        var added = QuantityFormatter.Format(Total.AddedCosts, Usd.Info);
-        var avoided = QuantityFormatter.Format(Total.Savings, Usd.Info);
+        var added = Figures.FormatDollars(Total.AddedCosts);
+        var avoided = Figures.FormatDollars(Total.Savings);
         return $"Compared with the current configuration, the change adds {added} of expected costs over {Horizon} "
             + $"and avoids {avoided}." + (IsSignificant ? "" : " The net benefit is not statistically significant.");
     }
@@ -87,9 +87,9 @@ public sealed class CostsView(ReportData data) : SectionView<CostsSection, Costs
         }
 
         var value = PresentValue.Compute(DiscountRate, Enumerable.Repeat(Total.NetBenefit.Value / years, BenefitYears));
-        var amount = QuantityFormatter.Format(value, Usd.Info);
+        var amount = Figures.FormatDollars(value);
         return $" It justifies a one-off cost of up to {amount}, the present value of "
-            + $"{BenefitYears} years of net benefit at {QuantityFormatter.Format(DiscountRate, Fraction.Info)}.";
+            + $"{BenefitYears} years of net benefit at {Figures.Format(DiscountRate, Fraction.Info)}.";
     }
 
     public sealed record CostRow(string Cause, string Current, string Recommended, EstimateView Difference);

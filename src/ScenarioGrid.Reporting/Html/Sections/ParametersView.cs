@@ -55,8 +55,8 @@ public sealed class ParametersView(ReportData data)
             return "on, off";
         }
 
-        var low = DisplayUnit.Format(parameter.Low, parameter.Unit);
-        var high = DisplayUnit.Format(parameter.High, parameter.Unit);
+        var low = QuantityFormat.Input(parameter.Low, parameter.Unit);
+        var high = QuantityFormat.Input(parameter.High, parameter.Unit);
         return parameter.AllowsNone ? $"{low} to {high}, or none" : $"{low} to {high}";
     }
 

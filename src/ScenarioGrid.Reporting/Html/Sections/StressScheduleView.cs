@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Charts;
-using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
@@ -38,7 +37,7 @@ public sealed class StressScheduleView(ReportData data)
     private Dictionary<string, int> MarkerNumbers =>
         field ??= FanChart.Onsets(data).ToDictionary(onset => onset.Name, onset => onset.Number);
 
-    private static string FormatTime(double seconds) => DisplayUnit.Format(seconds, Second.Info);
+    private static string FormatTime(double seconds) => QuantityFormat.Input(seconds, Second.Info);
 
     private StressRow CreateShockRow(ShockSpec shock)
     {

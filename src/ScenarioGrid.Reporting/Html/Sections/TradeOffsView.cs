@@ -20,12 +20,12 @@ public sealed class TradeOffsView(ReportData data)
 
     private static bool IsSignificant(ObjectiveChange change) => change.Change != Change.NotSignificant;
 
-    /// <summary>Formats a difference, such as "5 points", "0.5 /yr" or "240k USD".</summary>
-    private static string FormatAmount(double value, UnitInfo unit, UnitSuffix suffix, int digits = 2)
+    /// <summary>Formats the distance between two settings, such as "5 points", "0.5 /yr" or "240k USD".</summary>
+    private static string FormatStep(double distance, UnitInfo unit, UnitSuffix suffix)
     {
-        var rounded = QuantityFormat.Rounded(Math.Abs(value), digits);
+        var rounded = QuantityFormat.Rounded(Math.Abs(distance), 6);
         return unit.IsCompatibleWith(Fraction.Info) || suffix.Suffix is null or ""
-            ? DisplayUnit.FormatDifference(rounded, unit)
+            ? Figures.ToPoints(QuantityFormat.Input(rounded, unit))
             : QuantityFormat.Text(rounded, unit, suffix);
     }
 
@@ -58,14 +58,14 @@ public sealed class TradeOffsView(ReportData data)
         var changes = step.Changes.Index().Where(entry => IsSignificant(entry.Item))
             .Select(entry => DescribeChange(entry.Index, entry.Item.Difference.Value));
         var direction = distance > 0 ? "more" : "less";
-        return $"{FormatAmount(distance, unit, data.Axes[axis].Suffix, digits: 6)} {direction} changes "
+        return $"{FormatStep(distance, unit, data.Axes[axis].Suffix)} {direction} changes "
             + Prose.List(changes);
     }
 
     private string DescribeChange(int objective, double difference)
     {
         var spec = data.Campaign.Objectives[objective];
-        var amount = FormatAmount(difference, data.Campaign.GetUnit(spec.Measure, spec.Statistic), default);
+        var amount = Figures.FormatDistance(difference, data.Campaign.GetUnit(spec.Measure, spec.Statistic));
         return $"{data.ObjectiveLabels[objective]} by {(difference < 0 ? "\u2212" : "+")}{amount}";
     }
 }

@@ -52,7 +52,7 @@ internal static class MonitorText
     public static string FormatAge(DateTimeOffset time, DateTimeOffset now) =>
         RunStatusView.FormatDuration(Math.Max(0, (now - time).TotalSeconds));
 
-    public static string FormatInterval(TimeSpan interval) => QuantityFormatter.FormatDuration(interval.TotalSeconds);
+    public static string FormatInterval(TimeSpan interval) => Prose.Duration(interval.TotalSeconds);
 
     public static string FormatCount(long? number) => FormattableString.Invariant($"{number:N0}");
 }

@@ -109,7 +109,7 @@ public class BlockedAttackTests
             objectives:
               robustness: minimise desk.stolen.mean
             """)));
-        Assert.EndsWith("less than a cent.", Assert.Single(GetSentences(data)));
+        Assert.EndsWith("< 0.01 USD.", Assert.Single(GetSentences(data)));
     }
 
     /// <summary>

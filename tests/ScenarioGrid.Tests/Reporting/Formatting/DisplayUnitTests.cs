@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -26,7 +27,7 @@ public class DisplayUnitTests
         Assert.Null(unit.Convert(double.PositiveInfinity));
         Assert.Null(unit.Convert(double.NaN));
         Assert.Equal("vaults.badDebt (M USD)", unit.Label("vaults.badDebt"));
-        Assert.Equal("93 %/yr", DisplayUnit.Format(0.93, Volatility.Info));
-        Assert.Equal("780 /yr", DisplayUnit.Format(780, PerYear.Info));
+        Assert.Equal("93 %/yr", QuantityFormat.Input(0.93, Volatility.Info));
+        Assert.Equal("780 /yr", QuantityFormat.Input(780, PerYear.Info));
     }
 }

@@ -33,12 +33,38 @@ public class FiguresTests
         }
     }
 
+    [Theory]
+    [InlineData(0.9993, "0.9993")]
+    [InlineData(0.999_97, "0.99997")]
+    [InlineData(1.0002, "1.0002")]
+    [InlineData(1.0143, "1.014")]
+    [InlineData(1 - 1e-15, "1")]
+    public void A_peg_or_a_health_factor_keeps_its_distance_from_one(double value, string expected)
+    {
+        Assert.Equal(expected, Figures.Format(value, Number.Info));
+        Assert.Equal($"{expected} USD", Figures.FormatPrecise(value, UsdPerToken.Info));
+    }
+
+    [Fact]
+    public void Close_values_get_enough_digits_to_differ() =>
+        Assert.Equal(("2.406M USD", "2.414M USD"), Figures.FormatPair(2_406_000, 2_414_000, Usd.Info));
+
+    [Theory]
+    [InlineData(-0.01, "1 point")]
+    [InlineData(0.0004, "0.04 points")]
+    [InlineData(-4e-7, "1 in 2.5M")]
+    [InlineData(double.NaN, "no data")]
+    public void The_distance_between_shares_is_shown_however_small(double difference, string expected) =>
+        Assert.Equal(expected, Figures.FormatDistance(difference, Fraction.Info));
+
     [Fact]
     public void Durations_and_shares_have_natural_units()
     {
         Assert.Equal("1.5 s", Figures.Format(1.5, Second.Info));
         Assert.Equal("5.1 d", Figures.Format(440_640, Second.Info));
-        Assert.Equal("2.4 seconds", QuantityFormatter.FormatDuration(2.4));
+        Assert.Equal("15.2 min", Figures.Format(912, Second.Info));
+        Assert.Equal("0.04 %", Figures.Format(0.0004, Fraction.Info));
+        Assert.Equal("93 %/yr", Figures.Format(0.93, Volatility.Info));
         Assert.Equal("99.97 %", Figures.Format(0.9997, Fraction.Info));
         Assert.Equal("1 in 2.5M", Figures.Format(4e-7, Fraction.Info));
         Assert.Equal("1 in 25k", Figures.Format(4e-5, Fraction.Info, 1e-6));

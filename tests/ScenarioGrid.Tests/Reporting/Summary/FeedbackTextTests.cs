@@ -18,12 +18,12 @@ public class FeedbackTextTests
         outcome = outcome with { Feedback = [material, immaterial] };
         var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
 
-        // The additional liquidations per dollar are (29 - 5.9) / 5.9 = 3.9.
-        Assert.Matches("vaults .* 3.9 .* 5.4M USD .* 0 USD", sentence);
+        // The additional liquidations per dollar are (29 - 5.9) / 5.9 = 3.92.
+        Assert.Matches("vaults .* 3.92 .* 5.4M USD .* 0 USD", sentence);
         Assert.Equal(2, FeedbackText.GetRows(new ReportData(outcome)).Count());
         Assert.Contains(sentence, HtmlReportTests.Page(outcome), StringComparison.Ordinal);
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("md"), outcome));
-        Assert.Contains(" | vaults | 3.9 | 29M USD | 5.9M USD | 5.4M USD | 0 USD |\n", text, StringComparison.Ordinal);
+        Assert.Contains(" | vaults | 3.92 | 29M USD | 5.9M USD | 5.4M USD | 0 USD |\n", text, StringComparison.Ordinal);
     }
 
     [Fact]

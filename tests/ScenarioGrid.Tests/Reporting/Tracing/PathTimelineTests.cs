@@ -21,7 +21,7 @@ public class PathTimelineTests
                 "0d 03:00  stress begins: price jump on eth (size -50 %)",
                 "0d 05:00  lender: bad debt 3M USD, most of it by 0d 08:00",
                 "0d 05:00  other: bad debt 3M USD, most of it by 0d 08:00",
-                "0d 06:00  lender and other: paused for 2 hours",
+                "0d 06:00  lender and other: paused for 2 h",
                 "end       bad debt 3M USD, beyond the limit of 2M USD",
             ],
             Replay(plan).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
@@ -33,7 +33,7 @@ public class PathTimelineTests
         var plan = Plan("hourlyLoss: 1M USD", "{at: 6h, shock: price-jump, market: eth, size: -50 %, fall: 1h}", "1m");
 
         Assert.False(plan.Campaign.Grid.IsUniform);
-        Assert.Contains("0d 06:00  lender and other: paused for 2 hours", Replay(plan).Lines);
+        Assert.Contains("0d 06:00  lender and other: paused for 2 h", Replay(plan).Lines);
         Assert.Contains(Replay(plan).Entries, entry => entry.Seconds is >= 5 * 3600 and <= 5.2 * 3600
             && entry.Text.StartsWith("lender: bad debt 3M USD", StringComparison.Ordinal));
     }
@@ -67,7 +67,7 @@ public class PathTimelineTests
             [
                 "0d 05:00  lender: bad debt 3M USD, most of it by 0d 08:00",
                 "0d 05:00  other: bad debt 3M USD, most of it by 0d 08:00",
-                "0d 06:00  lender and other: paused for 2 hours",
+                "0d 06:00  lender and other: paused for 2 h",
             ],
             timeline.Lines);
     }
