@@ -78,14 +78,16 @@ public class ReadingCommandTests(SmallRun run)
         await Of("export", "done", "--format", "parquet", "--out", folder["cells.parquet"]);
 
         var columns = csv[0].Split(',');
-        var column = Array.IndexOf(columns, "twap_lag_p95");
+        var column = Array.FindIndex(columns, name => name.Split(' ')[0] == "twap.lag.p95");
         var expected = csv.Skip(1).Select(r => r.Split(',')[column]).ToArray();
         Assert.Equal(12, expected.Length);
         Assert.Equal(expected, lines.Select(l => l.GetProperty("twap_lag_p95").GetRawText()));
         Assert.Equal(expected, json.RootElement.EnumerateArray()
             .Select(l => l.GetProperty("twap_lag_p95").GetRawText()));
         await using var reader = await ParquetReader.CreateAsync(folder["cells.parquet"]);
-        Assert.Equal([.. columns, "packed"], reader.Schema.GetDataFields().Select(f => f.Name));
+        var sqlNames = columns.Select(name => name.Split(' ')[0].Replace('.', '_').Replace('-', '_'))
+            .Select(name => name.Replace("_ciLow", "_ciLo").Replace("_ciHigh", "_ciHi"));
+        Assert.Equal([.. sqlNames, "packed"], reader.Schema.GetDataFields().Select(f => f.Name));
         Assert.Equal(await File.ReadAllBytesAsync(Path.Combine(run.Run, "cells", "part-0.parquet")),
             await File.ReadAllBytesAsync(folder["cells.parquet"]));
     }
