@@ -10,10 +10,10 @@ internal static class HelpOverview
     private const int LabelWidth = 18;
 
     /// <summary>The commands that have their own line in the short help. The others are only named.</summary>
-    private static readonly string[] s_everydayCommands =
+    private static readonly string[] EverydayCommands =
         ["init", "import", "explain", "validate", "run", "reverse-stress", "show", "ui", "compare", "doctor"];
 
-    private static readonly (int Code, string Meaning)[] s_exitCodes =
+    private static readonly (int Code, string Meaning)[] ExitCodes =
     [
         (ExitCode.Ok, "pass, or the campaign has no limits"),
         (ExitCode.Failed, "incomplete or disputed results"),
@@ -71,7 +71,7 @@ internal static class HelpOverview
     private static void PrintShortGroup(CommandGroup group, Terminal terminal)
     {
         terminal.WriteParagraph(StyledText.Bold(group.Title));
-        var everyday = group.Commands.Where(command => s_everydayCommands.Contains(command.Name)).ToList();
+        var everyday = group.Commands.Where(command => EverydayCommands.Contains(command.Name)).ToList();
         everyday.ForEach(command => PrintSummary(command, terminal));
         var others = string.Join(", ", group.Commands.Except(everyday).Select(command => command.Name));
         terminal.WriteItem(StyledText.Faint(everyday.Count > 0 ? "  also: " : "  "), others);
@@ -95,7 +95,7 @@ internal static class HelpOverview
         }
 
         PrintHeading("Exit codes", terminal);
-        foreach (var (code, meaning) in s_exitCodes)
+        foreach (var (code, meaning) in ExitCodes)
         {
             terminal.WriteItem($"  {code,3} ", meaning);
         }

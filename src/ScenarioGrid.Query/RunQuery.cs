@@ -129,7 +129,7 @@ public sealed class RunQuery : IDisposable
     /// </summary>
     private sealed class InterruptTimer : IDisposable
     {
-        private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
+        private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
         private readonly Lock _gate = new();
         private readonly Timer _timer;
@@ -144,7 +144,7 @@ public sealed class RunQuery : IDisposable
                     command.Cancel();
                 }
             }
-        }, null, s_pause, s_pause);
+        }, null, Pause, Pause);
 
         public void Dispose()
         {

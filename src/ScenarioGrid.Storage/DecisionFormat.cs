@@ -8,7 +8,7 @@ namespace ScenarioGrid.Storage;
 /// <summary>The form in which the evidence of a decision is stored and sent. Equal evidence has equal bytes.</summary>
 public static class DecisionFormat
 {
-    private static readonly JsonSerializerOptions s_options = new()
+    private static readonly JsonSerializerOptions Options = new()
     {
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
         IgnoreReadOnlyProperties = true,
@@ -19,12 +19,12 @@ public static class DecisionFormat
     /// <param name="evidence">The evidence.</param>
     /// <param name="resultHash">The hash of the sweep's results, which the checksum covers too.</param>
     public static byte[] Write(DecisionEvidence evidence, string resultHash) =>
-        Checksum.Prepend(JsonSerializer.SerializeToUtf8Bytes(evidence, s_options), resultHash);
+        Checksum.Prepend(JsonSerializer.SerializeToUtf8Bytes(evidence, Options), resultHash);
 
     /// <summary>Reads evidence. Returns null if it is empty or damaged, or belongs to other results.</summary>
     public static DecisionEvidence? Read(byte[] bytes, string resultHash) =>
         Checksum.Verify(bytes, resultHash) is { } json
-            ? JsonSerializer.Deserialize<DecisionEvidence>(json, s_options)
+            ? JsonSerializer.Deserialize<DecisionEvidence>(json, Options)
             : null;
 
     private sealed class CellResultConverter : JsonConverter<CellResult>

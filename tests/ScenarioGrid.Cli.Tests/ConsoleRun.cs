@@ -9,16 +9,16 @@ namespace ScenarioGrid.Cli.Tests;
 /// </summary>
 internal static class ConsoleRun
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    private static readonly SemaphoreSlim s_consoleLock = new(1, 1);
+    private static readonly SemaphoreSlim ConsoleLock = new(1, 1);
 
     public static Task<CliResult> RunAsync(params string[] args) => RunAsync(() => ConsoleApp.RunAsync(args));
 
     /// <summary>Runs a function with the console captured.</summary>
     public static async Task<CliResult> RunAsync(Func<Task<int>> run)
     {
-        await s_consoleLock.WaitAsync();
+        await ConsoleLock.WaitAsync();
         var output = Console.Out;
         var error = Console.Error;
         var capturedOutput = new StringWriter { NewLine = "\n" };
@@ -28,17 +28,17 @@ internal static class ConsoleRun
             Console.SetOut(capturedOutput);
             Console.SetError(capturedError);
             return new CliResult(
-                await Task.Run(run).WaitAsync(s_limit), capturedOutput.ToString(), capturedError.ToString());
+                await Task.Run(run).WaitAsync(Limit), capturedOutput.ToString(), capturedError.ToString());
         }
         catch (TimeoutException)
         {
-            throw new TimeoutException($"timed out after {s_limit}:\n{capturedOutput}\n{capturedError}");
+            throw new TimeoutException($"timed out after {Limit}:\n{capturedOutput}\n{capturedError}");
         }
         finally
         {
             Console.SetOut(output);
             Console.SetError(error);
-            s_consoleLock.Release();
+            ConsoleLock.Release();
         }
     }
 }

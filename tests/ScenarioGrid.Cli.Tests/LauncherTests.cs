@@ -9,7 +9,7 @@ public sealed class LauncherTests : IDisposable
         [ ! -e broken ] && touch src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
         """;
 
-    private static readonly string[] s_buildAndRun = ["build pgo=0", "exec pgo=default"];
+    private static readonly string[] BuildAndRun = ["build pgo=0", "exec pgo=default"];
 
     private readonly TempFolder _root = new();
 
@@ -38,13 +38,13 @@ public sealed class LauncherTests : IDisposable
     public async Task A_changed_or_deleted_input_causes_a_build(string file)
     {
         Write(file);
-        Assert.Equal(s_buildAndRun, await LaunchAsync());
+        Assert.Equal(BuildAndRun, await LaunchAsync());
 
         File.SetLastWriteTimeUtc(_root[file], DateTime.UtcNow.AddHours(1));
-        Assert.Equal(s_buildAndRun, await LaunchAsync());
+        Assert.Equal(BuildAndRun, await LaunchAsync());
 
         File.Delete(_root[file]);
-        Assert.Equal(s_buildAndRun, await LaunchAsync());
+        Assert.Equal(BuildAndRun, await LaunchAsync());
     }
 
     [SkippableFact]

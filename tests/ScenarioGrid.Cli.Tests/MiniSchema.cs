@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Tests;
 /// </summary>
 internal static class MiniSchema
 {
-    private static readonly string[] s_ignoredKeywords =
+    private static readonly string[] IgnoredKeywords =
         ["$schema", "$ref", "title", "description", "default", "examples", "definitions", "then", "required",
             "additionalProperties"];
 
@@ -139,7 +139,7 @@ internal static class MiniSchema
             case "properties" or "patternProperties":
                 break;
             default:
-                Require(s_ignoredKeywords.Contains(keyword), $"the validator does not support '{keyword}'", errors);
+                Require(IgnoredKeywords.Contains(keyword), $"the validator does not support '{keyword}'", errors);
                 break;
         }
     }

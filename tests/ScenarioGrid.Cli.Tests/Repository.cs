@@ -3,9 +3,9 @@ namespace ScenarioGrid.Cli.Tests;
 /// <summary>Files of the repository that tests read.</summary>
 internal static class Repository
 {
-    private static readonly string s_root = FindRoot();
+    private static readonly string Root = FindRoot();
 
-    public static string Path(params string[] parts) => System.IO.Path.Combine([s_root, .. parts]);
+    public static string Path(params string[] parts) => System.IO.Path.Combine([Root, .. parts]);
 
     private static string FindRoot()
     {

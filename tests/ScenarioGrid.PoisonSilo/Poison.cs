@@ -16,7 +16,7 @@ public sealed class Poison(Poison.Parameters p) : Component
     private const int WrongEvery = 5;
 
     /// <summary>True to simulate a faulty machine that returns wrong results, as a stuck memory bit would.</summary>
-    private static readonly bool s_isFaulty = Environment.GetEnvironmentVariable("POISON_WRONG") == "1";
+    private static readonly bool IsFaulty = Environment.GetEnvironmentVariable("POISON_WRONG") == "1";
 
     public sealed record Parameters
     {
@@ -48,7 +48,7 @@ public sealed class Poison(Poison.Parameters p) : Component
 
     public override void Step(in Tick tick)
     {
-        var isWrong = s_isFaulty && (int)Math.Round(p.Level.Value) % WrongEvery == 0;
+        var isWrong = IsFaulty && (int)Math.Round(p.Level.Value) % WrongEvery == 0;
         Value.Span.Fill(isWrong ? Math.BitIncrement(p.Level.Value) : p.Level.Value);
         var path = FailurePath - (int)tick.FirstPath;
         if (p.Level.Value == 0 || tick.Index < FailureTick || path < 0 || path >= tick.Paths)

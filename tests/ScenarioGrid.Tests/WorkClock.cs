@@ -11,14 +11,14 @@ internal static class WorkClock
     private const int CalibrationSteps = 20_000_000;
 
     /// <summary>The time of the calibration loop at six cycles per step and 2.5 GHz.</summary>
-    private static readonly TimeSpan s_referenceTime = TimeSpan.FromSeconds(CalibrationSteps * 6 / 2.5e9);
+    private static readonly TimeSpan ReferenceTime = TimeSpan.FromSeconds(CalibrationSteps * 6 / 2.5e9);
 
-    private static readonly Lazy<double> s_slowdown = new(() => MeasureThreadTime(Calibrate) / s_referenceTime);
+    private static readonly Lazy<double> Slowdown = new(() => MeasureThreadTime(Calibrate) / ReferenceTime);
 
-    private static ulong s_calibrationState = 1;
+    private static ulong CalibrationState = 1;
 
     /// <summary>Returns the time that a synchronous action would take on the idle reference processor.</summary>
-    public static TimeSpan Measure(Action action) => MeasureThreadTime(action) / s_slowdown.Value;
+    public static TimeSpan Measure(Action action) => MeasureThreadTime(action) / Slowdown.Value;
 
     private static TimeSpan MeasureThreadTime(Action action)
     {
@@ -29,7 +29,7 @@ internal static class WorkClock
 
     private static void Calibrate()
     {
-        var state = s_calibrationState;
+        var state = CalibrationState;
         for (var step = 0; step < CalibrationSteps; step++)
         {
             state ^= state << 13;
@@ -37,7 +37,7 @@ internal static class WorkClock
             state ^= state << 17;
         }
 
-        s_calibrationState = state;
+        CalibrationState = state;
     }
 
     private static TimeSpan GetThreadTime()

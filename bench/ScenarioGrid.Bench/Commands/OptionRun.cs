@@ -18,7 +18,7 @@ public static class OptionRun
     private const int Options = 4096;
     private const int Columns = 8;
 
-    private static ulong _state = 1;
+    private static ulong State = 1;
 
     public static int Run()
     {
@@ -93,8 +93,8 @@ public static class OptionRun
 
     private static double Uniform()
     {
-        _state = unchecked(_state * 6364136223846793005 + 1442695040888963407);
-        return (_state >> 11) / 9007199254740992.0;
+        State = unchecked(State * 6364136223846793005 + 1442695040888963407);
+        return (State >> 11) / 9007199254740992.0;
     }
 
     /// <summary>Times a single market as a full campaign, including random factors, checks and measures.</summary>

@@ -17,7 +17,7 @@ internal static class CommonOptions
     /// <summary>The output formats.</summary>
     public static readonly string[] Outputs = ["table", "json", "jsonl", "csv"];
 
-    private static readonly string[] s_timeFormats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
+    private static readonly string[] TimeFormats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
 
     public static Option<string> Runs() => new("--runs")
     {
@@ -142,7 +142,7 @@ internal static class CommonOptions
     public static DateTimeOffset ParseTime(string text, string option)
     {
         var isValid = DateTimeOffset.TryParseExact(
-            text, s_timeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
+            text, TimeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
         Require(isValid, $"{option} must be a date or a time, such as 2025-01-31 or 2025-01-31T12:00Z");
         return time;
     }

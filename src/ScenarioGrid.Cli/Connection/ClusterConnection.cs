@@ -16,7 +16,7 @@ internal sealed class ClusterConnection : IAsyncDisposable
     public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The time that a cleanup call waits for an unresponsive cluster or a rate limit.</summary>
-    private static readonly TimeSpan s_cleanupTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ICampaignService _inner;
 
@@ -51,9 +51,9 @@ internal sealed class ClusterConnection : IAsyncDisposable
     /// <summary>A client for cancelling and removing work. It still works after Ctrl-C and gives up quickly.</summary>
     public CampaignClient CleanupClient => new(
         new RetryingCampaignService(
-            _inner, Address, s_cleanupTimeout, TimeProvider.System, _ => { }, CancellationToken.None)
+            _inner, Address, CleanupTimeout, TimeProvider.System, _ => { }, CancellationToken.None)
         {
-            MaxRateLimitWait = s_cleanupTimeout,
+            MaxRateLimitWait = CleanupTimeout,
         },
         Caller);
 

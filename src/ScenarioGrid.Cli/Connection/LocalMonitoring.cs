@@ -20,8 +20,8 @@ internal sealed class LocalMonitoring : IAsyncDisposable
     /// <summary>The time between attempts to lock a folder that another process uses.</summary>
     public static readonly TimeSpan LockInterval = TimeSpan.FromMilliseconds(250);
 
-    private static readonly TimeSpan s_noticeDelay = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan NoticeDelay = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(2);
 
     private readonly FolderSilo? _silo;
     private readonly HttpCampaignService? _http;
@@ -86,14 +86,14 @@ internal sealed class LocalMonitoring : IAsyncDisposable
         var path = GetFolder(stateFolder);
         var clock = Stopwatch.StartNew();
         var hasShownNotice = false;
-        while (clock.Elapsed < s_lockTimeout)
+        while (clock.Elapsed < LockTimeout)
         {
             if (await TryOpenAsync(path, catalog) is { } local)
             {
                 return local;
             }
 
-            if (!hasShownNotice && clock.Elapsed > s_noticeDelay)
+            if (!hasShownNotice && clock.Elapsed > NoticeDelay)
             {
                 terminal.WriteMessage($"waiting for another command that is using {path}");
                 hasShownNotice = true;

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// <param name="link">The cluster.</param>
 internal sealed class SiloCount(ClusterConnection link)
 {
-    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(2);
 
     private readonly Stopwatch _clock = new();
     private int? _count;
@@ -18,7 +18,7 @@ internal sealed class SiloCount(ClusterConnection link)
     /// <summary>Returns the number of working or draining silos, or null if it is unknown.</summary>
     public async Task<int?> GetAsync()
     {
-        if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < s_refreshInterval))
+        if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < RefreshInterval))
         {
             return _count;
         }

@@ -12,8 +12,8 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <param name="terminal">Receives progress messages.</param>
 internal sealed class DevClusterManager(string folder, Terminal terminal)
 {
-    private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(120);
-    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(15);
 
     /// <summary>The plug-ins that new silos load.</summary>
     public IReadOnlyList<Plugin> Plugins { get; init; } = [];
@@ -48,7 +48,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         }
         catch
         {
-            await Daemon.StopAsync(started, s_stopTimeout);
+            await Daemon.StopAsync(started, StopTimeout);
             Restore(before);
             throw;
         }
@@ -70,7 +70,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         }
 
         var silos = state.Silos.Where(s => s.Process.IsAlive).ToList();
-        var killed = await Daemon.StopAsync([.. silos.Select(s => s.Process)], s_stopTimeout);
+        var killed = await Daemon.StopAsync([.. silos.Select(s => s.Process)], StopTimeout);
         foreach (var silo in silos)
         {
             terminal.WriteMessage($"silo {silo.Number} (pid {silo.Process.Pid}) stopped"
@@ -83,7 +83,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         }
 
         var wasAlive = state.Store.Process.IsAlive;
-        await Daemon.StopAsync([state.Store.Process], s_stopTimeout);
+        await Daemon.StopAsync([state.Store.Process], StopTimeout);
         terminal.WriteMessage($"store (pid {state.Store.Process.Pid}) {(wasAlive ? "stopped" : "had already exited")}");
         ClusterState.Delete(folder);
         return true;
@@ -177,7 +177,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     private static async Task ReadyAsync(LocalSilo silo, CancellationToken stop)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-        for (var clock = Stopwatch.StartNew(); clock.Elapsed < s_startTimeout;)
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < StartTimeout;)
         {
             try
             {
@@ -202,7 +202,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         }
 
         throw new CommandException(ExitCode.Failed, $"silo {silo.Number} is not ready after "
-            + $"{s_startTimeout.TotalSeconds:0} s ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
+            + $"{StartTimeout.TotalSeconds:0} s ({silo.Log}):\n{Daemon.ReadLastLines(silo.Log)}");
     }
 
     /// <summary>Restores the previous state file after a failed start.</summary>

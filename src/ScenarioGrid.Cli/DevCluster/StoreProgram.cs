@@ -17,7 +17,7 @@ internal static class StoreProgram
     private const string Redis = "redis-server";
     private const string PasswordFile = "store.password";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The command that installs Redis on this system.</summary>
     public static string InstallCommand =>
@@ -62,7 +62,7 @@ internal static class StoreProgram
     public static async Task WaitUntilReadyAsync(string folder, LocalStore store, CancellationToken stop)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        timeout.CancelAfter(s_startTimeout);
+        timeout.CancelAfter(StartTimeout);
         while (true)
         {
             try

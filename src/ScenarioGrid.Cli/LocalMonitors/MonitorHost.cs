@@ -16,10 +16,10 @@ namespace ScenarioGrid.Cli.LocalMonitors;
 /// <param name="report">Receives messages for the user.</param>
 internal sealed class MonitorHost(string stateFolder, string runs, ComponentCatalog catalog, Action<string> report)
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The time for which completed runs are still saved after Ctrl-C.</summary>
-    private static readonly TimeSpan s_saveTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SaveTimeout = TimeSpan.FromSeconds(10);
 
     private volatile Task<FolderSilo>? _silo;
 
@@ -45,10 +45,10 @@ internal sealed class MonitorHost(string stateFolder, string runs, ComponentCata
 
         var archiver = new RunArchiver(silo.Campaigns, catalog, runs, report);
         using var abandon = new CancellationTokenSource();
-        await using var registration = stop.Register(() => abandon.CancelAfter(s_saveTimeout));
+        await using var registration = stop.Register(() => abandon.CancelAfter(SaveTimeout));
         while (!stop.IsCancellationRequested)
         {
-            await Task.Delay(s_pollInterval, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(PollInterval, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await archiver.SaveAsync(TimeProvider.System.GetUtcNow(), abandon.Token);
         }
 
@@ -79,7 +79,7 @@ internal sealed class MonitorHost(string stateFolder, string runs, ComponentCata
     {
         while (!StateFolder.Exists(stateFolder))
         {
-            await Task.Delay(s_pollInterval, stop);
+            await Task.Delay(PollInterval, stop);
         }
 
         var hasReported = false;

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Shows the progress of a campaign on a cluster.</summary>
 internal sealed class ClusterProgress(Terminal terminal)
 {
-    private static readonly TimeSpan s_rateWindow = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Queue<Sample> _samples = new();
@@ -21,7 +21,7 @@ internal sealed class ClusterProgress(Terminal terminal)
     {
         var now = _clock.Elapsed;
         _samples.Enqueue(new Sample(now, status.Done, status.PathTicks));
-        while (_samples.Count > 2 && now - _samples.Peek().At > s_rateWindow)
+        while (_samples.Count > 2 && now - _samples.Peek().At > RateWindow)
         {
             _samples.Dequeue();
         }

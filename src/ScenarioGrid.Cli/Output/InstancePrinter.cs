@@ -12,7 +12,7 @@ internal static class InstancePrinter
     private const int MaxVersions = 5;
 
     /// <summary>The price moves that the terminal shows for each factor, in percent.</summary>
-    private static readonly double[] s_shownMoves = [-50, -30, -10, 10, 30, 50];
+    private static readonly double[] ShownMoves = [-50, -30, -10, 10, 30, 50];
 
     /// <summary>Describes a version, as in "version 3, block 19000000, data of 2026-03-01 12:00 UTC (2.0 h old)".
     /// </summary>
@@ -116,7 +116,7 @@ internal static class InstancePrinter
             PrintTable("Debt by health factor", ["health factor", exposure.IsFullBook ? "accounts" : "rows", "debt"],
                 exposure.Health,
                 row => [FormatRange(row), FormatNumber(row.Accounts), Figures.FormatDollars(row.Debt)], terminal);
-            var moves = exposure.PriceMoves.Where(row => s_shownMoves.Contains(Math.Round(100 * row.Move)));
+            var moves = exposure.PriceMoves.Where(row => ShownMoves.Contains(Math.Round(100 * row.Move)));
             PrintTable("Debt at risk after a price move (--output json has further moves)",
                 ["factor", "move", "liquidatable debt", "debt above collateral"], [.. moves], CreateMoveRow, terminal);
         }

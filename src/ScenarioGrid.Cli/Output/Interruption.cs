@@ -10,19 +10,19 @@ internal static class Interruption
 {
     /// <summary>The grace period of a command that saves results or stops other processes.</summary>
     /// <remarks>It is below the 30 s after which Kubernetes kills a process.</remarks>
-    private static readonly TimeSpan s_cleanupGrace = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan CleanupGrace = TimeSpan.FromSeconds(25);
 
-    private static readonly TimeSpan s_defaultGrace = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan DefaultGrace = TimeSpan.FromSeconds(3);
 
-    private static readonly string[] s_commandsWithCleanup =
+    private static readonly string[] CommandsWithCleanup =
         ["run", "resume", "balance", "reverse-stress", "model-check", "submit", "watch", "ui", "up", "down"];
 
-    private static volatile bool s_hasAbandonedWork;
+    private static volatile bool HasAbandonedWork;
 
     /// <summary>Returns the time that a command has to stop after SIGINT or SIGTERM.</summary>
     /// <param name="command">The last word of the command's name.</param>
     public static TimeSpan GetGracePeriod(string command) =>
-        s_commandsWithCleanup.Contains(command) ? s_cleanupGrace : s_defaultGrace;
+        CommandsWithCleanup.Contains(command) ? CleanupGrace : DefaultGrace;
 
     /// <summary>Runs work on the thread pool and waits for it, but at most for a grace period after a cancellation.
     /// </summary>
@@ -39,7 +39,7 @@ internal static class Interruption
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!result.IsCompleted)
         {
-            s_hasAbandonedWork = true;
+            HasAbandonedWork = true;
             throw new OperationCanceledException(stop);
         }
 
@@ -51,7 +51,7 @@ internal static class Interruption
     /// inside the library. The console's streams are unbuffered, so no output is lost.</remarks>
     public static void ExitIfWorkWasAbandoned(int exitCode)
     {
-        if (s_hasAbandonedWork && !OperatingSystem.IsWindows())
+        if (HasAbandonedWork && !OperatingSystem.IsWindows())
         {
             ExitImmediately(exitCode);
         }

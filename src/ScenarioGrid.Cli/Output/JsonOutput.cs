@@ -17,7 +17,7 @@ internal static class JsonOutput
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private static readonly JsonSerializerOptions s_valueOptions = new(ApiDocuments.Options)
+    private static readonly JsonSerializerOptions ValueOptions = new(ApiDocuments.Options)
     {
         Converters = { new NumberConverter<double>(), new NumberConverter<BigInteger>() },
     };
@@ -34,7 +34,7 @@ internal static class JsonOutput
     {
         using var stream = new MemoryStream();
         using var json = new Utf8JsonWriter(stream, Options);
-        JsonSerializer.Serialize(json, value, s_valueOptions);
+        JsonSerializer.Serialize(json, value, ValueOptions);
         Console.Out.WriteLine(Encoding.UTF8.GetString(stream.ToArray()));
     }
 

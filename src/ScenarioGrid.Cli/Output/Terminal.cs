@@ -15,11 +15,11 @@ internal sealed class Terminal
 {
     private const string InstanceMethodReason = "Commands write all their output through the terminal that they get.";
 
-    private static readonly Lock s_progressLock = new();
+    private static readonly Lock ProgressLock = new();
 
     // A process has one standard error, so all instances share one progress bar.
-    private static ProgressDisplay? s_progress;
-    private static ProgressWriter s_lines = CreateWriter(ProgressMode.Auto);
+    private static ProgressDisplay? Progress;
+    private static ProgressWriter Lines = CreateWriter(ProgressMode.Auto);
 
     private readonly bool _useStyles;
     private readonly bool _canShowBar;
@@ -52,22 +52,22 @@ internal sealed class Terminal
     /// <remarks>The line is not wrapped, because messages often end in a command to copy.</remarks>
     public static void WriteError(string text)
     {
-        lock (s_progressLock)
+        lock (ProgressLock)
         {
             CloseProgress();
-            s_lines.WriteMessage(text);
+            Lines.WriteMessage(text);
         }
     }
 
     /// <summary>Runs a command with a format for standard error, and returns its exit code.</summary>
     public static async Task<int> RunWithProgressAsync(ProgressMode mode, Func<Task<int>> command)
     {
-        s_lines = CreateWriter(mode);
+        Lines = CreateWriter(mode);
         var exitCode = await command();
-        lock (s_progressLock)
+        lock (ProgressLock)
         {
-            s_lines.WriteEnd(exitCode);
-            s_lines = CreateWriter(ProgressMode.Auto);
+            Lines.WriteEnd(exitCode);
+            Lines = CreateWriter(ProgressMode.Auto);
         }
 
         return exitCode;
@@ -76,10 +76,10 @@ internal sealed class Terminal
     /// <summary>Removes the progress bar, if any, and restores the cursor.</summary>
     public static void CloseProgress()
     {
-        lock (s_progressLock)
+        lock (ProgressLock)
         {
-            var progress = s_progress;
-            s_progress = null;
+            var progress = Progress;
+            Progress = null;
             progress?.Dispose();
         }
     }
@@ -119,16 +119,16 @@ internal sealed class Terminal
     /// <summary>Reports progress as a bar, a line of text or JSON, depending on <c>--progress</c>.</summary>
     public void ShowProgress(ProgressUpdate update)
     {
-        lock (s_progressLock)
+        lock (ProgressLock)
         {
-            if (_canShowBar && s_lines.Mode == ProgressMode.Auto)
+            if (_canShowBar && Lines.Mode == ProgressMode.Auto)
             {
-                s_progress ??= new ProgressDisplay(CreateConsole(Console.Error));
-                s_progress.Update(update.Text, update.Fraction);
+                Progress ??= new ProgressDisplay(CreateConsole(Console.Error));
+                Progress.Update(update.Text, update.Fraction);
             }
             else
             {
-                s_lines.WriteProgress(update);
+                Lines.WriteProgress(update);
             }
         }
     }

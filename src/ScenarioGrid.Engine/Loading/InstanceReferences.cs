@@ -18,8 +18,8 @@ public sealed class InstanceReferences
     private const string Code = "FROM";
     private const int MaxReferences = 32;
 
-    private static readonly string[] s_keys = [FromKey, VersionKey, AsOfKey];
-    private static readonly string[] s_timeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
+    private static readonly string[] Keys = [FromKey, VersionKey, AsOfKey];
+    private static readonly string[] TimeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
 
     private readonly Dictionary<InstanceReference, ResolvedInstance> _resolved = [];
     private readonly Dictionary<InstanceReference, string> _errors = [];
@@ -78,7 +78,7 @@ public sealed class InstanceReferences
     internal static bool IsChangedBy(string setting, SpecMap root)
     {
         var name = setting.Split('=')[0].Replace("scenario.instances.", "", StringComparison.Ordinal);
-        return FindEntries(root).Any(entry => s_keys.Any(key => name == $"{entry.Key}.{key}"));
+        return FindEntries(root).Any(entry => Keys.Any(key => name == $"{entry.Key}.{key}"));
     }
 
     /// <summary>Reports each reference, for a caller that has no registry. Returns whether there is any.</summary>
@@ -202,7 +202,7 @@ public sealed class InstanceReferences
             return time.AddTicks(TimeSpan.TicksPerDay - 1);
         }
 
-        if (DateTimeOffset.TryParseExact(value.Text, s_timeFormats, CultureInfo.InvariantCulture, Style, out time))
+        if (DateTimeOffset.TryParseExact(value.Text, TimeFormats, CultureInfo.InvariantCulture, Style, out time))
         {
             return time;
         }
@@ -215,7 +215,7 @@ public sealed class InstanceReferences
     private static SpecMap Combine(SpecMap instance, SpecMap definition, DiagnosticBag problems)
     {
         var own = instance.CopyUnder(null, instance.Path);
-        foreach (var entry in instance.Entries.Where(entry => !s_keys.Contains(entry.Key)))
+        foreach (var entry in instance.Entries.Where(entry => !Keys.Contains(entry.Key)))
         {
             own.Append(entry);
         }

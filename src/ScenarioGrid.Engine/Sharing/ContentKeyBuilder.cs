@@ -9,7 +9,7 @@ namespace ScenarioGrid.Engine.Sharing;
 internal sealed class ContentKeyBuilder
 {
     private static readonly ConditionalWeakTable<object, StrongBox<long>> Identities = [];
-    private static long s_lastIdentity;
+    private static long LastIdentity;
 
     private readonly List<long> _words = [];
 
@@ -48,7 +48,7 @@ internal sealed class ContentKeyBuilder
     /// <summary>Adds the identity of an immutable object, such as a table of input data, or null.</summary>
     public ContentKeyBuilder AddIdentity(object? item) => Add(item is null
         ? 0
-        : Identities.GetValue(item, _ => new StrongBox<long>(Interlocked.Increment(ref s_lastIdentity))).Value);
+        : Identities.GetValue(item, _ => new StrongBox<long>(Interlocked.Increment(ref LastIdentity))).Value);
 
     public ContentKey Build()
     {

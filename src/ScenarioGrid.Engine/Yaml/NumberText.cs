@@ -9,7 +9,7 @@ namespace ScenarioGrid.Engine.Yaml;
 /// </remarks>
 internal static class NumberText
 {
-    private static readonly string[] s_notFinite = ["nan", "inf", "infinity"];
+    private static readonly string[] NonFiniteWords = ["nan", "inf", "infinity"];
 
     internal static readonly Fault BadFormat = new("NUMBER_FORMAT", "write plain decimal digits");
 
@@ -128,7 +128,7 @@ internal static class NumberText
     internal static bool IsNotFinite(string text)
     {
         var word = text.AsSpan().TrimStart("+-").TrimStart('.');
-        foreach (var name in s_notFinite)
+        foreach (var name in NonFiniteWords)
         {
             if (word.Equals(name, StringComparison.OrdinalIgnoreCase))
             {

@@ -14,7 +14,7 @@ public static partial class SpecText
     public const int MaxBytes = 256 * 1024;
 
     // LF and tab are allowed. U+2028, U+2029 and U+FEFF would make editors and parsers disagree on line numbers.
-    private static readonly SearchValues<char> s_controls = SearchValues.Create(
+    private static readonly SearchValues<char> Controls = SearchValues.Create(
         [.. Enumerable.Range(0, 0xa0).Where(c => c is (< ' ' or >= 0x7f) and not ('\n' or '\t')).Select(c => (char)c),
             '\u2028', '\u2029', '\ufeff']);
 
@@ -43,7 +43,7 @@ public static partial class SpecText
             return null;
         }
 
-        var control = text.AsSpan().IndexOfAny(s_controls);
+        var control = text.AsSpan().IndexOfAny(Controls);
         if (control >= 0)
         {
             var (line, column) = GetLocation(text, control);
@@ -58,7 +58,7 @@ public static partial class SpecText
     /// Returns the index of the first control character, or -1. Escapes such as <c>\0</c> can produce one even after
     /// the file was decoded.
     /// </summary>
-    public static int IndexOfControl(string text) => text.AsSpan().IndexOfAny(s_controls);
+    public static int IndexOfControl(string text) => text.AsSpan().IndexOfAny(Controls);
 
     /// <summary>Creates the message for the code <c>CONTROL_CHAR</c>.</summary>
     public static string ControlMessage(char control) =>

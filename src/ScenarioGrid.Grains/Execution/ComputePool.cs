@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Execution;
 public sealed class ComputePool : IDisposable
 {
     /// <summary>Total time to wait for the threads to exit when the pool is disposed.</summary>
-    private static readonly TimeSpan s_shutdownTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Time for which a thread is kept for the next time slice or lease of the work that last used it. It covers the
@@ -127,7 +127,7 @@ public sealed class ComputePool : IDisposable
         var shutdownStart = Stopwatch.GetTimestamp();
         foreach (var thread in threads)
         {
-            var remaining = s_shutdownTimeout - Stopwatch.GetElapsedTime(shutdownStart);
+            var remaining = ShutdownTimeout - Stopwatch.GetElapsedTime(shutdownStart);
             thread.Join(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero);
         }
     }

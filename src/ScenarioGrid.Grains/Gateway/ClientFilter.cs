@@ -16,7 +16,7 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <summary>The Orleans system target from which clients read the list of grain types.</summary>
     private const string Manifest = "Orleans.Runtime.IClusterManifestSystemTarget";
 
-    private static readonly HashSet<Type?> s_services =
+    private static readonly HashSet<Type?> Services =
     [
         typeof(ICampaignServiceGrain), typeof(ICampaignService),
         typeof(IRegistryServiceGrain), typeof(IRegistryService),
@@ -38,7 +38,7 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <param name="contract">The interface that declares the method.</param>
     public static bool MayCall(GrainId? source, GrainId target, Type? contract) =>
         source is not { } caller || !IsExternalClient(caller)
-        || (target.IsSystemTarget() ? contract?.FullName == Manifest : s_services.Contains(contract));
+        || (target.IsSystemTarget() ? contract?.FullName == Manifest : Services.Contains(contract));
 
     private static bool IsExternalClient(GrainId caller) =>
         caller.IsClient() && !caller.Key.ToString()!.StartsWith(HostedClient, StringComparison.Ordinal);

@@ -19,7 +19,7 @@ namespace ScenarioGrid.Grains.JobStore;
 internal sealed class ReplicaVerification
 {
     /// <summary>Placeholders for two silos that agreed on a result and whose names are no longer stored.</summary>
-    private static readonly string[] s_agreeingSilos = ["one", "other"];
+    private static readonly string[] AgreeingSilos = ["one", "other"];
 
     private readonly List<string> _silos = [];
 
@@ -218,7 +218,7 @@ internal sealed class ReplicaVerification
         var votes = _votes.GetValueOrDefault(index, []);
         if (!votes.Exists(v => v.Hash != 0))
         {
-            string[] authors = GetAuthor(index) is { } author ? [author] : s_agreeingSilos;
+            string[] authors = GetAuthor(index) is { } author ? [author] : AgreeingSilos;
             votes.AddRange(authors.Select(a => new Vote(a, stored)));
         }
 

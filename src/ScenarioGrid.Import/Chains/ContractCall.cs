@@ -12,20 +12,20 @@ namespace ScenarioGrid.Import.Chains;
 /// <param name="arguments">One number or address per 32-byte word. A struct is given field by field.</param>
 internal sealed class ContractCall(Address target, string signature, params BigInteger[] arguments)
 {
-    private static readonly IntType s_signed = new("int256");
-    private static readonly IntType s_unsigned = new("uint256");
-    private static readonly ConcurrentDictionary<string, byte[]> s_selectors = new();
+    private static readonly IntType Signed = new("int256");
+    private static readonly IntType Unsigned = new("uint256");
+    private static readonly ConcurrentDictionary<string, byte[]> Selectors = new();
 
     public Address Target => target;
 
     /// <summary>The selector and the encoded arguments.</summary>
     public byte[] Data { get; } =
-        [.. s_selectors.GetOrAdd(signature, ComputeSelector), .. arguments.SelectMany(Encode)];
+        [.. Selectors.GetOrAdd(signature, ComputeSelector), .. arguments.SelectMany(Encode)];
 
     public override string ToString() => $"{signature} on {target}";
 
     private static byte[] ComputeSelector(string signature) =>
         Sha3Keccack.Current.CalculateHash(Encoding.ASCII.GetBytes(signature))[..4];
 
-    private static byte[] Encode(BigInteger argument) => (argument.Sign < 0 ? s_signed : s_unsigned).Encode(argument);
+    private static byte[] Encode(BigInteger argument) => (argument.Sign < 0 ? Signed : Unsigned).Encode(argument);
 }

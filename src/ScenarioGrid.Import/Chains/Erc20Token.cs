@@ -13,7 +13,7 @@ internal sealed record Erc20Token(Address Address, string Symbol, int Decimals)
     private const int MaxSymbolLength = 24;
 
     /// <summary>The symbols of widely used stablecoins whose price is meant to be 1 USD.</summary>
-    private static readonly string[] s_dollarSymbols =
+    private static readonly string[] DollarSymbols =
     [
         "USDC", "USDC_e", "USDbC", "USDT", "USDT0", "USDT_e", "DAI", "DAI_e", "WXDAI", "USDS", "GHO", "PYUSD", "RLUSD",
         "LUSD", "FRAX", "crvUSD",
@@ -21,7 +21,7 @@ internal sealed record Erc20Token(Address Address, string Symbol, int Decimals)
 
     /// <summary>Whether the symbol is that of a widely used dollar stablecoin. Any token can claim any symbol, so a
     /// price that follows from this must be marked as assumed.</summary>
-    public bool HasDollarSymbol => s_dollarSymbols.Contains(Symbol, StringComparer.OrdinalIgnoreCase);
+    public bool HasDollarSymbol => DollarSymbols.Contains(Symbol, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Reads tokens. If several have the same symbol, the later ones get a number as a suffix.</summary>
     public static async Task<Erc20Token[]> ReadAsync(ChainReader chain, IReadOnlyList<Address> addresses)

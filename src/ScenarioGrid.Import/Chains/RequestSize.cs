@@ -11,7 +11,7 @@ internal sealed class RequestSize(long max)
 {
     private const int MaxSuccessesBeforeGrowth = 256;
 
-    private static readonly long[] s_series = CreateSeries();
+    private static readonly long[] Series = CreateSeries();
 
     private readonly long _max = max;
     private int _successes;
@@ -26,7 +26,7 @@ internal sealed class RequestSize(long max)
         _successes++;
         if (_successes >= _successesBeforeGrowth && Current < _max)
         {
-            Current = Math.Min(s_series.FirstOrDefault(size => size > Current, _max), _max);
+            Current = Math.Min(Series.FirstOrDefault(size => size > Current, _max), _max);
             _successes = 0;
             _hasJustGrown = true;
         }
@@ -40,7 +40,7 @@ internal sealed class RequestSize(long max)
             _successesBeforeGrowth = Math.Min(2 * _successesBeforeGrowth, MaxSuccessesBeforeGrowth);
         }
 
-        Current = s_series.Last(size => size < rejectedSize);
+        Current = Series.Last(size => size < rejectedSize);
         _successes = 0;
         _hasJustGrown = false;
     }

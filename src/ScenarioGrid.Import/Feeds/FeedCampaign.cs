@@ -5,11 +5,11 @@ namespace ScenarioGrid.Import.Feeds;
 /// <summary>The starter campaign for a feed, which compares deviation thresholds in a fast crash.</summary>
 internal static class FeedCampaign
 {
-    private static readonly double[] s_deviationMultiples = [0.25, 0.5, 1, 2];
+    private static readonly double[] DeviationMultiples = [0.25, 0.5, 1, 2];
 
     public static string Format(string name, double deviation)
     {
-        var deviations = s_deviationMultiples.Select(multiple => Math.Min(multiple * deviation, 1)).Distinct();
+        var deviations = DeviationMultiples.Select(multiple => Math.Min(multiple * deviation, 1)).Distinct();
         return $$"""
             {{StarterText.Header}}
             campaign: chainlink

@@ -19,7 +19,7 @@ internal sealed record PriceBars(long Seconds, IReadOnlyList<PriceBars.Bar> Bars
     /// <summary>The history from which bars of an hour give calibration enough returns.</summary>
     private const long MinSpanForHours = 102 * Hour;
 
-    private static readonly long[] s_lengths = [Minute, 5 * Minute, 15 * Minute, Hour, 4 * Hour, 12 * Hour, 24 * Hour];
+    private static readonly long[] Lengths = [Minute, 5 * Minute, 15 * Minute, Hour, 4 * Hour, 12 * Hour, 24 * Hour];
 
     /// <summary>The number of bars without an update.</summary>
     public int HeldCount => Bars.Count(bar => !bar.HasUpdate);
@@ -30,7 +30,7 @@ internal sealed record PriceBars(long Seconds, IReadOnlyList<PriceBars.Bar> Bars
     public static PriceBars? Create(FeedRound[] rounds)
     {
         var isLong = rounds[^1].Time - rounds[0].Time >= MinSpanForHours;
-        var candidates = s_lengths.Where(seconds => seconds >= Hour || !isLong)
+        var candidates = Lengths.Where(seconds => seconds >= Hour || !isLong)
             .Select(seconds => Create(rounds, seconds)).Where(bars => bars.Bars.Count >= MinBars).ToArray();
         return Array.Find(candidates, bars => bars.HeldCount <= MaxHeldShare * bars.Bars.Count)
             ?? candidates.LastOrDefault();

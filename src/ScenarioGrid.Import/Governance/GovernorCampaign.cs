@@ -22,11 +22,11 @@ internal static class GovernorCampaign
     /// <summary>The tolerated expected loss as a share of the treasury (assumed).</summary>
     private const double LimitShare = 0.02;
 
-    private static readonly long[] s_addedTimelocks = [0, 2 * Day, 7 * Day, 14 * Day];
+    private static readonly long[] AddedTimelocks = [0, 2 * Day, 7 * Day, 14 * Day];
 
     public static string Format(string symbol, GovernorFigures figures)
     {
-        var timelocks = s_addedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
+        var timelocks = AddedTimelocks.Select(added => Math.Min(figures.Timelock + added, GovernorImporter.MaxPeriod))
             .Distinct().ToArray();
         var sweep = string.Join(", ", timelocks.Select(ValueText.Duration));
         var horizon = ((figures.VotingTime + timelocks[^1]) / Day + 7) * Day;

@@ -15,7 +15,7 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
     private const int MaxSampleBlocks = 10_000;
 
     /// <summary>Arbitrum One and Nova, whose contracts see Ethereum's block numbers instead of their own.</summary>
-    private static readonly long[] s_chainsWithParentBlocks = [42_161, 42_170];
+    private static readonly long[] ChainsWithParentBlocks = [42_161, 42_170];
 
     /// <summary>Reads the clock. A governor without <c>CLOCK_MODE()</c> counts blocks.</summary>
     /// <param name="chain">The chain.</param>
@@ -44,7 +44,7 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
             return new GovernorClock(now, given, Origin.Assumed);
         }
 
-        var mayCountParentBlocks = !results[1].Succeeded && s_chainsWithParentBlocks.Contains(chain.Block.ChainId);
+        var mayCountParentBlocks = !results[1].Succeeded && ChainsWithParentBlocks.Contains(chain.Block.ChainId);
         return now != chain.Block.Number || mayCountParentBlocks
             ? throw Reject("the governor counts the blocks of another chain; give their length with --block-time")
             : new GovernorClock(now, await MeasureBlockTimeAsync(chain), Origin.Estimated);

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Import.Governance;
 /// <param name="Source">The function that returned the delay.</param>
 internal sealed record GovernorTimelock(Address Executor, long Delay, string Source)
 {
-    private static readonly BigInteger s_proposerRole = new(
+    private static readonly BigInteger ProposerRole = new(
         Sha3Keccack.Current.CalculateHash("PROPOSER_ROLE"u8.ToArray()), isUnsigned: true, isBigEndian: true);
 
     /// <summary>Reads OpenZeppelin's TimelockController or Compound's Timelock, and checks the governor's control.
@@ -29,7 +29,7 @@ internal sealed record GovernorTimelock(Address Executor, long Delay, string Sou
         var timelock = link.GetAddress();
         var results = await chain.CallAsync(
         [
-            new(timelock, "getMinDelay()"), new(timelock, "hasRole(bytes32,address)", s_proposerRole, governor),
+            new(timelock, "getMinDelay()"), new(timelock, "hasRole(bytes32,address)", ProposerRole, governor),
             new(timelock, "delay()"), new(timelock, "admin()"),
         ]);
         var isController = results[0].Succeeded;

@@ -21,7 +21,7 @@ public sealed class SafeImporter(Address address) : Importer(Kind, address)
     private const double DefaultValue = 10e6;
 
     /// <summary>The address that marks both ends of a Safe's linked lists.</summary>
-    private static readonly Address s_sentinel = new(1);
+    private static readonly Address Sentinel = new(1);
 
     /// <summary>The dollar value that the Safe holds or controls, or null if the user has not given it.</summary>
     public double? Value { get; init; }
@@ -73,7 +73,7 @@ public sealed class SafeImporter(Address address) : Importer(Kind, address)
     private Address[] GetOwners(CallResult list)
     {
         var owners = list.GetAddresses(0, MaxListLength);
-        if (owners.Length == 0 || owners.Distinct().Count() < owners.Length || owners.Any(owner => owner <= s_sentinel))
+        if (owners.Length == 0 || owners.Distinct().Count() < owners.Length || owners.Any(owner => owner <= Sentinel))
         {
             throw list.Invalid("an empty list, or a repeated or reserved address");
         }
@@ -86,10 +86,10 @@ public sealed class SafeImporter(Address address) : Importer(Kind, address)
     private async Task<int> AddModulesAsync(ChainReader chain, ImportResult result)
     {
         // Version 1.0 has only getModules(). In version 1.1 that function returns at most ten modules.
-        var page = await chain.CallAsync(Address, "getModulesPaginated(address,uint256)", s_sentinel, MaxListLength);
+        var page = await chain.CallAsync(Address, "getModulesPaginated(address,uint256)", Sentinel, MaxListLength);
         var list = page.Succeeded ? page : await chain.CallAsync(Address, "getModules()");
         var modules = list.GetAddresses(0, MaxListLength);
-        if (page.Succeeded && page.GetAddress(1) > s_sentinel)
+        if (page.Succeeded && page.GetAddress(1) > Sentinel)
         {
             throw page.Invalid("only a part of the modules");
         }

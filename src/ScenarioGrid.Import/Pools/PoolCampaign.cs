@@ -13,7 +13,7 @@ internal static class PoolCampaign
     private const double MinDebt = 1000;
 
     /// <summary>The debts that are compared, as multiples of the quote reserve.</summary>
-    private static readonly double[] s_debtMultiples = [0.03, 0.1, 0.3, 1, 3, 10];
+    private static readonly double[] DebtMultiples = [0.03, 0.1, 0.3, 1, 3, 10];
 
     /// <summary>Returns the text of the campaign.</summary>
     /// <param name="kind">The kind of import.</param>
@@ -27,7 +27,7 @@ internal static class PoolCampaign
             $"{name}: {{kind: merton-jump-market, spot: {ValueText.Precise(spot)} USD, volatility: 80 %/yr}}";
         var hasQuoteMarket = quotePrice is not null;
         var quoteMarket = quotePrice is { } given ? $"\n    {FormatMarket("quote", given)}" : "";
-        var debts = s_debtMultiples.Select(multiple => QuantityFormat.Rounded(multiple * quoteReserve, 1))
+        var debts = DebtMultiples.Select(multiple => QuantityFormat.Rounded(multiple * quoteReserve, 1))
             .Select(debt => ValueText.Dollars(Math.Max(debt, MinDebt))).Distinct();
         var size = ValueText.Percent(-Fall);
         var quoteSlot = hasQuoteMarket ? ", quoteMarket: quote" : "";

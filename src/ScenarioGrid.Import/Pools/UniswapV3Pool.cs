@@ -26,7 +26,7 @@ internal sealed class UniswapV3Pool : ImportedPool
     private const int SqrtPriceBits = 160;
     private const int SqrtPriceFractionBits = 96;
 
-    private static readonly double s_logRootPerTick = 0.5 * LaneMath.Log1p(1e-4);
+    private static readonly double LogRootPerTick = 0.5 * LaneMath.Log1p(1e-4);
 
     private readonly PoolState _state;
     private readonly InitialisedTick[] _ticks;
@@ -65,7 +65,7 @@ internal sealed class UniswapV3Pool : ImportedPool
         // L * (change of 1 / s) of token0 above it.
         var direction = token == Token1 ? 1 : -1;
         var limit = (token == Token1 ? _state.Root : 1 / _state.Root) * Math.Sqrt(1 - fall);
-        double GetEdge(int row) => Math.Min(LaneMath.Exp(direction * s_logRootPerTick * _ticks[row].Index), limit);
+        double GetEdge(int row) => Math.Min(LaneMath.Exp(direction * LogRootPerTick * _ticks[row].Index), limit);
 
         var units = 0.0;
         BigInteger liquidity = 0;
@@ -119,7 +119,7 @@ internal sealed class UniswapV3Pool : ImportedPool
         }
 
         // After a fall to the exact price of a tick, the pool stores the tick below it.
-        var position = LaneMath.Log(state.Root) / s_logRootPerTick;
+        var position = LaneMath.Log(state.Root) / LogRootPerTick;
         return Math.Abs(Math.Floor(position) - state.Tick) <= 1
             ? state
             : throw slot0.Invalid("a price that does not lie in the current tick");

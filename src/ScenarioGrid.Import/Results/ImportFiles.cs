@@ -23,7 +23,7 @@ public static class ImportFiles
 
     private const int MaxProvenanceBytes = 16 << 20;
 
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
         NewLine = "\n",
@@ -131,7 +131,7 @@ public static class ImportFiles
         try
         {
             return File.Exists(path) && new FileInfo(path).Length is > 0 and <= MaxProvenanceBytes
-                ? JsonSerializer.Deserialize<EarlierImport>(File.ReadAllText(path), s_json)
+                ? JsonSerializer.Deserialize<EarlierImport>(File.ReadAllText(path), Json)
                 : null;
         }
         catch (JsonException)
@@ -143,7 +143,7 @@ public static class ImportFiles
     private static string ComputeHash(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static string Quote(string text) => JsonSerializer.Serialize(text, s_json);
+    private static string Quote(string text) => JsonSerializer.Serialize(text, Json);
 
     /// <summary>Names the source and the parameters that were not read. Reports show this text.</summary>
     private static string Describe(ImportResult result)
@@ -206,7 +206,7 @@ public static class ImportFiles
             Tables = tables,
             Sha256 = hashes,
         };
-        return JsonSerializer.Serialize(provenance, s_json) + "\n";
+        return JsonSerializer.Serialize(provenance, Json) + "\n";
     }
 
     private sealed record EarlierImport(string? Address, Dictionary<string, string>? Sha256);

@@ -21,7 +21,7 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     private const int MaxAttemptsWithoutConnection = 5;
     private const int MaxAttemptsOtherwise = 3;
 
-    private static readonly JsonSerializerOptions s_json =
+    private static readonly JsonSerializerOptions Json =
         new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     private readonly RpcOptions _options;
@@ -151,7 +151,7 @@ internal sealed class RetryingRpcClient : ClientBase, IDisposable
     {
         _stop.ThrowIfCancellationRequested();
         RequestCount++;
-        var json = JsonSerializer.Serialize(request, s_json);
+        var json = JsonSerializer.Serialize(request, Json);
         using var content = new StringContent(json, Encoding.UTF8, "application/json");
         try
         {

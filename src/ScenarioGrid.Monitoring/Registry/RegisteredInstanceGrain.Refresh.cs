@@ -11,7 +11,7 @@ internal abstract partial class RegisteredInstanceGrain
     private const int MaxErrorLength = 2000;
     private const int MaxBackoffDoublings = 10;
 
-    private static readonly TimeSpan s_maxImportLifetime = TimeSpan.FromHours(3);
+    private static readonly TimeSpan MaxImportLifetime = TimeSpan.FromHours(3);
 
     /// <summary>The cancellation of the running refresh, or null if none is running.</summary>
     private CancellationTokenSource? _import;
@@ -96,7 +96,7 @@ internal abstract partial class RegisteredInstanceGrain
         if (_import is null && !_isStopped && state.Refresh is { } refresh && refresh.DueAt <= Now)
         {
             _import = new CancellationTokenSource();
-            DelayDeactivation(s_maxImportLifetime);
+            DelayDeactivation(MaxImportLifetime);
             RunRefreshAsync(refresh, _import.Token).Ignore();
         }
     }

@@ -26,12 +26,12 @@ internal abstract partial class RegisteredInstanceGrain(
     private const int MaxSubscriptions = 10_000;
 
     /// <summary>The longest wait for the reminder. Orleans does not accept waits of more than 49 days.</summary>
-    private static readonly TimeSpan s_maxReminderWait = TimeSpan.FromDays(30);
+    private static readonly TimeSpan MaxReminderWait = TimeSpan.FromDays(30);
 
     /// <summary>The shortest wait, which lets a tick that came slightly early end before the next one.</summary>
-    private static readonly TimeSpan s_minReminderWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinReminderWait = TimeSpan.FromSeconds(1);
 
-    private static readonly InstanceState s_unregistered = new();
+    private static readonly InstanceState Unregistered = new();
 
     private readonly SemaphoreSlim _lock = new(1);
 
@@ -168,7 +168,7 @@ internal abstract partial class RegisteredInstanceGrain(
         }
     }
 
-    private async Task<InstanceState> ReadAsync() => await Stored.GetAsync() ?? s_unregistered;
+    private async Task<InstanceState> ReadAsync() => await Stored.GetAsync() ?? Unregistered;
 
     private InstanceState RequireRegistered(InstanceState state) => state.Kind is null ? throw Key.Unknown() : state;
 
@@ -359,13 +359,13 @@ internal abstract partial class RegisteredInstanceGrain(
         }
         else if (time > Now)
         {
-            await RegisterReminderAsync(time, minWait: s_minReminderWait);
+            await RegisterReminderAsync(time, minWait: MinReminderWait);
         }
     }
 
     private async Task RegisterReminderAsync(DateTimeOffset time, TimeSpan minWait)
     {
-        var ticks = Math.Max(Math.Min((time - Now).Ticks, s_maxReminderWait.Ticks), minWait.Ticks);
+        var ticks = Math.Max(Math.Min((time - Now).Ticks, MaxReminderWait.Ticks), minWait.Ticks);
         _reminderTime = null;
         await this.RegisterOrUpdateReminder(ReminderName, TimeSpan.FromTicks(ticks), context.Options.MinInterval);
         _reminderTime = time;

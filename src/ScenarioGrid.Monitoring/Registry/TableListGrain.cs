@@ -58,7 +58,7 @@ internal sealed class TableListGrain(
     private const int MaxUnusedTables = 64;
     private const int DeletionsAtOnce = 64;
 
-    private static readonly TimeSpan s_uploadLifetime = TimeSpan.FromHours(1);
+    private static readonly TimeSpan UploadLifetime = TimeSpan.FromHours(1);
 
     private bool _hasReminder;
 
@@ -116,7 +116,7 @@ internal sealed class TableListGrain(
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        await DeleteAsync((_, entry) => entry.Version == 0 && time.GetUtcNow() - entry.StartedAt >= s_uploadLifetime);
+        await DeleteAsync((_, entry) => entry.Version == 0 && time.GetUtcNow() - entry.StartedAt >= UploadLifetime);
         if ((await ReadAsync()).Values.All(entry => entry.Version > 0))
         {
             _hasReminder = false;
@@ -168,7 +168,7 @@ internal sealed class TableListGrain(
     {
         if (!_hasReminder)
         {
-            var period = options.MinInterval > s_uploadLifetime ? options.MinInterval : s_uploadLifetime;
+            var period = options.MinInterval > UploadLifetime ? options.MinInterval : UploadLifetime;
             await this.RegisterOrUpdateReminder(ReminderName, period, period);
             _hasReminder = true;
         }

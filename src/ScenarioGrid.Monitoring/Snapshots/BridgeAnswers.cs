@@ -10,19 +10,19 @@ internal static class BridgeAnswers
     private const double DaySeconds = 86_400;
     private const string TheftCost = "theftCost";
 
-    private static readonly string[] s_valueParameters = ["tvl", "value", "liquidity", "liabilities"];
+    private static readonly string[] ValueParameters = ["tvl", "value", "liquidity", "liabilities"];
 
-    private static readonly string[] s_theftParameters = ["limit", "detectionTime", "responseTime"];
+    private static readonly string[] TheftParameters = ["limit", "detectionTime", "responseTime"];
 
-    private static readonly string[] s_parameters =
-        ["signers", "threshold", .. s_theftParameters, .. s_valueParameters];
+    private static readonly string[] Parameters =
+        ["signers", "threshold", .. TheftParameters, .. ValueParameters];
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
     {
         var signers = Figures.FindValue(instance, "signers");
         var threshold = signers is null ? null : Figures.FindValue(instance, "threshold");
-        var value = s_valueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
+        var value = ValueParameters.Select(name => Figures.FindValue(instance, name)).FirstOrDefault(v => v > 0);
         var unstated = ListUnstatedLimits(instance);
         var limit = unstated.Length == 0 ? FindDailyLimit(instance) : null;
         var theft = unstated.Length == 0 ? FindLargestTheft(instance) : null;
@@ -41,7 +41,7 @@ internal static class BridgeAnswers
             notes.Add($"No outflow limit is counted, because the snapshot does not set {string.Join(", ", unstated)}.");
         }
 
-        var used = unstated.Length == 0 ? s_parameters : [.. s_parameters.Except(s_theftParameters)];
+        var used = unstated.Length == 0 ? Parameters : [.. Parameters.Except(TheftParameters)];
         notes.AddRange(Figures.DescribeDefaults(instance, used));
         return new InstanceAnswers(0, [.. figures.OfType<InstanceFigure>()], [.. notes])
         {

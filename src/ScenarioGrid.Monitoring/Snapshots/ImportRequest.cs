@@ -26,10 +26,10 @@ internal sealed class ImportRequest
     /// <summary>The longest endpoint name that an error repeats. The keys of providers are longer.</summary>
     private const int MaxQuotedNameLength = 20;
 
-    private static readonly TimeSpan s_maxInterval = TimeSpan.FromDays(30);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromDays(30);
 
     /// <summary>The name and the kind of the instance that each kind of import gives.</summary>
-    private static readonly OrderedDictionary<string, (string Instance, string Kind)> s_imports = new()
+    private static readonly OrderedDictionary<string, (string Instance, string Kind)> Imports = new()
     {
         [AaveImporter.Kind] = ("lending", "cdp-lending"),
         [MorphoImporter.Kind] = ("lending", "cdp-lending"),
@@ -48,14 +48,14 @@ internal sealed class ImportRequest
         CheckShape(schedule, options);
         Require(Address.TryParse(schedule.Address ?? "", out var address), $"the address must be {Address.Format}");
         _values = schedule.Options ?? [];
-        Kind = s_imports[schedule.Import].Kind;
+        Kind = Imports[schedule.Import].Kind;
         Importer = CreateImporter(schedule.Import, address);
         Chain = new ChainOptions(new RpcOptions(options.Endpoints[schedule.Endpoint]))
         {
             ChainId = Integer("chain-id", 1, long.MaxValue),
             CacheFolder = options.ImportCacheFolder,
         };
-        var instance = s_imports[schedule.Import].Instance;
+        var instance = Imports[schedule.Import].Instance;
         var rows = instance == "lending" ? Integer("rows", ReducedBook.MinRows, ReducedBook.MaxRows) : null;
         Files = new SnapshotFileOptions
         {
@@ -90,10 +90,10 @@ internal sealed class ImportRequest
     private static void CheckShape(RefreshSchedule schedule, MonitoringOptions options)
     {
         CheckEndpoint(schedule.Endpoint ?? "", options);
-        Require(s_imports.ContainsKey(schedule.Import ?? ""),
-            $"the kind of import must be one of {string.Join(", ", s_imports.Keys)}");
+        Require(Imports.ContainsKey(schedule.Import ?? ""),
+            $"the kind of import must be one of {string.Join(", ", Imports.Keys)}");
         var min = options.MinInterval.TotalSeconds;
-        Require(schedule.IntervalSeconds >= min && schedule.IntervalSeconds <= s_maxInterval.TotalSeconds,
+        Require(schedule.IntervalSeconds >= min && schedule.IntervalSeconds <= MaxInterval.TotalSeconds,
             FormattableString.Invariant($"the time between refreshes must be from {min} s to 30 days"));
         var values = schedule.Options ?? [];
         Require(values.Count <= MaxOptions && values.Values.All(text => text is { Length: > 0 and <= MaxOptionLength }),

@@ -14,7 +14,7 @@ internal static class SnapshotComparison
     private const double LargeChange = 0.05;
 
     /// <summary>The prefixes of the figures that give one quantity at several health factors or price moves.</summary>
-    private static readonly string[] s_series = ["debtBelowHealth", "liquidatableAfter", "aboveCollateralAfter"];
+    private static readonly string[] Series = ["debtBelowHealth", "liquidatableAfter", "aboveCollateralAfter"];
 
     public static SnapshotDiff Compare(
         SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second)
@@ -61,7 +61,7 @@ internal static class SnapshotComparison
     }
 
     private static string GetSeries(FigureChange change) =>
-        Array.Find(s_series, prefix => change.Name.StartsWith(prefix, StringComparison.Ordinal)) ?? change.Name;
+        Array.Find(Series, prefix => change.Name.StartsWith(prefix, StringComparison.Ordinal)) ?? change.Name;
 
     /// <summary>Rounds a number without a unit to four significant digits. Other values are unchanged.</summary>
     private static string? Round(string? text) =>

@@ -26,7 +26,7 @@ internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatal
     private const int MaxConcurrentImports = 8;
     private const int MaxConcurrentImportsPerOwner = 2;
 
-    private static readonly TimeSpan s_timeLimit = TimeSpan.FromHours(2);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromHours(2);
 
     private readonly SemaphoreSlim _slots = new(MaxConcurrentImports);
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _ownerSlots = new(StringComparer.Ordinal);
@@ -35,7 +35,7 @@ internal sealed class SnapshotImporter(MonitoringOptions options, ComponentCatal
     {
         var request = new ImportRequest(schedule, options);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_timeLimit);
+        limit.CancelAfter(TimeLimit);
         var ownerSlots = _ownerSlots.GetOrAdd(owner, _ => new SemaphoreSlim(MaxConcurrentImportsPerOwner));
         async Task<PreparedSnapshot> RunAsync() =>
             Encode(await request.Importer.RunAsync(request.Chain, limit.Token), request);

@@ -23,7 +23,7 @@ internal static partial class SnapshotRules
     private const int MaxNoteBytes = 60 * 1024;
 
     /// <summary>The time by which the clock of a chain or a client may be ahead of the silo's.</summary>
-    private static readonly TimeSpan s_clockTolerance = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(15);
 
     /// <summary>Checks everything but the parameters and tables, and returns the kind.</summary>
     /// <exception cref="GridException">INVALID.</exception>
@@ -34,7 +34,7 @@ internal static partial class SnapshotRules
             "the definition is larger than 64 KiB; move its data into tables");
         CheckNotes(content.Description ?? "", content.Warnings ?? []);
         Require(content.DataTime > DateTimeOffset.UnixEpoch, "a snapshot needs the time of its data");
-        Require(content.DataTime <= now + s_clockTolerance,
+        Require(content.DataTime <= now + ClockTolerance,
             $"the time of the data, {Format(content.DataTime)}, is in the future; the silo's time is {Format(now)}");
         Require(content.Block is null || IsValid(content.Block),
             "a block needs a positive chain id, a number, and a hash of 0x and 64 hexadecimal digits");

@@ -10,11 +10,11 @@ namespace ScenarioGrid.Monitoring.Snapshots;
 /// <summary>The depth of a venue. Its component publishes the depths and executes one sale of each size.</summary>
 internal static class VenueAnswers
 {
-    private static readonly string[] s_ports =
+    private static readonly string[] Ports =
         ["spot", "sell", "soldBase", "proceeds", "hasLadder", "sellDepths", "reserveBase"];
 
     /// <summary>The inputs from a market for which a calm market at the venue's own price can be assumed.</summary>
-    private static readonly string[] s_marketPorts = ["price", "volatility", "onChainShare"];
+    private static readonly string[] MarketPorts = ["price", "volatility", "onChainShare"];
 
     /// <summary>Computes the answers, without a version.</summary>
     public static InstanceAnswers Compute(InstanceSpec instance)
@@ -22,8 +22,8 @@ internal static class VenueAnswers
         var kind = instance.Kind;
         var required = kind.Ports.Where(port => port is { Kind: LaneKind.Input, Fallback: null });
         var needsOthers = required.Any(port => port.Route is not { Slots: ["market"] } route
-            || !s_marketPorts.Contains(route.Port));
-        if (needsOthers || s_ports.Any(port => kind.FindPort(port) is null))
+            || !MarketPorts.Contains(route.Port));
+        if (needsOthers || Ports.Any(port => kind.FindPort(port) is null))
         {
             const string Note = "The depth of this kind depends on other instances, so only a campaign gives it.";
             return new InstanceAnswers(0, [.. Figures.FromTables(instance)], [Note]);

@@ -12,10 +12,10 @@ internal static class ProposalConditions
     private const string Depth = "depthAt2Percent";
     private const string ProtocolFee = "protocolFee";
 
-    private static readonly string[] s_keyInputs = ["volatility", Depth, "liquidity", "closeFactor", ProtocolFee];
+    private static readonly string[] KeyInputs = ["volatility", Depth, "liquidity", "closeFactor", ProtocolFee];
 
     /// <summary>The rules that were compared with the protocols' contracts (docs/validation.md).</summary>
-    private static readonly string[] s_checkedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
+    private static readonly string[] CheckedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
 
     /// <summary>Returns notes on the price moves, main inputs and rules, or none if there is no proposal.</summary>
     public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
@@ -82,7 +82,7 @@ internal static class ProposalConditions
         }
 
         var rules = GetChoice(lender, "rules") ?? lender.Kind.Name;
-        var verb = s_checkedRules.Contains(rules) ? "has been" : "has not been";
+        var verb = CheckedRules.Contains(rules) ? "has been" : "has not been";
         return $"The model of {name} is {rules}, which {verb} compared with the protocol's contracts.";
     }
 
@@ -104,7 +104,7 @@ internal static class ProposalConditions
     private static IEnumerable<string> DescribeInputs(Campaign campaign, InstanceSpec spec)
     {
         var owner = SettingLabels.FromName(spec.Name);
-        foreach (var name in spec.WrittenParameters.Intersect(s_keyInputs).Where(name => IsFixed(campaign, spec, name)))
+        foreach (var name in spec.WrittenParameters.Intersect(KeyInputs).Where(name => IsFixed(campaign, spec, name)))
         {
             var index = spec.Kind.IndexOf(name);
             var parameter = spec.Kind.Parameters[index];

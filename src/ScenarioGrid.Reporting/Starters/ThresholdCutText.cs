@@ -6,7 +6,7 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <summary>The effect of a lower threshold on the full book, which a run has only in merged form.</summary>
 internal static class ThresholdCutText
 {
-    private static readonly int[] s_fallsInPercent = [5, 10, 15, 20, 25, 30];
+    private static readonly int[] FallsInPercent = [5, 10, 15, 20, 25, 30];
 
     /// <summary>Returns sentences that each follow a space, or an empty string for a higher threshold.</summary>
     /// <param name="book">The book, with one row per account.</param>
@@ -24,13 +24,13 @@ internal static class ThresholdCutText
         var atOnce = Compare(book, after, fallInPercent: 0);
         var text = $" In the full book, a cut to {threshold} makes {Prose.Count(atOnce.Debts.Count, "more account")} "
             + $"liquidatable at once, with {Figures.FormatDollars(atOnce.Debt)} of debt.";
-        var worst = s_fallsInPercent.Select(fall => Compare(book, after, fall)).MaxBy(effect => effect.Debt);
+        var worst = FallsInPercent.Select(fall => Compare(book, after, fall)).MaxBy(effect => effect.Debt);
         if (worst.Debt > atOnce.Debt)
         {
             text += $" If all volatile assets fall by {worst.FallInPercent} %, the cut makes an extra "
                 + $"{Figures.FormatDollars(worst.Debt)} of debt liquidatable. "
                 + $"The largest of those accounts owes {Figures.FormatDollars(worst.Debts.Max())}. "
-                + $"Falls of {s_fallsInPercent[0]} % to {s_fallsInPercent[^1]} % were checked in steps of "
+                + $"Falls of {FallsInPercent[0]} % to {FallsInPercent[^1]} % were checked in steps of "
                 + "five points, and this one has the largest effect.";
         }
 

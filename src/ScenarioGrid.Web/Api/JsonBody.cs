@@ -10,7 +10,7 @@ internal static class JsonBody
 {
     private const int MaxDepth = 8;
 
-    private static readonly JsonSerializerOptions s_strict = new(ApiDocuments.Options)
+    private static readonly JsonSerializerOptions Strict = new(ApiDocuments.Options)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         AllowDuplicateProperties = false,
@@ -26,7 +26,7 @@ internal static class JsonBody
         var text = CampaignRoutes.Decode(await CampaignRoutes.ReadBodyAsync(http));
         try
         {
-            return JsonSerializer.Deserialize<T>(text, s_strict) ?? throw new JsonException("It is null.");
+            return JsonSerializer.Deserialize<T>(text, Strict) ?? throw new JsonException("It is null.");
         }
         catch (JsonException e)
         {

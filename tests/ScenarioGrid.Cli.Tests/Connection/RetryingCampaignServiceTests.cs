@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 [Collection(SmallRun.Collection)]
 public class RetryingCampaignServiceTests
 {
-    private static readonly TimeSpan s_short = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan Short = TimeSpan.FromMilliseconds(300);
 
     [Fact]
     public async Task An_unresponsive_cluster_is_reported_as_unreachable_with_its_address()
@@ -135,9 +135,9 @@ public class RetryingCampaignServiceTests
     }
 
     private static RetryingCampaignService Front(Func<string, Task> before, CancellationToken stop = default) => new(
-        new FakeCampaignService { BeforeCall = before }, "here", s_short, TimeProvider.System, _ => { }, stop)
+        new FakeCampaignService { BeforeCall = before }, "here", Short, TimeProvider.System, _ => { }, stop)
     {
-        MaxRateLimitWait = s_short,
+        MaxRateLimitWait = Short,
     };
 
     /// <summary>A clock that jumps to the due time of each timer as soon as the timer is created.</summary>

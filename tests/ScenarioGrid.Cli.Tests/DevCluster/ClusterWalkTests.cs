@@ -8,7 +8,7 @@ namespace ScenarioGrid.Cli.Tests.DevCluster;
 [Trait("Length", "Long")]
 public class ClusterWalkTests
 {
-    private static readonly string[] s_work = ["--paths", "256"];
+    private static readonly string[] Work = ["--paths", "256"];
 
     [SkippableFact]
     public async Task The_cluster_walkthrough_completes_although_a_silo_is_killed()
@@ -22,12 +22,12 @@ public class ClusterWalkTests
             Assert.Equal(3, up.Expect(ExitCode.Ok).OutLines.Length);
             var address = ClusterState.Read(state)!.Address!.Text;
             string[] remote = ["--cluster", address, "--runs", folder["there"]];
-            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. remote, .. s_work])).Expect(ExitCode.Ok);
+            (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. remote, .. Work])).Expect(ExitCode.Ok);
 
             ClusterState.Read(state)!.Silos[0].Process.Signal(ProcessStamp.Kill);
             (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(ExitCode.Ok);
             var shown = (await Run(folder, ["show", "small-01", .. remote])).Expect(ExitCode.Ok);
-            var local = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. s_work])).Expect(
+            var local = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. Work])).Expect(
                 ExitCode.Ok);
             Assert.Equal(local.Out, shown.Out.Replace("there/", "here/", StringComparison.Ordinal));
 

@@ -4,13 +4,13 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 
 public sealed class ComputePoolTests
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_sliceTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SliceTimeout = TimeSpan.FromSeconds(1);
 
     [Fact]
     public async Task The_pool_runs_jobs_and_propagates_their_exceptions()
     {
-        using var pool = new ComputePool(threads: 2, s_timeout, TimeProvider.System);
+        using var pool = new ComputePool(threads: 2, Timeout, TimeProvider.System);
         var sum = 0;
         await Task.WhenAll(Enumerable.Range(1, 100).Select(n => pool.RunAsync(() => Interlocked.Add(ref sum, n))));
         Assert.Equal(5050, sum);
@@ -24,7 +24,7 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        using var pool = new ComputePool(threads: 2, s_timeout, time);
+        using var pool = new ComputePool(threads: 2, Timeout, time);
         var regular = pool.RunAsync(release.Wait);
         var spare = pool.TryRunOnSpareThread(release.Wait)!;
         Assert.True(pool.TryRunOnSpareThread(release.Wait) is null);
@@ -43,7 +43,7 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        using var pool = new ComputePool(threads: 2, s_sliceTimeout, time);
+        using var pool = new ComputePool(threads: 2, SliceTimeout, time);
         await BlockUntilAbandonedAsync(pool, time, release);
         Assert.Equal(TimeSpan.Zero, pool.StuckFor);
         await BlockUntilAbandonedAsync(pool, time, release);
@@ -55,7 +55,7 @@ public sealed class ComputePoolTests
             {
                 // The abandoned threads exit once their work returns.
             }
-        }).WaitAsync(s_timeout);
+        }).WaitAsync(Timeout);
     }
 
     /// <summary>Jobs have a timeout of one minute, which disposal must not wait for.</summary>
@@ -74,10 +74,10 @@ public sealed class ComputePoolTests
             });
         }
 
-        Assert.True(started.Wait(s_timeout));
+        Assert.True(started.Wait(Timeout));
         try
         {
-            await Task.Run(pool.Dispose).WaitAsync(s_timeout);
+            await Task.Run(pool.Dispose).WaitAsync(Timeout);
         }
         finally
         {
@@ -90,10 +90,10 @@ public sealed class ComputePoolTests
     {
         using var release = new ManualResetEventSlim();
         var time = new ManualTime();
-        var pool = new ComputePool(threads: 1, s_sliceTimeout, time);
+        var pool = new ComputePool(threads: 1, SliceTimeout, time);
         await BlockUntilAbandonedAsync(pool, time, release);
         var isDone = false;
-        await pool.RunAsync(() => isDone = true).WaitAsync(s_timeout);
+        await pool.RunAsync(() => isDone = true).WaitAsync(Timeout);
         Assert.Equal((true, 1, 1), (isDone, pool.AbandonedThreads, pool.Threads));
         pool.Dispose();
         release.Set();
@@ -109,7 +109,7 @@ public sealed class ComputePoolTests
             release.Wait();
         });
         await started.Task;
-        time.Advance(2 * s_sliceTimeout);
+        time.Advance(2 * SliceTimeout);
         await Assert.ThrowsAsync<TimeoutException>(() => work);
     }
 }

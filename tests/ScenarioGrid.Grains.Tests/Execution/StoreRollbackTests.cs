@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 /// <summary>Tests of a store that is rolled back by a restore or by a failover to a lagging replica.</summary>
 public sealed class StoreRollbackTests
 {
-    private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly ManualTime _time = new();
     private readonly SpyStore _store;
@@ -76,7 +76,7 @@ public sealed class StoreRollbackTests
     /// <summary>Advances the clock and writes a heartbeat for this silo and for one other.</summary>
     private async Task AdvanceOneSecond(string otherSilo)
     {
-        _time.Advance(s_second);
+        _time.Advance(Second);
         var payload = new HeartbeatService.HeartbeatPayload(
             Engine: "1", StartedMs: 0, HeartbeatService.Working, Cells: 0, PathTicksPerSecond: 0,
             [HeartbeatService.WorkerActivity.Idle], "host");

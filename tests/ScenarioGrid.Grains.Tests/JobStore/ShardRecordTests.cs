@@ -7,8 +7,8 @@ public sealed class ShardRecordTests
 {
     private const ulong QuarantineHash = 99;
 
-    private static readonly LeaseRequest s_ann = new("ann", Slot: 0, MaxCells: 4);
-    private static readonly LeaseRequest s_alone = s_ann with { OtherSilos = [] };
+    private static readonly LeaseRequest Ann = new("ann", Slot: 0, MaxCells: 4);
+    private static readonly LeaseRequest Alone = Ann with { OtherSilos = [] };
 
     [Fact]
     public void Random_events_preserve_the_invariants_and_the_record_survives_serialisation() =>
@@ -92,8 +92,8 @@ public sealed class ShardRecordTests
     {
         var record = new ShardRecord(count: 8);
         var kept = record.ToBytes();
-        var lost = record.AcquireLease(s_ann, nowMs: 5_000)!;
-        var again = ShardRecord.Read(kept).AcquireLease(s_ann, nowMs: 5_001)!;
+        var lost = record.AcquireLease(Ann, nowMs: 5_000)!;
+        var again = ShardRecord.Read(kept).AcquireLease(Ann, nowMs: 5_001)!;
         Assert.True(again.Token > lost.Token);
     }
 
@@ -101,7 +101,7 @@ public sealed class ShardRecordTests
     public void A_stale_token_cannot_store_or_replace_a_result()
     {
         var record = new ShardRecord(count: 2);
-        var old = record.AcquireLease(s_ann, nowMs: 1)!;
+        var old = record.AcquireLease(Ann, nowMs: 1)!;
         record.Release(old.Token);
         var current = record.AcquireLease(new LeaseRequest("bob", Slot: 0, MaxCells: 2), nowMs: 2)!;
         Assert.Equal(CommitOutcome.Stale, record.Commit(old.Token, index: 0, hash: 7, isFailed: false));
@@ -115,7 +115,7 @@ public sealed class ShardRecordTests
     public void A_result_for_a_quarantined_cell_is_stale_and_not_a_conflict()
     {
         var record = new ShardRecord(count: 1);
-        var lease = record.AcquireLease(s_ann, nowMs: 1)!;
+        var lease = record.AcquireLease(Ann, nowMs: 1)!;
         record.Quarantine(index: 0, QuarantineHash);
         Assert.Equal(CommitOutcome.Stale, record.Commit(lease.Token, index: 0, hash: 7, isFailed: false));
     }
@@ -124,7 +124,7 @@ public sealed class ShardRecordTests
     public void Two_silo_deaths_quarantine_the_cell_in_progress_and_the_other_cells_are_leased_singly()
     {
         var record = new ShardRecord(count: 4);
-        record.AcquireLease(s_ann, nowMs: 1);
+        record.AcquireLease(Ann, nowMs: 1);
         Assert.Empty(KillHolders(record, currentCell: 2));
         var leases = Enumerable.Range(0, 4).Select(slot => record.AcquireLease(new LeaseRequest("bob", slot, 4), 2)!)
             .ToList();
@@ -141,7 +141,7 @@ public sealed class ShardRecordTests
     public void Simultaneous_silo_deaths_count_once_and_a_recovered_silo_does_not_count()
     {
         var record = new ShardRecord(count: 1);
-        record.AcquireLease(s_ann, nowMs: 1);
+        record.AcquireLease(Ann, nowMs: 1);
         record.Hedge(new LeaseRequest("bob", Slot: 0, MaxCells: 1), nowMs: 2, _ => LeaseHolderState.Suspected);
         Assert.Empty(KillHolders(record, currentCell: 0));
         record.AcquireLease(new LeaseRequest("cid", Slot: 0, MaxCells: 1), nowMs: 3);
@@ -157,17 +157,17 @@ public sealed class ShardRecordTests
         var record = new ShardRecord(count: 3);
         for (var error = 1; error <= ShardRecord.MaxErrors; error++)
         {
-            var lease = record.AcquireLease(s_alone, nowMs: error)!;
+            var lease = record.AcquireLease(Alone, nowMs: error)!;
             while (!lease.Cells.Contains(0))
             {
                 record.Commit(lease.Token, lease.Cells.Indices.First(), hash: 1, isFailed: false);
-                lease = record.AcquireLease(s_alone, nowMs: error)!;
+                lease = record.AcquireLease(Alone, nowMs: error)!;
             }
 
             Assert.Equal(error == ShardRecord.MaxErrors, record.Fail(lease.Token, index: 0));
         }
 
-        Assert.False(record.Fail(record.AcquireLease(s_ann, nowMs: 9)!.Token, index: 1));
+        Assert.False(record.Fail(record.AcquireLease(Ann, nowMs: 9)!.Token, index: 1));
         Assert.False(record.Fail(token: 12345, 1));
     }
 
@@ -175,7 +175,7 @@ public sealed class ShardRecordTests
     public void A_cell_that_failed_on_one_silo_is_leased_to_other_silos_first()
     {
         var record = new ShardRecord(count: 1);
-        var ann = s_ann with { OtherSilos = ["bob"] };
+        var ann = Ann with { OtherSilos = ["bob"] };
         var bob = new LeaseRequest("bob", Slot: 0, MaxCells: 4, ["ann"]);
         Assert.False(record.Fail(record.AcquireLease(ann, nowMs: 1)!.Token, index: 0));
         record = ShardRecord.Read(record.ToBytes());
@@ -193,11 +193,11 @@ public sealed class ShardRecordTests
     public void Released_and_idle_leases_do_not_count_as_failures()
     {
         var record = new ShardRecord(count: 1);
-        record.Release(record.AcquireLease(s_ann, nowMs: 1)!.Token);
-        record.AcquireLease(s_ann, nowMs: 2);
+        record.Release(record.AcquireLease(Ann, nowMs: 1)!.Token);
+        record.AcquireLease(Ann, nowMs: 2);
         Assert.Empty(record.Reclaim(_ => LeaseHolderState.Idle, _ => 0, _ => false));
         Assert.Equal(default, record.GetFailures(0));
-        Assert.NotNull(record.AcquireLease(s_ann, nowMs: 3));
+        Assert.NotNull(record.AcquireLease(Ann, nowMs: 3));
     }
 
     [Fact]
@@ -215,8 +215,8 @@ public sealed class ShardRecordTests
     public void A_slow_lease_is_hedged_once_by_another_silo_and_the_hedge_can_be_hedged_after_the_original_ends()
     {
         var record = new ShardRecord(count: 4);
-        record.AcquireLease(s_ann, nowMs: 1);
-        Assert.Null(record.Hedge(s_ann with { Slot = 1 }, nowMs: 2, _ => LeaseHolderState.Suspected));
+        record.AcquireLease(Ann, nowMs: 1);
+        Assert.Null(record.Hedge(Ann with { Slot = 1 }, nowMs: 2, _ => LeaseHolderState.Suspected));
         Assert.Null(record.Hedge(new LeaseRequest("bob", Slot: 0, MaxCells: 4), nowMs: 2, _ => LeaseHolderState.Alive));
         var hedge = record.Hedge(new LeaseRequest("bob", Slot: 0, MaxCells: 2), 2, _ => LeaseHolderState.Suspected)!;
         Assert.Equal([2, 3], hedge.Cells.Indices);

@@ -9,7 +9,7 @@ public sealed class SiloSnapshotTests
 {
     private const long RequestedMs = 100_000;
 
-    private static readonly ShardLease s_lease =
+    private static readonly ShardLease Lease =
         new(Token: 7, Attempt: 0, "ann", Slot: 0, TakenMs: 0, IsHedge: false, new CellSet([0, 1]));
 
     [Theory]
@@ -26,15 +26,15 @@ public sealed class SiloSnapshotTests
     public void The_state_of_a_lease_holder_follows_from_its_heartbeat_and_the_age_of_the_lease(
         long heartbeatAgeMs, bool isWorking, long leaseAgeMs, double deadlineMs, LeaseHolderState expected) =>
         Assert.Equal(expected, CreateSnapshot(heartbeatAgeMs, isWorking ? "job" : "other")
-            .GetHolderState(s_lease with { TakenMs = RequestedMs - leaseAgeMs }, "job", shard: 3, deadlineMs));
+            .GetHolderState(Lease with { TakenMs = RequestedMs - leaseAgeMs }, "job", shard: 3, deadlineMs));
 
     [Fact]
     public void The_current_cell_is_matched_by_campaign_shard_and_token()
     {
-        Assert.Equal(1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(s_lease, "job", shard: 3));
-        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(s_lease, "job", shard: 4));
-        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "other").GetCurrentCell(s_lease, "job", shard: 3));
-        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(s_lease with { Token = 8 }, "job", shard: 3));
+        Assert.Equal(1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 3));
+        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "job").GetCurrentCell(Lease, "job", shard: 4));
+        Assert.Equal(-1, CreateSnapshot(heartbeatAgeMs: 0, "other").GetCurrentCell(Lease, "job", shard: 3));
+        Assert.Equal(-1, CreateSnapshot(0, "job").GetCurrentCell(Lease with { Token = 8 }, "job", shard: 3));
     }
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class SiloSnapshotTests
     public void Only_the_cells_that_a_holder_has_started_are_counted(string campaign, int firstCell, int started) =>
         Assert.Equal(started,
             CreateSnapshot(heartbeatAgeMs: 0, campaign).CountStartedCells(
-                s_lease with { Cells = new CellSet(Enumerable.Range(firstCell, 16)) }, "job", shard: 3));
+                Lease with { Cells = new CellSet(Enumerable.Range(firstCell, 16)) }, "job", shard: 3));
 
     [Fact]
     public void A_silo_that_shut_down_cleanly_is_removed_but_not_dead()
@@ -66,7 +66,7 @@ public sealed class SiloSnapshotTests
     /// </summary>
     private static SiloSnapshot CreateSnapshot(long heartbeatAgeMs, string campaign)
     {
-        var worker = new HeartbeatService.WorkerActivity(campaign, Shard: 3, s_lease.Token, Shard.FirstCell(3) + 1);
+        var worker = new HeartbeatService.WorkerActivity(campaign, Shard: 3, Lease.Token, Shard.FirstCell(3) + 1);
         var payload = new HeartbeatService.HeartbeatPayload(
             Engine: "1", StartedMs: 0, "working", Cells: 0, PathTicksPerSecond: 0, [worker], "host");
         var heartbeat = new HeartbeatRecord("ann", JsonSerializer.SerializeToUtf8Bytes(payload), heartbeatAgeMs);

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Tests.Scheduling;
 
 public sealed class CampaignWorkTests
 {
-    private static readonly MemoryStore s_store = new(TimeProvider.System);
+    private static readonly MemoryStore Store = new(TimeProvider.System);
 
     [Theory]
     [InlineData(1000, 100, 1000, 4, 80)]
@@ -106,5 +106,5 @@ public sealed class CampaignWorkTests
     }
 
     private static CampaignWork CreateWork(long cells) =>
-        new(new CampaignRecord("job", "ann", Engine: "1", cells, Priority.Normal, "hash", SubmittedMs: 0), s_store);
+        new(new CampaignRecord("job", "ann", Engine: "1", cells, Priority.Normal, "hash", SubmittedMs: 0), Store);
 }

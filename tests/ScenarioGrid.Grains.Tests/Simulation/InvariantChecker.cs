@@ -15,7 +15,7 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 /// </summary>
 public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore store)
 {
-    private static readonly long s_deadAfterMs = (long)HeartbeatService.DeadAfter.TotalMilliseconds;
+    private static readonly long DeadAfterMs = (long)HeartbeatService.DeadAfter.TotalMilliseconds;
 
     private readonly Dictionary<string, long> _lastTokens = [];
     private readonly Dictionary<string, int> _deathsByCell = [];
@@ -51,7 +51,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     public void RecordHeartbeat(string silo)
     {
         var known = _heartbeats.GetValueOrDefault(silo, (store.NowMs, 0));
-        var gapEndMs = store.NowMs - known.LastMs > s_deadAfterMs ? store.NowMs : known.GapEndMs;
+        var gapEndMs = store.NowMs - known.LastMs > DeadAfterMs ? store.NowMs : known.GapEndMs;
         _heartbeats[silo] = (store.NowMs, gapEndMs);
     }
 
@@ -215,10 +215,10 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
         var lost = before.Leases.Where(l => l.Cells.Contains(index) && !after.IsLive(l.Token)).ToList();
 
         // The writes that the store lost may include a heartbeat.
-        var deadAfterMs = s_deadAfterMs - (store.Rollbacks > 0 ? 2000 : 0);
+        var deadAfterMs = DeadAfterMs - (store.Rollbacks > 0 ? 2000 : 0);
         var silos = string.Join(',', lost.Select(l => l.Silo));
         Require(lost.Any(l => _heartbeats.TryGetValue(l.Silo, out var last)
-            && (store.NowMs - last.LastMs > deadAfterMs || store.NowMs - last.GapEndMs < s_deadAfterMs)),
+            && (store.NowMs - last.LastMs > deadAfterMs || store.NowMs - last.GapEndMs < DeadAfterMs)),
             $"{name}: cell {index} is blamed for the death of {silos}, which is alive");
     }
 

@@ -6,14 +6,14 @@ namespace ScenarioGrid.Grains.Tests.Simulation;
 public static class SimulatedCells
 {
     /// <summary>Number of cells in 10,000 that fail, throw, hang and crash the process, in that order.</summary>
-    private static readonly int[] s_failureRates = [100, 60, 25, 25];
+    private static readonly int[] FailureRates = [100, 60, 25, 25];
 
     public static CellBehaviour GetBehaviour(ulong seed, long cell, bool mayKill)
     {
         var draw = (int)(Mix(seed, cell) % 10_000);
-        for (var behaviour = 0; behaviour < s_failureRates.Length; behaviour++)
+        for (var behaviour = 0; behaviour < FailureRates.Length; behaviour++)
         {
-            draw -= s_failureRates[behaviour];
+            draw -= FailureRates[behaviour];
             if (draw < 0)
             {
                 var drawn = (CellBehaviour)(behaviour + 1);

@@ -9,7 +9,7 @@ public sealed class Simulation
     /// <summary>Time after the last fault in which every campaign must have ended.</summary>
     public static readonly TimeSpan EndsWithin = TimeSpan.FromSeconds(900);
 
-    private static readonly LinkFaults s_unreliableNetwork =
+    private static readonly LinkFaults UnreliableNetwork =
         new(RequestLost: 0.03, ResponseLost: 0.03, Duplicated: 0.03, Delayed: 0.1, MaxDelaySeconds: 1.5);
 
     private readonly Host[] _hosts;
@@ -130,7 +130,7 @@ public sealed class Simulation
                 Store.Restart(Loop.Between(1, 6), Loop.Between(0.001, 1));
                 break;
             case FaultKind.UnreliableNetwork:
-                Temporarily(3, 20, () => Links = s_unreliableNetwork, () => Links = LinkFaults.None);
+                Temporarily(3, 20, () => Links = UnreliableNetwork, () => Links = LinkFaults.None);
                 break;
             case FaultKind.ClockSkew:
                 node.Skew = Loop.Between(-600, 600);

@@ -20,13 +20,13 @@ public sealed class SplitRunTests : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
     private static readonly string ExpectedHash = CellResult.Hash(RunUnsplit(CreateCampaign()));
-    private static int s_campaigns;
+    private static int Campaigns;
 
     /// <summary>The number of ranges that each silo has simulated for another.</summary>
     private readonly ConcurrentDictionary<string, int> _ranges = new();
 
     /// <summary>The campaign. The gated paths differ every time, so that the blocks are not replayed.</summary>
-    private static string Text => CreateCampaign($", gatedPaths: {8000 + Interlocked.Increment(ref s_campaigns)}");
+    private static string Text => CreateCampaign($", gatedPaths: {8000 + Interlocked.Increment(ref Campaigns)}");
 
     public void Dispose() => RandomWalk.Gate.Set();
 

@@ -16,17 +16,17 @@ public sealed class ChainlinkImportTests : IDisposable
     /// <summary>Midnight on 1 November 2023.</summary>
     private const long Start = 1_698_796_800;
 
-    private static readonly Address s_feed = At(1);
+    private static readonly Address Feed = At(1);
 
     private readonly FakeNode _node = new();
-    private readonly ChainlinkImporter _importer = new(s_feed);
+    private readonly ChainlinkImporter _importer = new(Feed);
     private readonly SortedDictionary<BigInteger, byte[]> _rounds = [];
 
     public ChainlinkImportTests() => _node
-        .Define(s_feed, "decimals()", 2)
-        .Define(s_feed, "description()", _ => Text("ETH / USD"))
-        .Define(s_feed, "latestRoundData()", _ => _rounds.Values.Last())
-        .Define(s_feed, RoundData, id => _rounds.GetValueOrDefault(id[0]));
+        .Define(Feed, "decimals()", 2)
+        .Define(Feed, "description()", _ => Text("ETH / USD"))
+        .Define(Feed, "latestRoundData()", _ => _rounds.Values.Last())
+        .Define(Feed, RoundData, id => _rounds.GetValueOrDefault(id[0]));
 
     public void Dispose() => _node.Dispose();
 
@@ -77,11 +77,11 @@ public sealed class ChainlinkImportTests : IDisposable
 
         // The round that was current at the start is included.
         var since = DateTimeOffset.FromUnixTimeSeconds(_node.Timestamp - 10 * Hour - 1);
-        Assert.Equal(12, await CountAsync(new ChainlinkImporter(s_feed) { Since = since }));
-        Assert.Equal(4, await CountAsync(new ChainlinkImporter(s_feed) { FromBlock = _node.LatestBlock - 900 }));
-        Assert.Equal(260, await CountAsync(new ChainlinkImporter(s_feed) { Rounds = 260 }));
-        Assert.Single((await _node.ImportAsync(new ChainlinkImporter(s_feed) { Rounds = 5, Since = since })).Warnings);
-        await _node.FailAsync(new ChainlinkImporter(s_feed) { FromBlock = 5000 }, ImportFailure.InvalidInput);
+        Assert.Equal(12, await CountAsync(new ChainlinkImporter(Feed) { Since = since }));
+        Assert.Equal(4, await CountAsync(new ChainlinkImporter(Feed) { FromBlock = _node.LatestBlock - 900 }));
+        Assert.Equal(260, await CountAsync(new ChainlinkImporter(Feed) { Rounds = 260 }));
+        Assert.Single((await _node.ImportAsync(new ChainlinkImporter(Feed) { Rounds = 5, Since = since })).Warnings);
+        await _node.FailAsync(new ChainlinkImporter(Feed) { FromBlock = 5000 }, ImportFailure.InvalidInput);
     }
 
     [Fact]
@@ -141,11 +141,11 @@ public sealed class ChainlinkImportTests : IDisposable
     public async Task A_feed_in_another_unit_needs_its_price_and_a_hostile_name_leaves_the_campaign_valid()
     {
         AddHourly(1, count: 3, Start);
-        _node.Define(s_feed, "description()", _ => Text("[USD](x)\nlimits: [] / ETH"))
-            .Define(s_feed, "aggregator()", At(2)).Define(At(2), "minAnswer()", 10)
+        _node.Define(Feed, "description()", _ => Text("[USD](x)\nlimits: [] / ETH"))
+            .Define(Feed, "aggregator()", At(2)).Define(At(2), "minAnswer()", 10)
             .Define(At(2), "maxAnswer()", BigInteger.One << 175);
         await _node.FailAsync(_importer, ImportFailure.InvalidInput);
-        var result = await _node.ImportAsync(new ChainlinkImporter(s_feed) { QuotePrice = 2 });
+        var result = await _node.ImportAsync(new ChainlinkImporter(Feed) { QuotePrice = 2 });
 
         Assert.Equal("4006 USD", result.GetParameter("market", "spot").Value);
         Assert.Equal("0.2 USD", result.GetParameter("feed", "minAnswer").Value);
@@ -168,10 +168,10 @@ public sealed class ChainlinkImportTests : IDisposable
     public async Task A_contract_without_a_history_is_rejected()
     {
         Add(1, long.MaxValue, Start, 2000);
-        await _node.FailAsync(new ChainlinkImporter(s_feed) { Rounds = 500 }, ImportFailure.InvalidInput);
-        _node.Define(s_feed, RoundData, _ => _rounds.Values.Last());
+        await _node.FailAsync(new ChainlinkImporter(Feed) { Rounds = 500 }, ImportFailure.InvalidInput);
+        _node.Define(Feed, RoundData, _ => _rounds.Values.Last());
         await _node.FailAsync(_importer, ImportFailure.InvalidData);
-        await _node.Define(s_feed, "latestRoundData()", _ => null).FailAsync(_importer, ImportFailure.InvalidInput);
+        await _node.Define(Feed, "latestRoundData()", _ => null).FailAsync(_importer, ImportFailure.InvalidInput);
     }
 
     private static BigInteger GetId(int phase, long number) => ((BigInteger)phase << 64) + number;

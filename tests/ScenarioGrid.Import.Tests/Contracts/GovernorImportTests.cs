@@ -11,22 +11,22 @@ namespace ScenarioGrid.Import.Tests.Contracts;
 /// <summary>The tests start from the functions and settings of Compound's GovernorBravo.</summary>
 public sealed class GovernorImportTests : IDisposable
 {
-    private static readonly Address s_governor = At(1);
-    private static readonly Address s_timelock = At(2);
-    private static readonly Address s_token = At(3);
-    private static readonly BigInteger s_unit = BigInteger.Pow(10, 18);
+    private static readonly Address Governor = At(1);
+    private static readonly Address Timelock = At(2);
+    private static readonly Address VotingToken = At(3);
+    private static readonly BigInteger Unit = BigInteger.Pow(10, 18);
 
     private readonly FakeNode _node = new();
-    private readonly GovernorImporter _importer = new(s_governor) { TokenPrice = 50, Value = 24e6 };
+    private readonly GovernorImporter _importer = new(Governor) { TokenPrice = 50, Value = 24e6 };
 
     public GovernorImportTests()
     {
-        _node.Define(s_governor, "votingDelay()", 13_140).Define(s_governor, "votingPeriod()", 19_710)
-            .Define(s_governor, "quorumVotes()", 400_000 * s_unit).Define(s_governor, "comp()", s_token);
-        _node.Define(s_governor, "timelock()", s_timelock)
-            .Define(s_timelock, "delay()", 172_800).Define(s_timelock, "admin()", s_governor);
-        _node.DefineToken(s_token, "COMP", 18).Define(s_token, "totalSupply()", 10_000_000 * s_unit)
-            .Define(s_token, "balanceOf(address)", arguments => Words(arguments[0] == s_timelock ? 3000 * s_unit : 0));
+        _node.Define(Governor, "votingDelay()", 13_140).Define(Governor, "votingPeriod()", 19_710)
+            .Define(Governor, "quorumVotes()", 400_000 * Unit).Define(Governor, "comp()", VotingToken);
+        _node.Define(Governor, "timelock()", Timelock)
+            .Define(Timelock, "delay()", 172_800).Define(Timelock, "admin()", Governor);
+        _node.DefineToken(VotingToken, "COMP", 18).Define(VotingToken, "totalSupply()", 10_000_000 * Unit)
+            .Define(VotingToken, "balanceOf(address)", arguments => Words(arguments[0] == Timelock ? 3000 * Unit : 0));
     }
 
     public void Dispose() => _node.Dispose();
@@ -47,7 +47,7 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task A_veto_is_not_assumed_even_if_the_governor_names_a_guardian()
     {
-        var result = await _node.Define(s_governor, "proposalGuardian()", At(9), 0).ImportAsync(_importer);
+        var result = await _node.Define(Governor, "proposalGuardian()", At(9), 0).ImportAsync(_importer);
 
         Assert.Equal(("0", Origin.Assumed), Get(result, "guardians"));
         Assert.Contains($"{At(9)}", Assert.Single(result.Warnings), StringComparison.Ordinal);
@@ -57,7 +57,7 @@ public sealed class GovernorImportTests : IDisposable
     public async Task A_governor_with_timestamps_is_asked_for_the_quorum_of_the_previous_second()
     {
         DefineClock("mode=timestamp", _node.Timestamp)
-            .Define(s_governor, "quorum(uint256)", time => time[0] == _node.Timestamp - 1 ? Words(7 * s_unit) : null);
+            .Define(Governor, "quorum(uint256)", time => time[0] == _node.Timestamp - 1 ? Words(7 * Unit) : null);
         var result = await _node.ImportAsync(_importer);
 
         Assert.Equal(("219min", Origin.Read), Get(result, "votingDelay"));
@@ -68,7 +68,7 @@ public sealed class GovernorImportTests : IDisposable
     public async Task The_blocks_of_another_chain_need_an_explicit_block_time()
     {
         await DefineClock("mode=blocknumber&from=default", 77).FailAsync(_importer, ImportFailure.InvalidInput);
-        var result = await _node.ImportAsync(new GovernorImporter(s_governor) { BlockSeconds = 2 });
+        var result = await _node.ImportAsync(new GovernorImporter(Governor) { BlockSeconds = 2 });
 
         Assert.Equal(("438min", Origin.Assumed), Get(result, "votingDelay"));
     }
@@ -76,7 +76,7 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task A_voting_delay_of_zero_does_not_let_flash_loans_vote()
     {
-        var result = await _node.Define(s_governor, "votingDelay()", 0).ImportAsync(_importer);
+        var result = await _node.Define(Governor, "votingDelay()", 0).ImportAsync(_importer);
 
         Assert.Equal("12s", result.GetParameter("dao", "votingDelay").Value);
     }
@@ -84,7 +84,7 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task Without_options_the_treasury_is_the_timelocks_balance_and_both_assumptions_are_reported()
     {
-        var result = await _node.ImportAsync(new GovernorImporter(s_governor));
+        var result = await _node.ImportAsync(new GovernorImporter(Governor));
 
         Assert.Equal(("3000 USD", Origin.Assumed), Get(result, "treasury"));
         Assert.Equal(2, result.Warnings.Count);
@@ -93,17 +93,17 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task A_timelock_that_another_contract_controls_causes_a_warning()
     {
-        var result = await _node.Define(s_timelock, "admin()", At(9)).ImportAsync(_importer);
+        var result = await _node.Define(Timelock, "admin()", At(9)).ImportAsync(_importer);
 
-        Assert.Contains($"{s_timelock}", Assert.Single(result.Warnings), StringComparison.Ordinal);
+        Assert.Contains($"{Timelock}", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_governor_without_a_timelock_and_with_votes_without_decimals_has_a_valid_campaign()
     {
-        _node.Define(s_governor, "timelock()", _ => null).Define(s_governor, "quorumVotes()", 0)
-            .Define(s_token, "decimals()", _ => null).Define(s_token, "totalSupply()", 500);
-        var result = await _node.ImportAsync(new GovernorImporter(s_governor));
+        _node.Define(Governor, "timelock()", _ => null).Define(Governor, "quorumVotes()", 0)
+            .Define(VotingToken, "decimals()", _ => null).Define(VotingToken, "totalSupply()", 500);
+        var result = await _node.ImportAsync(new GovernorImporter(Governor));
 
         Assert.Equal(("0s", Origin.Read), Get(result, "timelock"));
         Assert.Equal(("1 token", Origin.Assumed), Get(result, "quorum"));
@@ -113,9 +113,9 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task A_token_that_the_governor_does_not_name_can_be_given()
     {
-        var importer = new GovernorImporter(s_governor) { Token = s_token };
-        await _node.Define(s_governor, "comp()", At(9)).FailAsync(importer, ImportFailure.InvalidInput);
-        await _node.Define(s_governor, "comp()", _ => null).FailAsync(_importer, ImportFailure.InvalidInput);
+        var importer = new GovernorImporter(Governor) { Token = VotingToken };
+        await _node.Define(Governor, "comp()", At(9)).FailAsync(importer, ImportFailure.InvalidInput);
+        await _node.Define(Governor, "comp()", _ => null).FailAsync(_importer, ImportFailure.InvalidInput);
 
         Assert.Equal(Origin.Assumed, (await _node.ImportAsync(importer)).GetFact("token").Origin);
     }
@@ -123,9 +123,9 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task Other_contracts_and_unsupported_settings_are_rejected()
     {
-        await _node.FailAsync(new GovernorImporter(s_timelock), ImportFailure.InvalidInput);
-        await _node.Define(s_governor, "votingPeriod()", 10_000_000).FailAsync(_importer, ImportFailure.InvalidInput);
-        await _node.Define(s_governor, "votingPeriod()", -1).FailAsync(_importer, ImportFailure.InvalidData);
+        await _node.FailAsync(new GovernorImporter(Timelock), ImportFailure.InvalidInput);
+        await _node.Define(Governor, "votingPeriod()", 10_000_000).FailAsync(_importer, ImportFailure.InvalidInput);
+        await _node.Define(Governor, "votingPeriod()", -1).FailAsync(_importer, ImportFailure.InvalidData);
         await DefineClock("mode=epoch", 5).FailAsync(_importer, ImportFailure.InvalidInput);
     }
 
@@ -133,5 +133,5 @@ public sealed class GovernorImportTests : IDisposable
         (result.GetParameter("dao", name).Value, result.GetParameter("dao", name).Origin);
 
     private FakeNode DefineClock(string mode, long now) =>
-        _node.Define(s_governor, "CLOCK_MODE()", _ => Text(mode)).Define(s_governor, "clock()", now);
+        _node.Define(Governor, "CLOCK_MODE()", _ => Text(mode)).Define(Governor, "clock()", now);
 }

@@ -13,34 +13,34 @@ public sealed class PoolImportTests : IDisposable
 {
     private const int Spacing = 60;
 
-    private static readonly Address s_pool = At(1);
-    private static readonly Address s_token0 = At(2);
-    private static readonly Address s_token1 = At(3);
-    private static readonly BigInteger s_unit = BigInteger.Pow(10, 18);
-    private static readonly BigInteger s_million = 1_000_000 * s_unit;
+    private static readonly Address Pool = At(1);
+    private static readonly Address Token0 = At(2);
+    private static readonly Address Token1 = At(3);
+    private static readonly BigInteger Unit = BigInteger.Pow(10, 18);
+    private static readonly BigInteger Million = 1_000_000 * Unit;
 
     private readonly FakeNode _node = new();
 
     /// <summary>Three positions, with the outermost ticks and ticks on both sides of a word's boundary.</summary>
     private readonly Dictionary<int, BigInteger> _nets = new()
     {
-        [-887_220] = s_million,
-        [-15_420] = 2 * s_million,
-        [-15_360] = -2 * s_million,
-        [-60] = 4 * s_million,
-        [15_360] = -4 * s_million,
-        [887_220] = -s_million,
+        [-887_220] = Million,
+        [-15_420] = 2 * Million,
+        [-15_360] = -2 * Million,
+        [-60] = 4 * Million,
+        [15_360] = -4 * Million,
+        [887_220] = -Million,
     };
 
     public PoolImportTests() => _node
-        .Define(s_pool, "token0()", s_token0).Define(s_pool, "token1()", s_token1)
-        .DefineToken(s_token0, "ABC", 18).DefineToken(s_token1, "DAI", 18)
-        .Define(s_token0, "balanceOf(address)", 100 * s_million)
-        .Define(s_token1, "balanceOf(address)", 100 * s_million);
+        .Define(Pool, "token0()", Token0).Define(Pool, "token1()", Token1)
+        .DefineToken(Token0, "ABC", 18).DefineToken(Token1, "DAI", 18)
+        .Define(Token0, "balanceOf(address)", 100 * Million)
+        .Define(Token1, "balanceOf(address)", 100 * Million);
 
-    private static PoolImporter V2 => new(PoolImporter.UniswapV2, s_pool);
+    private static PoolImporter V2 => new(PoolImporter.UniswapV2, Pool);
 
-    private static PoolImporter V3 => new(PoolImporter.UniswapV3, s_pool);
+    private static PoolImporter V3 => new(PoolImporter.UniswapV3, Pool);
 
     public void Dispose() => _node.Dispose();
 
@@ -97,15 +97,15 @@ public sealed class PoolImportTests : IDisposable
     [InlineData("ticks(int24)", 0)]
     [InlineData("slot0()", 1)]
     public async Task An_impossible_answer_fails_the_import(string function, int answer) =>
-        await DefineV3().Define(s_pool, function, answer, answer).FailAsync(V3, ImportFailure.InvalidData);
+        await DefineV3().Define(Pool, function, answer, answer).FailAsync(V3, ImportFailure.InvalidData);
 
     [Fact]
     public async Task A_pool_with_narrow_ranges_gets_a_warning_that_the_crash_exhausts_it()
     {
         _nets.Clear();
-        _nets.Add(-600, 5 * s_million);
-        _nets.Add(600, -5 * s_million);
-        var result = await DefineV3().ImportAsync(new PoolImporter(PoolImporter.UniswapV3, s_pool) { QuotePrice = 1 });
+        _nets.Add(-600, 5 * Million);
+        _nets.Add(600, -5 * Million);
+        var result = await DefineV3().ImportAsync(new PoolImporter(PoolImporter.UniswapV3, Pool) { QuotePrice = 1 });
 
         Assert.Contains("peg-market", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
@@ -118,7 +118,7 @@ public sealed class PoolImportTests : IDisposable
     public async Task The_quote_token_and_its_price_determine_the_dollar_values(
         string? quote, double? quotePrice, string spot, string liquidity)
     {
-        var importer = new PoolImporter(PoolImporter.UniswapV2, s_pool) { Quote = quote, QuotePrice = quotePrice };
+        var importer = new PoolImporter(PoolImporter.UniswapV2, Pool) { Quote = quote, QuotePrice = quotePrice };
         var result = await DefineV2().ImportAsync(importer);
 
         Assert.Contains($"spot: {spot},", result.Campaign, StringComparison.Ordinal);
@@ -134,8 +134,8 @@ public sealed class PoolImportTests : IDisposable
     [InlineData("USDC")]
     public async Task A_token_that_is_no_stablecoin_is_never_assumed_to_be_worth_a_dollar(string? quote)
     {
-        var importer = new PoolImporter(PoolImporter.UniswapV2, s_pool) { Quote = quote };
-        DefineV2().DefineToken(s_token1, "WETH", 18);
+        var importer = new PoolImporter(PoolImporter.UniswapV2, Pool) { Quote = quote };
+        DefineV2().DefineToken(Token1, "WETH", 18);
         var message = await _node.FailAsync(importer, ImportFailure.InvalidInput);
 
         Assert.Contains("--quote-price", message, StringComparison.Ordinal);
@@ -144,8 +144,8 @@ public sealed class PoolImportTests : IDisposable
     [Fact]
     public async Task Symbols_as_bytes32_or_with_hostile_characters_leave_the_campaign_valid()
     {
-        DefineV2().Define(s_token1, "symbol()", _ => Encoding.ASCII.GetBytes("DAI".PadRight(32, '\0')))
-            .DefineToken(s_token0, "x\nlimits: []\u001b[2J", 18);
+        DefineV2().Define(Token1, "symbol()", _ => Encoding.ASCII.GetBytes("DAI".PadRight(32, '\0')))
+            .DefineToken(Token0, "x\nlimits: []\u001b[2J", 18);
         var result = await _node.ImportAsync(V2);
 
         Assert.Single(result.LoadCampaign().Limits);
@@ -155,8 +155,8 @@ public sealed class PoolImportTests : IDisposable
     [Fact]
     public async Task A_balance_below_the_reserve_causes_a_warning()
     {
-        var importer = new PoolImporter(PoolImporter.UniswapV2, s_pool) { QuotePrice = 1 };
-        var result = await DefineV2().Define(s_token1, "balanceOf(address)", s_million).ImportAsync(importer);
+        var importer = new PoolImporter(PoolImporter.UniswapV2, Pool) { QuotePrice = 1 };
+        var result = await DefineV2().Define(Token1, "balanceOf(address)", Million).ImportAsync(importer);
 
         Assert.Contains("4M DAI", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
@@ -164,28 +164,28 @@ public sealed class PoolImportTests : IDisposable
     [Fact]
     public async Task Other_contracts_and_pools_without_liquidity_are_rejected()
     {
-        await _node.FailAsync(new PoolImporter(PoolImporter.UniswapV2, s_token0), ImportFailure.InvalidInput);
+        await _node.FailAsync(new PoolImporter(PoolImporter.UniswapV2, Token0), ImportFailure.InvalidInput);
         await DefineV2().FailAsync(V3, ImportFailure.InvalidInput);
-        await _node.Define(s_pool, "getReserves()", 0, 0, 0).FailAsync(V2, ImportFailure.InvalidInput);
-        await _node.Define(s_pool, "getReserves()", s_unit, s_unit, 0).FailAsync(V2, ImportFailure.InvalidInput);
-        await DefineV2().Define(s_pool, "stable()", 1).FailAsync(V2, ImportFailure.InvalidInput);
-        await DefineV3().Define(s_pool, "liquidity()", 0).FailAsync(V3, ImportFailure.InvalidInput);
+        await _node.Define(Pool, "getReserves()", 0, 0, 0).FailAsync(V2, ImportFailure.InvalidInput);
+        await _node.Define(Pool, "getReserves()", Unit, Unit, 0).FailAsync(V2, ImportFailure.InvalidInput);
+        await DefineV2().Define(Pool, "stable()", 1).FailAsync(V2, ImportFailure.InvalidInput);
+        await DefineV3().Define(Pool, "liquidity()", 0).FailAsync(V3, ImportFailure.InvalidInput);
     }
 
     private static int ToSigned(BigInteger word) => (int)(uint)(word & uint.MaxValue);
 
     private static byte[] GetTick(BigInteger net) => Words(BigInteger.Abs(net), net);
 
-    private FakeNode DefineV2() => _node.Define(s_pool, "getReserves()", s_million, 4 * s_million, 0);
+    private FakeNode DefineV2() => _node.Define(Pool, "getReserves()", Million, 4 * Million, 0);
 
     private FakeNode DefineV3()
     {
-        _node.Define(s_pool, "slot0()", BigInteger.One << 96, 0, 0, 1, 1, 0, 1)
-            .Define(s_pool, "liquidity()", 5 * s_million)
-            .Define(s_pool, "tickSpacing()", Spacing)
-            .Define(s_pool, "fee()", 3000);
-        return _node.Define(s_pool, "tickBitmap(int16)", arguments => Words(GetBitmap(ToSigned(arguments[0]))))
-            .Define(s_pool, "ticks(int24)", arguments => GetTick(_nets.GetValueOrDefault(ToSigned(arguments[0]))));
+        _node.Define(Pool, "slot0()", BigInteger.One << 96, 0, 0, 1, 1, 0, 1)
+            .Define(Pool, "liquidity()", 5 * Million)
+            .Define(Pool, "tickSpacing()", Spacing)
+            .Define(Pool, "fee()", 3000);
+        return _node.Define(Pool, "tickBitmap(int16)", arguments => Words(GetBitmap(ToSigned(arguments[0]))))
+            .Define(Pool, "ticks(int24)", arguments => GetTick(_nets.GetValueOrDefault(ToSigned(arguments[0]))));
     }
 
     private BigInteger GetBitmap(int word) => _nets.Keys.Select(tick => tick / Spacing - 256 * word)

@@ -10,11 +10,11 @@ public sealed class SafeImportTests : IDisposable
 {
     private const string ModulePage = "getModulesPaginated(address,uint256)";
 
-    private static readonly Address s_safe = At(1);
-    private static readonly Address s_module = At(2);
+    private static readonly Address Safe = At(1);
+    private static readonly Address Module = At(2);
 
     private readonly FakeNode _node = new();
-    private readonly SafeImporter _importer = new(s_safe) { Value = 5e6 };
+    private readonly SafeImporter _importer = new(Safe) { Value = 5e6 };
 
     public void Dispose() => _node.Dispose();
 
@@ -24,7 +24,7 @@ public sealed class SafeImportTests : IDisposable
     [InlineData(64, 41, 1e12)]
     public async Task The_starter_campaign_has_the_owners_and_the_threshold(int owners, int threshold, double value)
     {
-        var result = await Define(owners, threshold).ImportAsync(new SafeImporter(s_safe) { Value = value });
+        var result = await Define(owners, threshold).ImportAsync(new SafeImporter(Safe) { Value = value });
 
         Assert.Equal($"{owners}", result.GetParameter("safe", "signers").Value);
         Assert.Equal($"{threshold}", result.GetParameter("safe", "threshold").Value);
@@ -37,12 +37,12 @@ public sealed class SafeImportTests : IDisposable
     [InlineData(false)]
     public async Task A_module_is_named_in_a_warning_and_qualifies_the_campaign(bool hasPages)
     {
-        Define(5, 3).Define(s_safe, ModulePage, _ => hasPages ? Words(64, 1, 1, s_module) : null)
-            .Define(s_safe, "getModules()", _ => hasPages ? List() : List(s_module));
+        Define(5, 3).Define(Safe, ModulePage, _ => hasPages ? Words(64, 1, 1, Module) : null)
+            .Define(Safe, "getModules()", _ => hasPages ? List() : List(Module));
         var result = await _node.ImportAsync(_importer);
         var campaign = result.LoadCampaign();
 
-        Assert.Contains($"{s_module}", Assert.Single(result.Warnings), StringComparison.Ordinal);
+        Assert.Contains($"{Module}", Assert.Single(result.Warnings), StringComparison.Ordinal);
         Assert.Contains("modules", campaign.Name, StringComparison.Ordinal);
         Assert.Contains("modules", campaign.Description, StringComparison.Ordinal);
     }
@@ -50,8 +50,8 @@ public sealed class SafeImportTests : IDisposable
     [Fact]
     public async Task Modules_that_cannot_be_listed_completely_fail_the_import()
     {
-        await Define(5, 3).Define(s_safe, ModulePage, _ => null).FailAsync(_importer, ImportFailure.InvalidData);
-        _node.Define(s_safe, ModulePage, 64, s_module, 1, s_module);
+        await Define(5, 3).Define(Safe, ModulePage, _ => null).FailAsync(_importer, ImportFailure.InvalidData);
+        _node.Define(Safe, ModulePage, 64, Module, 1, Module);
         await _node.FailAsync(_importer, ImportFailure.InvalidData);
     }
 
@@ -66,18 +66,18 @@ public sealed class SafeImportTests : IDisposable
     [Fact]
     public async Task Repeated_owners_and_overstated_lengths_are_rejected()
     {
-        Define(3, 2).Define(s_safe, "getOwners()", _ => List(At(5), At(5)));
+        Define(3, 2).Define(Safe, "getOwners()", _ => List(At(5), At(5)));
         await _node.FailAsync(_importer, ImportFailure.InvalidData);
-        await _node.Define(s_safe, "getOwners()", 32, 50, At(5)).FailAsync(_importer, ImportFailure.InvalidData);
+        await _node.Define(Safe, "getOwners()", 32, 50, At(5)).FailAsync(_importer, ImportFailure.InvalidData);
     }
 
     [Fact]
     public async Task A_token_is_not_a_Safe() =>
-        await _node.DefineToken(s_safe, "SAFE", 18).FailAsync(_importer, ImportFailure.InvalidInput);
+        await _node.DefineToken(Safe, "SAFE", 18).FailAsync(_importer, ImportFailure.InvalidInput);
 
     private FakeNode Define(int owners, int threshold) => _node
-        .Define(s_safe, "getOwners()", _ => List([.. Enumerable.Range(100, owners).Select(At)]))
-        .Define(s_safe, "getThreshold()", threshold)
-        .Define(s_safe, "VERSION()", _ => Text("1.3.0"))
-        .Define(s_safe, ModulePage, 64, 1, 0);
+        .Define(Safe, "getOwners()", _ => List([.. Enumerable.Range(100, owners).Select(At)]))
+        .Define(Safe, "getThreshold()", threshold)
+        .Define(Safe, "VERSION()", _ => Text("1.3.0"))
+        .Define(Safe, ModulePage, 64, 1, 0);
 }

@@ -18,7 +18,7 @@ internal sealed class FakeAave
     private const long PriceUnit = 100_000_000;
     private const long CollateralPrice = 2000;
 
-    private static readonly BigInteger s_ray = BigInteger.Pow(10, 27);
+    private static readonly BigInteger Ray = BigInteger.Pow(10, 27);
 
     private readonly string[] _symbols;
 
@@ -72,7 +72,7 @@ internal sealed class FakeAave
     private static byte[] GetReserveData(int id)
     {
         var terms = id == 0 ? 0 : 7500 | (8000L << 16) | (10_500L << 32);
-        return FakeNode.Words(terms, s_ray, 0, s_ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle);
+        return FakeNode.Words(terms, Ray, 0, Ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle);
     }
 
     private BigInteger GetBitmap(BigInteger account)
@@ -88,8 +88,8 @@ internal sealed class FakeAave
             .Define(Pool, "ADDRESSES_PROVIDER()", Provider)
             .Define(Pool, "POOL_REVISION()", 10)
             .Define(Pool, "getReserveData(address)", words => GetReserveData(GetId(words[0])));
-        Node.Define(Pool, "getReserveNormalizedIncome(address)", s_ray)
-            .Define(Pool, "getReserveNormalizedVariableDebt(address)", s_ray)
+        Node.Define(Pool, "getReserveNormalizedIncome(address)", Ray)
+            .Define(Pool, "getReserveNormalizedVariableDebt(address)", Ray)
             .Define(Pool, "getReserveDeficit(address)", BigInteger.Zero)
             .Define(Pool, "getVirtualUnderlyingBalance(address)", 100_000 * Unit)
             .Define(Pool, "getUserEMode(address)", BigInteger.Zero)
@@ -100,7 +100,7 @@ internal sealed class FakeAave
             Node.Define(Oracle, $"get{name}(address)", BigInteger.Zero);
         }
 
-        Node.Define(Oracle, "getOptimalUsageRatio(address)", s_ray / 2);
+        Node.Define(Oracle, "getOptimalUsageRatio(address)", Ray / 2);
         Node.Define(Provider, "getPriceOracle()", Oracle).Define(Provider, "getPriceOracleSentinel()", BigInteger.Zero);
         Node.Define(Oracle, "BASE_CURRENCY()", BigInteger.Zero)
             .Define(Oracle, "BASE_CURRENCY_UNIT()", PriceUnit)

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 [Collection(nameof(RegistryFixture))]
 public sealed class RefreshTests(RegistryFixture fixture)
 {
-    private static readonly TimeSpan s_interval = TimeSpan.FromHours(6);
+    private static readonly TimeSpan Interval = TimeSpan.FromHours(6);
 
     private readonly Caller _user = CreateUser();
 
     private readonly RefreshSchedule _schedule =
-        new("node", "uniswap-v2", $"0x{Guid.NewGuid():N}00000000", s_interval.TotalSeconds);
+        new("node", "uniswap-v2", $"0x{Guid.NewGuid():N}00000000", Interval.TotalSeconds);
 
     private IRegistryService Registry => fixture.Cluster.Registry;
 
@@ -98,7 +98,7 @@ public sealed class RefreshTests(RegistryFixture fixture)
 
     private async Task<InstanceStatus> RefreshByReminderAsync(Func<SnapshotContent> outcome)
     {
-        fixture.Cluster.Clock.Advance(s_interval);
+        fixture.Cluster.Clock.Advance(Interval);
 
         // The grain skips a tick while it completes the previous refresh. This call waits for that.
         await ((RegistryService)Registry).UnsubscribeAsync(_user.Name, "pool", "none");

@@ -11,10 +11,10 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 /// <summary>The <c>cluster drain</c> command: shuts one silo down gracefully.</summary>
 internal static class ClusterDrainCommand
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The time to wait for the silo to leave. A silo normally shuts down within 30 seconds.</summary>
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     public static Command Create()
     {
@@ -62,7 +62,7 @@ internal static class ClusterDrainCommand
     private static async Task<int> WaitUntilLeftAsync(ClusterConnection link, string silo, CancellationToken stop)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        timeout.CancelAfter(s_timeout);
+        timeout.CancelAfter(Timeout);
         try
         {
             while (true)
@@ -73,13 +73,13 @@ internal static class ClusterDrainCommand
                     return silos.Count(s => s.State == HeartbeatService.Working);
                 }
 
-                await Task.Delay(s_pollInterval, timeout.Token);
+                await Task.Delay(PollInterval, timeout.Token);
             }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw new CommandException(ExitCode.TimedOut, FormattableString.Invariant(
-                $"{silo} has not left within {s_timeout.TotalSeconds:0} s; run: scenariogrid cluster status"));
+                $"{silo} has not left within {Timeout.TotalSeconds:0} s; run: scenariogrid cluster status"));
         }
     }
 }

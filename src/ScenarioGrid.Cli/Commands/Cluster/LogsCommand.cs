@@ -9,7 +9,7 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 /// <summary>The <c>logs</c> command: prints the event log of a campaign on a cluster.</summary>
 internal static class LogsCommand
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     public static Command Create()
     {
@@ -19,7 +19,7 @@ internal static class LogsCommand
             + "Example: scenariogrid logs coupled-crisis-01 --follow", async (link, parsed, _, stop) =>
         {
             var id = (await link.FindAsync(parsed.GetValue(builder.Campaign)!)).Campaign;
-            for (var next = 0L; ; await Task.Delay(s_pollInterval, stop))
+            for (var next = 0L; ; await Task.Delay(PollInterval, stop))
             {
                 // Read the status first. If the campaign has ended by then, the log is complete.
                 var hasEnded = !parsed.GetValue(follow)

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 /// <summary>The <c>watch</c> command, also named <c>wait</c>: follows campaigns until they have ended.</summary>
 internal static class WatchCommand
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     public static Command Create()
     {
@@ -118,7 +118,7 @@ internal static class WatchCommand
                 terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Wait, text, statuses.Count, total));
             }
 
-            await Task.Delay(s_pollInterval, stop);
+            await Task.Delay(PollInterval, stop);
         }
     }
 }

@@ -19,7 +19,7 @@ internal static class SettingChecks
 {
     private const string Prefix = "SCENARIOGRID_";
 
-    private static readonly TimeSpan s_clusterTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ClusterTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The environment variables that the commands and the silo read.</summary>
     public static IReadOnlyList<string> KnownVariables { get; } =
@@ -78,7 +78,7 @@ internal static class SettingChecks
                 return Diagnosis.Skip("none is configured or running here");
             }
 
-            await using var link = await ClusterConnection.OpenAsync(address, terminal, stop, s_clusterTimeout);
+            await using var link = await ClusterConnection.OpenAsync(address, terminal, stop, ClusterTimeout);
             var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
             var working = status.Silos.Count(silo => silo.State == "working");
             var detail = $"{link.Address} has {Prose.Count(working, "working silo")}";

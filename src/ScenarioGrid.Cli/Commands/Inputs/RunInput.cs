@@ -13,7 +13,7 @@ namespace ScenarioGrid.Cli.Commands.Inputs;
 internal sealed class RunInput
 {
     /// <summary>The retry timeout when --cluster was not given and a local copy of the run exists.</summary>
-    private static readonly TimeSpan s_shortTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3);
 
     public RunInput(Argument<string>? run = null) => Run = run ?? CommonOptions.Run();
 
@@ -61,7 +61,7 @@ internal sealed class RunInput
         try
         {
             await using var link = await ClusterConnection.OpenAsync(
-                address, terminal, stop, hasLocalCopy && !isExplicit ? s_shortTimeout : null);
+                address, terminal, stop, hasLocalCopy && !isExplicit ? ShortTimeout : null);
             return await FetchAsync(link.ToRemoteCluster(catalog), await link.FindAsync(id), root, terminal, stop);
         }
         catch (Exception e) when (hasLocalCopy && !isExplicit && e is CommandException { Code: ExitCode.NotFound }

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Commands.Monitoring;
 /// <summary>The command <c>instance refresh</c>: imports an instance again, and sets or clears its schedule.</summary>
 internal sealed class InstanceRefreshCommand
 {
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly MonitoringArguments _shared = new();
 
@@ -104,7 +104,7 @@ internal sealed class InstanceRefreshCommand
             }
 
             new Terminal(noColor: true).ShowProgress(new ProgressUpdate(ProgressPhase.Wait, $"refreshing {name}"));
-            await Task.Delay(s_pollInterval, stop);
+            await Task.Delay(PollInterval, stop);
             status = await connection.Registry.GetInstanceAsync(name, connection.Caller);
         }
 

@@ -17,7 +17,7 @@ internal static partial class QueryCommand
     private const long MemoryBytes = 1L << 30;
 
     /// <summary>The time that DuckDB has to react to an interrupt before the command ends without it.</summary>
-    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     public static Command Create()
     {
@@ -60,7 +60,7 @@ internal static partial class QueryCommand
                     WarnIfPathsAreMissing(final, statement, terminal);
                     ShowCommand.WarnIfUnreliable(folder, terminal);
                     return ExitCode.Ok;
-                }, s_grace, stopOrTimeout);
+                }, Grace, stopOrTimeout);
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {

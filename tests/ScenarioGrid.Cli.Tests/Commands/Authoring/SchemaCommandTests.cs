@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
 public class SchemaCommandTests
 {
-    private static readonly JsonObject s_schema = (JsonObject)JsonNode.Parse(
+    private static readonly JsonObject Schema = (JsonObject)JsonNode.Parse(
         XmlDocs.CreateSchema(BuiltInComponents.Catalog))!;
 
     public static TheoryData<string> Templates => [.. ExampleCampaigns.Names];
@@ -54,14 +54,14 @@ public class SchemaCommandTests
     [Fact]
     public void Choices_units_and_slots_come_from_the_catalog()
     {
-        var oracle = (JsonObject)s_schema["definitions"]!["kind:twap-oracle"]!;
+        var oracle = (JsonObject)Schema["definitions"]!["kind:twap-oracle"]!;
         Assert.Contains("venue", oracle["required"]!.AsArray().Select(r => (string?)r));
         var window = (string)oracle["properties"]!["window"]!["pattern"]!;
         Assert.Matches(window, "30m");
         Assert.Matches(window, "1.5 h");
         Assert.DoesNotMatch(window, "30");
         Assert.DoesNotMatch(window, "30 USD");
-        var shapes = s_schema["definitions"]!["shock:price-path"]!["properties"]!["shape"]!["enum"]!.AsArray();
+        var shapes = Schema["definitions"]!["shock:price-path"]!["properties"]!["shape"]!["enum"]!.AsArray();
         Assert.Contains("black-thursday-2020", shapes.Select(s => (string?)s));
     }
 
@@ -75,7 +75,7 @@ public class SchemaCommandTests
     }
 
     private static IReadOnlyList<string> Faults(byte[] yaml) =>
-        MiniSchema.Validate(s_schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
+        MiniSchema.Validate(Schema, Json(SpecReader.Read("f", yaml, new DiagnosticBag())!));
 
     /// <summary>
     /// Converts YAML to JSON as an editor does. Unquoted numbers and booleans keep their type; all other scalars are

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 [Collection(SmallRun.Collection)]
 public class ValidateCommandTests
 {
-    private static readonly TimeSpan s_maxWork = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxWork = TimeSpan.FromMilliseconds(500);
 
     public static TheoryData<string> BadNames =>
         [.. Directory.GetFiles(BadFolder, "*.yaml").Select(f => Path.GetFileNameWithoutExtension(f)!)
@@ -31,7 +31,7 @@ public class ValidateCommandTests
         var work = WorkClock.Measure(
             () => CampaignFile.Read(file, bytes, BuiltInComponents.Catalog, new DiagnosticBag()));
 
-        Assert.InRange(work, TimeSpan.Zero, s_maxWork);
+        Assert.InRange(work, TimeSpan.Zero, MaxWork);
         Assert.Equal(File.ReadAllLines(Path.Combine(BadFolder, name + ".expected")).Select(l => $"{file}:{l}"),
             ended.ErrorMessages);
         Assert.Empty(ended.Out);

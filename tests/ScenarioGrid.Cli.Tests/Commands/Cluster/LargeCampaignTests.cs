@@ -20,7 +20,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 public class LargeCampaignTests
 {
     private const int MaxMemoryMegabytes = 300;
-    private static readonly TimeSpan s_sampleInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The number of values of each of the two swept parameters. Its square is the number of cells.</summary>
     private static int Levels => Environment.GetEnvironmentVariable("SCENARIOGRID_TEST_CELLS") is { Length: > 0 } cells
@@ -86,7 +86,7 @@ public class LargeCampaignTests
     private static async Task<long> MeasurePeakMemoryAsync(CliProcess child)
     {
         var peak = 0L;
-        using var timer = new PeriodicTimer(s_sampleInterval);
+        using var timer = new PeriodicTimer(SampleInterval);
         while (await timer.WaitForNextTickAsync())
         {
             try

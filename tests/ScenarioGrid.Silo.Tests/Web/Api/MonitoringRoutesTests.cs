@@ -23,9 +23,9 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     private const string Url = "http://127.0.0.1:9/secret";
 
     /// <summary>The clients ignore this caller. The token of alice identifies the user.</summary>
-    private static readonly Caller s_ignored = new("bob", Role.Operator);
+    private static readonly Caller Ignored = new("bob", Role.Operator);
 
-    private static readonly Caller s_bob = new("bob", Role.Submitter);
+    private static readonly Caller Bob = new("bob", Role.Submitter);
 
     [Fact]
     public async Task Snapshots_can_be_pushed_read_and_compared_over_HTTP()
@@ -34,18 +34,18 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         using var http = Connect(server, Role.Submitter);
         var registry = new HttpRegistryService(http);
         var first = CreateSnapshot("40M") with { DataTime = DateTimeOffset.UtcNow.AddHours(-2) };
-        await registry.PushSnapshotAsync("read", first, s_ignored);
-        var second = await registry.PushSnapshotAsync("read", CreateSnapshot("10M"), s_ignored);
+        await registry.PushSnapshotAsync("read", first, Ignored);
+        var second = await registry.PushSnapshotAsync("read", CreateSnapshot("10M"), Ignored);
 
-        var status = await registry.GetInstanceAsync("read", s_ignored);
+        var status = await registry.GetInstanceAsync("read", Ignored);
         Assert.Equal(("alice", second.Snapshot), (status.Owner, status.Latest));
         var between = new SnapshotSelector(At: first.DataTime.AddHours(1).ToOffset(TimeSpan.FromHours(9)));
-        Assert.Equal(1, (await registry.GetSnapshotAsync("read", between, s_ignored)).Summary.Version);
-        Assert.Equal(1, Assert.Single(await registry.ListSnapshotsAsync("read", 2, s_ignored)).Version);
-        Assert.NotEmpty((await registry.GetAnswersAsync("read", 1, s_ignored)).Depth!.Sales);
-        var diff = await registry.DiffSnapshotsAsync("read", null, null, s_ignored);
+        Assert.Equal(1, (await registry.GetSnapshotAsync("read", between, Ignored)).Summary.Version);
+        Assert.Equal(1, Assert.Single(await registry.ListSnapshotsAsync("read", 2, Ignored)).Version);
+        Assert.NotEmpty((await registry.GetAnswersAsync("read", 1, Ignored)).Depth!.Sales);
+        var diff = await registry.DiffSnapshotsAsync("read", null, null, Ignored);
         Assert.Equal("liquidity", Assert.Single(diff.Parameters).Name);
-        await AssertFailsAsync(GridErrorCode.UnknownSnapshot, () => registry.GetAnswersAsync("read", 3, s_ignored));
+        await AssertFailsAsync(GridErrorCode.UnknownSnapshot, () => registry.GetAnswersAsync("read", 3, Ignored));
     }
 
     [Fact]
@@ -54,11 +54,11 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         await using var server = await StartAsync();
         using var campaigns = new HttpCampaignService([server.Address], server.Tokens[Role.Submitter]);
         var registry = new HttpRegistryService(campaigns.Transport);
-        var pushed = await registry.PushSnapshotAsync("pinned", CreateSnapshot("37M"), s_ignored);
+        var pushed = await registry.PushSnapshotAsync("pinned", CreateSnapshot("37M"), Ignored);
 
-        var response = await campaigns.SubmitAsync(new CampaignSubmission(CreateCampaign("pinned"), 64), s_ignored);
+        var response = await campaigns.SubmitAsync(new CampaignSubmission(CreateCampaign("pinned"), 64), Ignored);
 
-        var text = (await campaigns.GetSubmissionAsync(response.Campaign, s_ignored)).Text;
+        var text = (await campaigns.GetSubmissionAsync(response.Campaign, Ignored)).Text;
         Assert.Contains("37M USD", text, StringComparison.Ordinal);
         Assert.Contains(pushed.Snapshot.Hash, text, StringComparison.Ordinal);
     }
@@ -79,38 +79,38 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     public async Task Only_an_operator_can_reach_the_instances_and_monitors_of_another_owner()
     {
         await using var server = await StartAsync();
-        await services.Silo.Registry.PushSnapshotAsync("private", CreateSnapshot("40M"), s_bob);
-        await services.Silo.Monitors.AddAsync(new MonitorDefinition("private", CreateCampaign("private")), s_bob);
+        await services.Silo.Registry.PushSnapshotAsync("private", CreateSnapshot("40M"), Bob);
+        await services.Silo.Monitors.AddAsync(new MonitorDefinition("private", CreateCampaign("private")), Bob);
         using var http = Connect(server, Role.Submitter);
         var registry = new HttpRegistryService(http);
         var monitors = new HttpMonitorService(http);
 
-        Assert.DoesNotContain(await registry.ListInstancesAsync(s_ignored), instance => instance.Owner == "bob");
-        Assert.DoesNotContain(await monitors.ListAsync(s_ignored), monitor => monitor.Owner == "bob");
+        Assert.DoesNotContain(await registry.ListInstancesAsync(Ignored), instance => instance.Owner == "bob");
+        Assert.DoesNotContain(await monitors.ListAsync(Ignored), monitor => monitor.Owner == "bob");
         foreach (var name in new[] { "private", "bob:private" })
         {
             const GridErrorCode Unknown = GridErrorCode.UnknownInstance;
-            await AssertFailsAsync(Unknown, () => registry.GetSnapshotAsync(name, SnapshotSelector.Latest, s_ignored));
-            await AssertFailsAsync(Unknown, () => registry.GetAnswersAsync(name, null, s_ignored));
-            await AssertFailsAsync(Unknown, () => registry.RefreshInstanceAsync(name, s_ignored));
-            await AssertFailsAsync(Unknown, () => registry.RemoveInstanceAsync(name, s_ignored));
+            await AssertFailsAsync(Unknown, () => registry.GetSnapshotAsync(name, SnapshotSelector.Latest, Ignored));
+            await AssertFailsAsync(Unknown, () => registry.GetAnswersAsync(name, null, Ignored));
+            await AssertFailsAsync(Unknown, () => registry.RefreshInstanceAsync(name, Ignored));
+            await AssertFailsAsync(Unknown, () => registry.RemoveInstanceAsync(name, Ignored));
             await Assert.ThrowsAsync<GridException>(
-                () => monitors.AddAsync(new MonitorDefinition("spy", CreateCampaign(name)), s_ignored));
+                () => monitors.AddAsync(new MonitorDefinition("spy", CreateCampaign(name)), Ignored));
         }
 
         await Assert.ThrowsAsync<GridException>(
-            () => registry.PushSnapshotAsync("bob:private", CreateSnapshot("1M"), s_ignored));
+            () => registry.PushSnapshotAsync("bob:private", CreateSnapshot("1M"), Ignored));
         foreach (var name in new[] { "private", "private@bob" })
         {
             const GridErrorCode Unknown = GridErrorCode.UnknownMonitor;
-            await AssertFailsAsync(Unknown, () => monitors.GetHistoryAsync(name, null, 10, s_ignored));
-            await AssertFailsAsync(Unknown, () => monitors.PauseAsync(name, s_ignored));
-            await AssertFailsAsync(Unknown, () => monitors.RemoveAsync(name, s_ignored));
+            await AssertFailsAsync(Unknown, () => monitors.GetHistoryAsync(name, null, 10, Ignored));
+            await AssertFailsAsync(Unknown, () => monitors.PauseAsync(name, Ignored));
+            await AssertFailsAsync(Unknown, () => monitors.RemoveAsync(name, Ignored));
         }
 
         using var privileged = Connect(server, Role.Operator);
-        Assert.Equal(1, (await new HttpRegistryService(privileged).GetInstanceAsync("bob:private", s_bob)).Versions);
-        var status = await new HttpMonitorService(privileged).GetStatusAsync("private@bob", s_bob);
+        Assert.Equal(1, (await new HttpRegistryService(privileged).GetInstanceAsync("bob:private", Bob)).Versions);
+        var status = await new HttpMonitorService(privileged).GetStatusAsync("private@bob", Bob);
         Assert.Equal(MonitorState.Pending, status.State);
     }
 
@@ -120,7 +120,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         await using var server = await StartAsync();
         using var http = Connect(server, Role.Operator);
         var registry = new HttpRegistryService(http);
-        await registry.PushSnapshotAsync("no-url", CreateSnapshot("40M"), s_ignored);
+        await registry.PushSnapshotAsync("no-url", CreateSnapshot("40M"), Ignored);
         var valid = new RefreshSchedule("node", "uniswap-v2", Contract, 3600);
         RefreshSchedule[] schedules =
         [
@@ -129,12 +129,12 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
         ];
         foreach (var schedule in schedules)
         {
-            await AssertFailsAsync(GridErrorCode.Invalid, () => registry.SetRefreshAsync("no-url", schedule, s_bob));
+            await AssertFailsAsync(GridErrorCode.Invalid, () => registry.SetRefreshAsync("no-url", schedule, Bob));
         }
 
         var monitor = new MonitorDefinition("no-url", CreateCampaign("no-url")) { Webhooks = [Url] };
-        await AssertFailsAsync(GridErrorCode.Invalid, () => new HttpMonitorService(http).AddAsync(monitor, s_ignored));
-        Assert.Null((await registry.GetInstanceAsync("no-url", s_ignored)).Refresh);
+        await AssertFailsAsync(GridErrorCode.Invalid, () => new HttpMonitorService(http).AddAsync(monitor, Ignored));
+        Assert.Null((await registry.GetInstanceAsync("no-url", Ignored)).Refresh);
         Assert.DoesNotContain(Url, server.Log, StringComparison.Ordinal);
     }
 
@@ -181,16 +181,16 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
             Webhooks = ["team"],
         };
 
-        await registry.PushSnapshotAsync("logged", CreateSnapshot("40M"), s_ignored);
-        var added = await monitors.AddAsync(definition, s_ignored);
-        await AssertFailsAsync(GridErrorCode.Conflict, () => registry.RemoveInstanceAsync("logged", s_ignored));
-        await monitors.PauseAsync("logged", s_ignored);
-        await monitors.ResumeAsync("logged", s_ignored);
-        await monitors.RemoveAsync("logged", s_ignored);
-        await registry.RemoveInstanceAsync("logged", s_ignored);
-        await registry.SetRefreshAsync("safe", new RefreshSchedule("node", "safe", Contract, 3600), s_ignored);
-        await registry.RefreshInstanceAsync("safe", s_ignored);
-        await registry.SetRefreshAsync("safe", null, s_ignored);
+        await registry.PushSnapshotAsync("logged", CreateSnapshot("40M"), Ignored);
+        var added = await monitors.AddAsync(definition, Ignored);
+        await AssertFailsAsync(GridErrorCode.Conflict, () => registry.RemoveInstanceAsync("logged", Ignored));
+        await monitors.PauseAsync("logged", Ignored);
+        await monitors.ResumeAsync("logged", Ignored);
+        await monitors.RemoveAsync("logged", Ignored);
+        await registry.RemoveInstanceAsync("logged", Ignored);
+        await registry.SetRefreshAsync("safe", new RefreshSchedule("node", "safe", Contract, 3600), Ignored);
+        await registry.RefreshInstanceAsync("safe", Ignored);
+        await registry.SetRefreshAsync("safe", null, Ignored);
 
         Assert.Equal((definition.Interval, definition.MaxDataAge), (added.Interval, added.MaxDataAge));
         string[] expected =

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Tests.Analysis.Calibration;
 
 public class MarketCalibratorTests
 {
-    private static readonly double[] s_normal = SimulatedPrices.Simulate("gbm", 100);
+    private static readonly double[] Normal = SimulatedPrices.Simulate("gbm", 100);
 
     [Theory]
     [InlineData("gbm")]
@@ -49,9 +49,9 @@ public class MarketCalibratorTests
     {
         MarketHistory[] markets =
         [
-            SimulatedPrices.ToHistory("a", s_normal),
-            SimulatedPrices.ToHistory("b", s_normal),
-            SimulatedPrices.ToHistory("c", s_normal.Select(x => -x)),
+            SimulatedPrices.ToHistory("a", Normal),
+            SimulatedPrices.ToHistory("b", Normal),
+            SimulatedPrices.ToHistory("c", Normal.Select(x => -x)),
         ];
 
         var result = MarketCalibrator.Calibrate(markets, "gbm", BuiltInComponents.Catalog);
@@ -62,8 +62,8 @@ public class MarketCalibratorTests
     [Fact]
     public void A_trend_changes_neither_the_volatility_nor_the_drift()
     {
-        var flat = Calibrate(s_normal).Markets[0];
-        var rising = Calibrate(s_normal.Select(x => x + 0.002)).Markets[0];
+        var flat = Calibrate(Normal).Markets[0];
+        var rising = Calibrate(Normal.Select(x => x + 0.002)).Markets[0];
 
         Assert.Equal(0.002 * 8760, rising.SampleTrend - flat.SampleTrend, 1e-6);
         Assert.Equal(flat.Parameters[0].Value, Assert.Single(rising.Parameters).Value, 1e-3);
@@ -72,7 +72,7 @@ public class MarketCalibratorTests
     [Fact]
     public void A_rise_of_the_volatility_in_the_test_period_rejects_the_model()
     {
-        var result = Calibrate(s_normal.Select((x, bar) => bar < 560 ? x : 3 * x));
+        var result = Calibrate(Normal.Select((x, bar) => bar < 560 ? x : 3 * x));
 
         Assert.All(result.Markets[0].Tests, test => Assert.Equal(ValueAtRiskOutcome.TooManyExceedances, test.Outcome));
         Assert.Contains(result.Warnings, warning => warning.Code == "REJECTED");
@@ -86,24 +86,24 @@ public class MarketCalibratorTests
     [InlineData("MEAN_REVERSION")]
     public void A_doubtful_history_gets_a_warning(string code)
     {
-        var returns = s_normal.Select((x, bar) => (code, bar) switch
+        var returns = Normal.Select((x, bar) => (code, bar) switch
         {
             ("GAPS", > 100 and < 110) => double.NaN,
             ("STALE_PRICES", _) when bar % 5 == 0 => 0,
             ("OUTLIER", 300) => -2,
             ("AT_BOUND", _) => 15 * x,
-            ("MEAN_REVERSION", > 0) => x - s_normal[bar - 1],
+            ("MEAN_REVERSION", > 0) => x - Normal[bar - 1],
             _ => x,
         });
 
         Assert.Contains(Calibrate(returns).Warnings, warning => warning.Code == code);
-        Assert.DoesNotContain(Calibrate(s_normal).Warnings, warning => warning.Code == code);
+        Assert.DoesNotContain(Calibrate(Normal).Warnings, warning => warning.Code == code);
     }
 
     [Fact]
     public void Every_model_gives_finite_values_for_a_short_history_with_a_gap_and_an_extreme_move()
     {
-        double[] returns = [.. s_normal[..50], double.NaN, .. s_normal[50..70], -8, .. s_normal[70..120]];
+        double[] returns = [.. Normal[..50], double.NaN, .. Normal[50..70], -8, .. Normal[70..120]];
 
         foreach (var model in MarketCalibrator.Models)
         {
@@ -115,9 +115,9 @@ public class MarketCalibratorTests
     [Fact]
     public void Short_constant_and_pegged_histories_are_refused()
     {
-        var pegged = SimulatedPrices.ToHistory("usdc", s_normal.Select(x => x / 100), spot: 1);
+        var pegged = SimulatedPrices.ToHistory("usdc", Normal.Select(x => x / 100), spot: 1);
 
-        Assert.Throws<PriceFileException>(() => Calibrate(s_normal[..99]));
+        Assert.Throws<PriceFileException>(() => Calibrate(Normal[..99]));
         Assert.Throws<PriceFileException>(() => Calibrate(new double[500]));
         Assert.Throws<PriceFileException>(() => Calibrate(Enumerable.Repeat(0.001, 500)));
         Assert.Throws<PriceFileException>(() => MarketCalibrator.Calibrate([pegged], null, BuiltInComponents.Catalog));

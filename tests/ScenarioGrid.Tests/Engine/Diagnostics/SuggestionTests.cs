@@ -4,7 +4,7 @@ namespace ScenarioGrid.Tests.Engine.Diagnostics;
 
 public class SuggestionTests
 {
-    private static readonly string[] s_known = ["volatility", "spot", "drift", "challengeWindow", "fee"];
+    private static readonly string[] Known = ["volatility", "spot", "drift", "challengeWindow", "fee"];
 
     [Theory]
     [InlineData("volatilty", "volatility")]
@@ -14,7 +14,7 @@ public class SuggestionTests
     [InlineData("Fee", "fee")]
     [InlineData("fe", "fee")]
     public void A_mistyped_name_finds_the_known_one(string typed, string expected) =>
-        Assert.Equal(expected, Suggestion.FindNearest(typed, s_known));
+        Assert.Equal(expected, Suggestion.FindNearest(typed, Known));
 
     [Theory]
     [InlineData("")]
@@ -22,7 +22,7 @@ public class SuggestionTests
     [InlineData("liquidity")]
     [InlineData("s")]
     public void A_dissimilar_name_gets_no_suggestion(string typed) =>
-        Assert.Null(Suggestion.FindNearest(typed, s_known));
+        Assert.Null(Suggestion.FindNearest(typed, Known));
 
     [Fact]
     public void A_name_that_is_a_suffix_is_preferred_to_one_with_several_edits() =>
@@ -39,8 +39,8 @@ public class SuggestionTests
     [Fact]
     public void The_hint_can_be_appended_to_a_message()
     {
-        Assert.Equal(" (did you mean 'volatility'?)", Suggestion.Text("volatilty", s_known));
-        Assert.Equal("", Suggestion.Text("zzzzzz", s_known));
+        Assert.Equal(" (did you mean 'volatility'?)", Suggestion.Text("volatilty", Known));
+        Assert.Equal("", Suggestion.Text("zzzzzz", Known));
     }
 
     [Theory]

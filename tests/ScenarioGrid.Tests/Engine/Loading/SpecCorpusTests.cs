@@ -7,13 +7,13 @@ namespace ScenarioGrid.Tests.Engine.Loading;
 
 public class SpecCorpusTests
 {
-    private static readonly string[] s_units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
+    private static readonly string[] Units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
     /// <summary>
     /// The name prefixes of the files in tests/corpus/bad that the parser rejects. The others are valid YAML and fail
     /// during binding.
     /// </summary>
-    private static readonly string[] s_rejectedByParser = ["B01", "B02", "B03", "B04", "B10", "B21", "B22", "B24"];
+    private static readonly string[] RejectedByParser = ["B01", "B02", "B03", "B04", "B10", "B21", "B22", "B24"];
 
     public static TheoryData<string> Names => [.. Corpus.BadNames];
 
@@ -26,7 +26,7 @@ public class SpecCorpusTests
     {
         var problems = new DiagnosticBag();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
-        var isRejected = s_rejectedByParser.Contains(name[..3]) || name == "B16-id-chars";
+        var isRejected = RejectedByParser.Contains(name[..3]) || name == "B16-id-chars";
 
         Assert.Equal(isRejected ? Corpus.Expected(name) : [], problems.Sorted().Select(p => p.ToString()));
         Assert.True(isRejected || root is SpecMap, "the file should parse, because its error is found in binding");
@@ -46,7 +46,7 @@ public class SpecCorpusTests
                 "paths" => NumberText.ParseInteger(key, scalar.Text, 1, 10_000_000).TryGet(scalar, problems, out _),
                 "enabled" => NumberText.ParseBoolean(scalar.Text).TryGet(scalar, problems, out _),
                 "volatility" or "liquidationThreshold" or "spot" =>
-                    QuantityText.Parse(key, scalar.Text, s_units).TryGet(scalar, problems, out _),
+                    QuantityText.Parse(key, scalar.Text, Units).TryGet(scalar, problems, out _),
                 _ => true,
             };
         }

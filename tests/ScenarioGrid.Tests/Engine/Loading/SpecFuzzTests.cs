@@ -13,9 +13,9 @@ public class SpecFuzzTests
     private const string OneLine = @"\Afuzz\.yaml:[1-9]\d*:[1-9]\d*: [A-Z0-9_]+: [^\p{Cc}\u2028\u2029]+\z";
     private const int Seed = 20200312;
     private const int MutationsPerSecond = 4_000;
-    private static readonly TimeSpan s_maxParseTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxParseTime = TimeSpan.FromSeconds(2);
 
-    private static readonly string[] s_snippets =
+    private static readonly string[] Snippets =
     [
         "[", "]", "{", "}", "'", "\"", "\\", "\t", " ", "\n", "\r\n", ": ", "- ", "? ", ", ", "#", " #", "&a ",
         "*a", "!t ", "!!", "%", "|", ">", "|2-\n", "---\n", "...\n", "<<: ", "~", "@", "`", "0x10", "010", "1_000",
@@ -23,7 +23,7 @@ public class SpecFuzzTests
         "[[[[[[[[[[[[[[[[[", "- - - - - - - - - - - - ", "\n\n\n", "\"\\u",
     ];
 
-    private static readonly string[] s_units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
+    private static readonly string[] Units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
     [Fact]
     public void The_parser_never_throws_hangs_or_fails_silently()
@@ -51,13 +51,13 @@ public class SpecFuzzTests
             var elapsed = WorkClock.Measure(() => root = SpecReader.Read("fuzz.yaml", bytes, problems));
             var lines = problems.Sorted().Select(p => p.ToString()).ToList();
 
-            Assert.True(elapsed < s_maxParseTime, $"took {elapsed}");
+            Assert.True(elapsed < MaxParseTime, $"took {elapsed}");
             Assert.True(root is not null || lines.Count > 0, "the parser returned neither a tree nor an error");
             Assert.All(lines, line => Assert.Matches(OneLine, line));
             Assert.Equal(lines, lines.Distinct());
             foreach (var scalar in TestYaml.All(root).OfType<SpecScalar>())
             {
-                QuantityText.Parse("x", scalar.Text, s_units).TryGet(scalar, problems, out _);
+                QuantityText.Parse("x", scalar.Text, Units).TryGet(scalar, problems, out _);
                 NumberText.ParseInteger("x", scalar.Text, 1, 10).TryGet(scalar, problems, out _);
             }
         }
@@ -94,7 +94,7 @@ public class SpecFuzzTests
                     bytes[at] = (byte)random.Next(256);
                     break;
                 default:
-                    bytes.InsertRange(at, Encoding.UTF8.GetBytes(s_snippets[random.Next(s_snippets.Length)]));
+                    bytes.InsertRange(at, Encoding.UTF8.GetBytes(Snippets[random.Next(Snippets.Length)]));
                     break;
             }
         }

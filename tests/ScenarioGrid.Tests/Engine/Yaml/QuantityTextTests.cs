@@ -4,7 +4,7 @@ namespace ScenarioGrid.Tests.Engine.Yaml;
 
 public class QuantityTextTests
 {
-    private static readonly string[] s_units =
+    private static readonly string[] Units =
         ["USD", "bps", "%", "%/yr", "s", "m", "h", "d", "blocks", "gwei", "MB", "kWh", "x"];
 
     [Theory]
@@ -34,7 +34,7 @@ public class QuantityTextTests
     [InlineData("1 USD ", 1, "USD", 2)]
     public void A_quantity_is_split_into_number_and_unit(string text, double number, string unit, int unitOffset)
     {
-        var quantity = QuantityText.Parse("x", text, s_units);
+        var quantity = QuantityText.Parse("x", text, Units);
         Assert.Null(quantity.Error);
         Assert.Equal(new QuantityText(number, unit, unitOffset), quantity.Value);
     }
@@ -44,7 +44,7 @@ public class QuantityTextTests
         Gen.Int[0, 99_999_999].Sample(millionths =>
         {
             var text = $"{millionths / 1_000_000}.{millionths % 1_000_000:D6}M";
-            Assert.Equal(millionths, QuantityText.Parse("x", text, s_units).Value.Number);
+            Assert.Equal(millionths, QuantityText.Parse("x", text, Units).Value.Number);
         });
 
     [Fact]
@@ -76,7 +76,7 @@ public class QuantityTextTests
     [InlineData("1e-999 USD", "RANGE", 0)]
     public void An_invalid_number_is_an_error_with_its_offset(string text, string code, int offset)
     {
-        var error = QuantityText.Parse("x", text, s_units).Error;
+        var error = QuantityText.Parse("x", text, Units).Error;
         Assert.Equal((code, offset), (error?.Code, error?.Offset));
     }
 
@@ -85,13 +85,13 @@ public class QuantityTextTests
     [InlineData("7 parsec", "'parsec' is not a unit", 2)]
     [InlineData("7", "a unit is missing", 0)]
     public void An_unknown_or_missing_unit_is_reported(string text, string message, int offset) => Assert.Equal(
-        new Fault("UNIT", message, offset), QuantityText.Parse("x", text, s_units).Value.UnknownUnit(s_units));
+        new Fault("UNIT", message, offset), QuantityText.Parse("x", text, Units).Value.UnknownUnit(Units));
 
     [Fact]
     public void Parsing_never_throws() =>
         Gen.String[Gen.Char[" 0123456789.eE+-_kMB%/USDdshxnaif４é"], 0, 12].Sample(text =>
     {
-        var quantity = QuantityText.Parse("x", text, s_units);
+        var quantity = QuantityText.Parse("x", text, Units);
         Assert.True(quantity.Error is { } error
             ? error.Offset <= text.Length
             : double.IsFinite(quantity.Value.Number) && quantity.Value.UnitOffset <= text.Length);

@@ -7,11 +7,11 @@ namespace ScenarioGrid.Tests.Testing.Broken;
 [Component("broken-shared-state", Family.Lending)]
 public sealed class BrokenSharedState : Component
 {
-    private static double _count;
+    private static double StepCount;
 
     public Lane<Number> Count { get; } = Lane.Output<Number>();
 
-    public override void Step(in Tick tick) => Count.Span.Fill(++_count);
+    public override void Step(in Tick tick) => Count.Span.Fill(++StepCount);
 }
 
 /// <summary>A component that identifies paths by their index in the block instead of their number.</summary>
