@@ -122,6 +122,7 @@ public class ConsoleAppTests
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("TERM=xterm", true)]
     [InlineData("TERM=xterm NO_COLOR=1", false)]
     [InlineData("TERM=dumb", false)]
@@ -133,6 +134,7 @@ public class ConsoleAppTests
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task A_full_standard_output_exits_with_74()
     {
         using var child = CliProcess.StartShell("$SG schema > /dev/full");

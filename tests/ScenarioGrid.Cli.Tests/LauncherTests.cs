@@ -29,6 +29,7 @@ public sealed class LauncherTests : IDisposable
     public void Dispose() => _root.Dispose();
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("src/A/A.cs")]
     [InlineData("src/A/Page.razor")]
     [InlineData("src/A/wwwroot/site.css")]

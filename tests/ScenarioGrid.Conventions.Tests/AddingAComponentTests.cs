@@ -29,6 +29,7 @@ public partial class AddingAComponentTests
             && !f.EndsWith($"{nameof(AddingAComponentTests)}.cs", StringComparison.Ordinal)));
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_campaign_of_the_guide_runs()
     {
         var problems = new DiagnosticBag();

@@ -46,6 +46,7 @@ public class ArchitectureTests
         select $"{project} references {target}");
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(ProjectsWithFolders))]
     public void The_folders_of_a_project_form_no_cycle(string project)
     {

@@ -47,6 +47,7 @@ public partial class ReferenceCaseTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_listed_case_is_reproduced_by_its_kinds() => Violations.AssertNone(
         from kind in Rows.SelectMany(row => row.Kinds).Distinct()
         let code = FindCode(kind)

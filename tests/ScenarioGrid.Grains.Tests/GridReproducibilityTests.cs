@@ -27,6 +27,7 @@ public sealed class GridReproducibilityTests
         Assert.Equal(ExpectedHash.Value, RunWithoutGrid(blockPaths));
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, 64, false)]
     [InlineData(1, 256, false)]
     [InlineData(1, 1024, false)]

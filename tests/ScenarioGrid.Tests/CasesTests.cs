@@ -26,6 +26,7 @@ public class CasesTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("small.utilisation.mean", 0.5)]
     [InlineData("ten.utilisation.mean", 0.8)]
     public void Server_utilisation_matches_the_offered_load_at_any_tick_length(string objective, double expected)

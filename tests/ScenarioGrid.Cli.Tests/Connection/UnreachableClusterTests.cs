@@ -9,6 +9,7 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 public class UnreachableClusterTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_error_names_the_address_the_timeout_and_the_remedy()
     {
         var port = Programs.FindFreePorts(1)[0];

@@ -40,6 +40,7 @@ public sealed class LocalMonitoringTests : IDisposable
     public void Dispose() => _runs.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Instances_and_monitors_survive_between_commands_and_are_not_evaluated_without_ui()
     {
         Assert.False(LocalMonitoring.Exists(State));
@@ -83,6 +84,7 @@ public sealed class LocalMonitoringTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_completed_campaign_becomes_a_local_run_and_later_leaves_the_memory()
     {
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);

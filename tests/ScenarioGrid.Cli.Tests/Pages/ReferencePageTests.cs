@@ -21,6 +21,7 @@ public sealed partial class ReferencePageTests : IAsyncLifetime
     public async Task DisposeAsync() => await _site.DisposeAsync();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Every_entry_is_listed_and_has_a_page()
     {
         var all = await _site.Client.GetStringAsync("/reference");

@@ -80,6 +80,7 @@ public sealed class PluginCommandTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData($"{PluginCopy.Name}.dll")]
     [InlineData($"{PluginCopy.Name}.Formulas.dll")]
     public async Task Another_build_with_the_same_measures_can_show_a_run_but_not_resume_it(string changedFile)
@@ -136,6 +137,7 @@ public sealed class PluginCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_pages_show_plug_in_kinds_and_runs_that_use_them()
     {
         await RunAsync();

@@ -60,6 +60,7 @@ public sealed class ComputePoolTests
 
     /// <summary>Jobs have a timeout of one minute, which disposal must not wait for.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Disposing_a_pool_does_not_wait_long_for_running_jobs()
     {
         using var release = new ManualResetEventSlim();

@@ -31,6 +31,7 @@ public sealed class PartitionVerificationTests
     private volatile string? _faultySilo;
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Healthy_silos_agree_on_every_cell()
     {
         await using var cluster = await StartAsync(silos: 3, share: 1, _ => { });
@@ -71,6 +72,7 @@ public sealed class PartitionVerificationTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Two_silos_that_disagree_on_a_partition_store_no_wrong_value_and_blame_neither()
     {
         await using var cluster = await StartAsync(silos: 2, share: 1, Corrupt);

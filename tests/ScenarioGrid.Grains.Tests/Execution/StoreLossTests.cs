@@ -17,6 +17,7 @@ public sealed class StoreLossTests
         + $"\nsweep:\n  vaults.copy: {{from: 1, to: {Cells}, steps: {Cells}}}\n";
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task No_cell_fails_because_a_silo_temporarily_cannot_read_its_campaign(bool isPartitioned)

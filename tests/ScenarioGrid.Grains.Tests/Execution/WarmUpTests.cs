@@ -6,6 +6,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 public sealed class WarmUpTests
 {
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(int.MaxValue)]
     [InlineData(3)]
     public async Task The_warm_up_ends_when_its_campaign_is_computed_or_real_work_arrives(int slicesUntilWork)

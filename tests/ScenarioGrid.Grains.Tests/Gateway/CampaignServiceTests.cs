@@ -144,6 +144,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Results_of_an_earlier_run_are_not_computed_again()
     {
         var (_, all) = await Run("first", Text);

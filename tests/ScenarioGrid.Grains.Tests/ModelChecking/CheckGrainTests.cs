@@ -23,6 +23,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("lending", 7)]
     [InlineData("governance", 7)]
     [InlineData("die-hard", 7)]
@@ -99,6 +100,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     /// <summary>Compiling these formulas would overflow the stack and crash the silo.</summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("(")]
     [InlineData("not ")]
     [InlineData("a = 1 and ")]
@@ -137,6 +139,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     /// <summary>The expected counts come from a single-threaded check.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_check_restarts_when_a_silo_dies()
     {
         await using var cluster = await TestCluster.Start(silos: 3);
@@ -172,6 +175,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_check_that_is_not_polled_ends_and_frees_its_memory()
     {
         await using var cluster = await TestCluster.Start(silos: 2);
@@ -198,6 +202,7 @@ public sealed class CheckGrainTests(CheckGrainTests.ThreeSilos silos) : IClassFi
 
     /// <summary>The model has one state per level, so the check must notice the cancellation between levels.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Only_its_owner_or_an_operator_can_see_and_cancel_a_check_and_cancelling_frees_its_memory()
     {
         var cluster = silos.Cluster.Cluster;

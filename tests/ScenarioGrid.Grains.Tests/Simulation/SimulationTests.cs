@@ -15,6 +15,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     private const int SeedsByDefault = 50;
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
@@ -75,6 +76,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_same_seed_gives_the_same_trace()
     {
         for (var seed = 1; seed <= 5; seed++)
@@ -95,6 +97,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_silo_that_fails_on_every_cell_does_not_get_healthy_cells_quarantined()
     {
         for (var seed = 1; seed <= 10; seed++)
@@ -148,6 +151,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_small_verification_sample_detects_a_silo_that_gets_every_cell_wrong()
     {
         for (var seed = 1; seed <= 10; seed++)
@@ -165,6 +169,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Draining_a_silo_causes_no_recomputation()
     {
         for (var seed = 1; seed <= 10; seed++)

@@ -42,6 +42,7 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Three_silos_divide_a_cell_and_report_the_same_result_and_the_same_fault()
     {
         await using var cluster = await StartAsync(silos: 3, (_, _) =>
@@ -65,6 +66,7 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_large_case_after_the_sweep_is_divided_between_silos()
     {
         await using var cluster = await StartAsync(silos: 2, (_, _) =>
@@ -141,6 +143,7 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_cell_ends_with_an_error_if_two_silos_disagree_and_there_is_no_third()
     {
         await using var cluster = await StartAsync(silos: 2, (_, response) =>

@@ -48,6 +48,7 @@ public sealed class ChainlinkImportTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1)]
     [InlineData(64)]
     [InlineData(4096)]

@@ -41,6 +41,7 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_list_of_borrowers_replaces_the_logs_and_gives_the_same_files()
     {
         var aave = new FakeAave();
@@ -104,6 +105,7 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_market_with_the_most_reserves_gives_a_valid_campaign()
     {
         var symbols = Enumerable.Range(1, 127).Select(number => $"T{number}").ToArray();

@@ -18,6 +18,7 @@ public sealed class ProviderTests : IDisposable
     public void Dispose() => _cache.Dispose();
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(100, 7, int.MaxValue)]
     [InlineData(5, 2, int.MaxValue)]
     [InlineData(1, 3, 5000)]
@@ -222,6 +223,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_corrupted_word_in_any_result_gives_a_message_or_files_but_no_other_exception()
     {
         var aave = new FakeAave(borrowers: 2);

@@ -12,6 +12,7 @@ public partial class TwapManipulationTests
 
     // With a block share of 10 %, the first two consecutive proposals end after 110 blocks on average.
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0.1, 2)]
     [InlineData(0.3, 3)]
     public void The_wait_for_consecutive_proposals_matches_the_exact_Markov_chain(double share, int runLength)

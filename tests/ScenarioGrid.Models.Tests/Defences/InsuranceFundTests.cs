@@ -103,6 +103,7 @@ public class InsuranceFundTests
     /// The run covers 800 claims, with 50 ticks per claim.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_simulated_ruin_frequency_matches_the_Cramer_Lundberg_formula()
     {
         const int Paths = 4096;

@@ -15,6 +15,7 @@ public class SecurityCouncilTests
     };
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0)]
     [InlineData(3)]
     [InlineData(21)]

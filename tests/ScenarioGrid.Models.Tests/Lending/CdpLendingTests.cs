@@ -175,6 +175,7 @@ public class CdpLendingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["cdp-lending"];

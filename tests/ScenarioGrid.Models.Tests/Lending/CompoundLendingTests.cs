@@ -144,6 +144,7 @@ public class CompoundLendingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["compound-lending"];

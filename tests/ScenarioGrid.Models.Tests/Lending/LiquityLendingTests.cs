@@ -262,6 +262,7 @@ public class LiquityLendingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["liquity-lending"];

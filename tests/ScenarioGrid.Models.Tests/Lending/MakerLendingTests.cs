@@ -58,6 +58,7 @@ public class MakerLendingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_parameter_affects_some_output()
     {
         var kind = BuiltInComponents.Catalog.Components["maker-lending"];

@@ -32,6 +32,7 @@ public class HestonMarketTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(2, -0.3)]
     [InlineData(0.5, -0.3)]
     [InlineData(1, 0.6)]

@@ -64,6 +64,7 @@ public class MarketTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Martingales))]
     public void Realised_volatility_starts_at_the_model_volatility_and_stays_near_it(string kind)
     {

@@ -13,6 +13,7 @@ public partial class PegMarketTests
     private static readonly PegMarket.Parameters NoNoise = new() { PegVolatility = new(0), Supply = new(1e6) };
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(3600, 400)]
     [InlineData(86_400, 30)]
     public void Without_a_run_the_log_of_the_price_is_a_stationary_Ornstein_Uhlenbeck_process(double seconds, int ticks)

@@ -19,6 +19,7 @@ public class PushFeedTests
     // Monitoring once per tick widens the band by 0.5826 standard deviations of a tick's return (Broadie, Glasserman
     // and Kou).
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1e6)]
     [InlineData(3600)]
     public void The_mean_time_between_pushes_matches_the_closed_form(double heartbeat)

@@ -41,6 +41,7 @@ public class BalancedPortfolioTests
     /// checks detect a breach late, which the test corrects for.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0.5, 0.05, 0.8, 15.89322612141)]
     [InlineData(0.6, 0.02, 0.6, 51.77638122404)]
     public void The_portfolio_trades_as_often_as_its_weight_leaves_the_band(
@@ -66,6 +67,7 @@ public class BalancedPortfolioTests
     /// than half of the log price. This premium is weight * (1 - weight) * volatility^2 / 2.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void A_constant_weight_portfolio_earns_the_rebalancing_premium()
     {
         var hourly = HalfInTokens with { Rebalancing = HalfInTokens.Rebalancing with { Interval = new(Hour) } };

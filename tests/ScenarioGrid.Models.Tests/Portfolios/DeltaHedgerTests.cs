@@ -79,6 +79,7 @@ public class DeltaHedgerTests
     /// of the final profit come from an independent simulation.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(30, 0, 0, 1.4247)]
     [InlineData(30, 0.001, -0.2814, 1.4404)]
     [InlineData(240, 0.001, -0.5978, 0.5610)]
@@ -94,6 +95,7 @@ public class DeltaHedgerTests
     /// risk than a daily hedge at the same cost. The reference simulation starts fully hedged.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_optimal_band_has_less_risk_than_interval_hedging_at_equal_cost()
     {
         var rule = new RebalancerParameters { Rule = RebalancingRule.Optimal, RiskAversion = new(100) };
@@ -141,6 +143,7 @@ public class DeltaHedgerTests
     /// and last trades are additional costs.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(30)]
     [InlineData(240)]
     public void Hedging_costs_match_the_Leland_volatility_adjustment(int hedges)

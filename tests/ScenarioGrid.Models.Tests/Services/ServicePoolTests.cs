@@ -113,6 +113,7 @@ public class ServicePoolTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Every_request_is_served_rejected_lost_or_queued() =>
         Gen.Select(Gen.Enum<LoadBalancingPolicy>(), Gen.Double[20, 600], Gen.Double[0, 1], Gen.Bool).Sample(
             (policy, load, down, exact) =>
@@ -140,6 +141,7 @@ public class ServicePoolTests
         }, iter: 60);
 
     [Fact]
+    [Trait("Length", "Long")]
     public void More_servers_reject_fewer_requests_under_the_same_traffic()
     {
         double Rejected(int servers)
@@ -177,6 +179,7 @@ public class ServicePoolTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, 0.5, 0.1)]
     [InlineData(1, 0.5, 1)]
     [InlineData(1, 0.5, 20)]

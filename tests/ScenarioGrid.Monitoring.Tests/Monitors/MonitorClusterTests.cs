@@ -47,6 +47,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     private IMonitorService Monitors => _cluster.Services.GetRequiredService<IMonitorService>();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_worse_snapshot_causes_an_alert_with_the_change_and_then_a_recommendation()
     {
         await StartAsync();
@@ -88,6 +89,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_pass_states_the_failed_default_stress_cases_and_uncalibrated_borrowers()
     {
         await StartAsync();
@@ -120,6 +122,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_monitor_keeps_its_own_tables_until_it_is_removed()
     {
         await StartAsync();
@@ -193,6 +196,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Another_campaign_with_the_id_of_the_next_run_is_not_adopted()
     {
         await StartAsync();

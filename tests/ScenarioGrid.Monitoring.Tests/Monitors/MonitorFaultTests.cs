@@ -8,6 +8,7 @@ namespace ScenarioGrid.Monitoring.Tests.Monitors;
 public class MonitorFaultTests
 {
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(Fault.Rejected)]
     [InlineData(Fault.ResponseLost)]
     [InlineData(Fault.KilledBefore)]

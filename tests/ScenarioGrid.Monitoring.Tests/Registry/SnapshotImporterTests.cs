@@ -12,6 +12,7 @@ namespace ScenarioGrid.Monitoring.Tests.Registry;
 public sealed class SnapshotImporterTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_error_of_a_node_that_repeats_its_key_does_not_contain_the_endpoint()
     {
         using var node = new TcpListener(IPAddress.Loopback, 0);

@@ -62,6 +62,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     public SiloHostTests(TwoSilos silos) => _silos = silos;
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_campaign_submitted_to_one_silo_is_readable_at_the_other_and_matches_the_embedded_grid()
     {
         using var first = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.First)!) };

@@ -21,6 +21,7 @@ public class RedisStartupWaitTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_wait_ends_when_Redis_starts()
     {
         await using var server = new LateServer();

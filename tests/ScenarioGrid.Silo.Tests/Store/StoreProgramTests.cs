@@ -9,6 +9,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 public class StoreProgramTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_store_exits_on_SIGTERM_and_keeps_its_data()
     {
         var server = new RedisServer(redis: false);

@@ -37,6 +37,7 @@ public sealed class ConformanceTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("several assets")]
     [InlineData("small positions")]
     public void The_recorded_liquidations_distinguish_the_two_versions_of_Aave(string group)

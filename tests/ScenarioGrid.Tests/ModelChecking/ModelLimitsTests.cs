@@ -34,6 +34,7 @@ public class ModelLimitsTests
     public static TheoryData<string> Names => [.. Models.Keys];
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Names))]
     public void A_model_that_expands_too_far_is_rejected_with_bounded_work(string name)
     {
@@ -49,6 +50,7 @@ public class ModelLimitsTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_last_of_the_permitted_action_instances_is_checked()
     {
         var text = "variables: {v: 0..1}\nactions: {'a(i in 1..10000)': 'v + i > 9999 -> v = 1'}\n"

@@ -16,6 +16,7 @@ public class RandomModelTests(ITestOutputHelper output)
     private static readonly int Seeds = 3 * (int)Check.Iter;
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(SymmetryUse.None)]
     [InlineData(SymmetryUse.Valid)]
     [InlineData(SymmetryUse.PossiblyBroken)]

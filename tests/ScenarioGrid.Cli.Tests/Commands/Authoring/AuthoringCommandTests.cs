@@ -51,6 +51,7 @@ public class AuthoringCommandTests(SmallRun run)
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Kinds))]
     public async Task Every_kind_and_each_of_its_parameters_is_explained(string name)
     {

@@ -35,6 +35,7 @@ public sealed class MarketCalibrationCommandTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("gbm")]
     [InlineData("merton")]
     [InlineData("kou")]

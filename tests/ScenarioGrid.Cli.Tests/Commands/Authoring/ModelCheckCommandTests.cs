@@ -47,6 +47,7 @@ public class ModelCheckCommandTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("lending", "G=1", ExitCode.LimitViolated)]
     [InlineData("bridge", "C=2", ExitCode.Ok)]
     public async Task A_check_on_a_cluster_is_polled_until_it_ends_and_matches_the_local_result(
@@ -62,6 +63,7 @@ public class ModelCheckCommandTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("overflow", "", ExitCode.LimitViolated, "fail", "capped: BROKEN in 11")]
     [InlineData("rounding-18-decimals", "", ExitCode.LimitViolated, "fail", "worth: BROKEN in 2")]
     [InlineData("rounding-18-decimals", "UP=1", ExitCode.Ok, "pass", "worth: holds in 0")]

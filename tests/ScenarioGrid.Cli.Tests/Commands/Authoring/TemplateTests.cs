@@ -79,6 +79,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("aave-v3", "rules: aave-3.6")]
     [InlineData("morpho", "rules: morpho-blue")]
     [InlineData("compound", "kind: compound-lending")]
@@ -108,6 +109,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("WETH")]
     [InlineData("WETH=75")]
     [InlineData("WETH=NaN")]
@@ -127,6 +129,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("75%", "false", false)]
     [InlineData("40%", "true", true)]
     public async Task A_run_fails_with_its_proposal_and_warns_of_a_draft(string threshold, string draft, bool warns)
@@ -153,6 +156,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("lending.badDebt.mean < 1B USD")]
     [InlineData("lending.badDebt.p99 < 1M USD")]
     public async Task Neither_a_filter_nor_an_undecided_limit_hides_a_failing_proposal(string otherLimit)
@@ -169,6 +173,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1_500_000, 300)]
     [InlineData(1_000, 700)]
     public async Task A_proposal_must_pass_a_fall_and_a_rise_if_its_asset_is_also_borrowed(int dollars, int ether)
@@ -187,6 +192,7 @@ public sealed class TemplateTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("bridge.signers=9 current.bridge.threshold=5 sweep.bridge.threshold=[5,7]", ExitCode.Ok)]
     [InlineData("bridge.signers=7 sweep.bridge.threshold=[5,7]", ExitCode.Usage)]
     [InlineData("bridge.threshold=3", ExitCode.Usage)]

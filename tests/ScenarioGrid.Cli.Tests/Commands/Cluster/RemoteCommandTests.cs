@@ -179,6 +179,7 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("export")]
     [InlineData("verify", "--cells", "3")]
     [InlineData("report", "--format", "md", "--out", "-")]

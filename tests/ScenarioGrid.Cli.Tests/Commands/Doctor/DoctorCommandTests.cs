@@ -26,6 +26,7 @@ public partial class DoctorCommandTests
         Assert.Equal(DiagnosisStatus.Failed, ReferenceSimulation.Check("0", CancellationToken.None).Status);
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task All_problems_are_reported_at_once_and_without_secrets()
     {
         const string Secret = "canary";
@@ -51,6 +52,7 @@ public partial class DoctorCommandTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_value_that_a_silo_would_reject_is_reported()
     {
         var variables = new Dictionary<string, string> { ["SCENARIOGRID_WORKERS"] = "many" };

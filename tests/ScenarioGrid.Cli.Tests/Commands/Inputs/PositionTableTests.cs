@@ -37,6 +37,7 @@ public sealed class PositionTableTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("all", 200, false)]
     [InlineData("1000000", 200, false)]
     [InlineData("150", 150, false)]
@@ -50,6 +51,7 @@ public sealed class PositionTableTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("aave.positions.rows=7", "INT_RANGE")]
     [InlineData("aave.positions.rows=many", "INT_RANGE")]
     [InlineData("aave.positions.row=64", "UNKNOWN_KEY")]

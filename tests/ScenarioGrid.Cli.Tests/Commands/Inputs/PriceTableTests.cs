@@ -24,6 +24,7 @@ public sealed class PriceTableTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_year_of_minute_bars_gives_the_same_results_locally_and_on_a_cluster()
     {
         WriteCampaign(MinutesPerYear);
@@ -55,6 +56,7 @@ public sealed class PriceTableTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_needs_its_tables_but_not_the_original_files()
     {
         WriteCampaign(500);
@@ -77,6 +79,7 @@ public sealed class PriceTableTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_search_on_a_cluster_uploads_its_tables_and_leaves_none_behind()
     {
         WriteCampaign(500);

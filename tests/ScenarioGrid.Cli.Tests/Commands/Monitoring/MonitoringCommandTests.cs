@@ -38,6 +38,7 @@ public sealed class MonitoringCommandTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_keeps_the_snapshot_that_it_used_after_the_instance_is_removed()
     {
         await PushAsync("40M");
@@ -57,6 +58,7 @@ public sealed class MonitoringCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_monitor_without_a_result_is_not_a_pass()
     {
         await PushAsync("40M");

@@ -21,6 +21,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task A_killed_run_resumes_to_the_same_files_as_an_uninterrupted_one()
     {
         Assert.Equal(137, (await RunUntilSignalAsync("KILL")).Exit);
@@ -35,6 +36,7 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task Ctrl_C_keeps_the_results_and_prints_how_to_resume()
     {
         var ended = (await RunUntilSignalAsync("INT")).Expect(ExitCode.Interrupted);

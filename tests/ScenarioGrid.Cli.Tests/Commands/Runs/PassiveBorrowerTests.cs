@@ -35,6 +35,7 @@ public sealed class PassiveBorrowerTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(", responsiveShare: 30 %", "")]
     [InlineData("", "sweep: {vaults.responsiveShare: [30 %, 90 %]}")]
     public async Task Behaviour_that_the_campaign_sets_is_not_compared(string parameters, string sweep)
@@ -46,6 +47,7 @@ public sealed class PassiveBorrowerTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_limit_that_passive_borrowers_exceed_is_a_finding_in_every_report()
     {
         var report = await RunAsync("limit", "", await CreateLimitBetweenAsync());

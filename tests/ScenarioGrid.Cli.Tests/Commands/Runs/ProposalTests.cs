@@ -31,6 +31,7 @@ public sealed class ProposalTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_proposal_fails_the_default_stress_cases_that_it_would_fail_as_the_current_configuration()
     {
         (await RunAsync("proposed")).Expect(ExitCode.Ok);
@@ -53,6 +54,7 @@ public sealed class ProposalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_findings_and_the_list_of_runs_give_the_reason_for_a_failure()
     {
         (await RunAsync("run", TightLimit)).Expect(ExitCode.LimitViolated);
@@ -64,6 +66,7 @@ public sealed class ProposalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_report_states_that_the_proposal_was_left_out()
     {
         await RunAsync("run", "sweep={only: [1]}");

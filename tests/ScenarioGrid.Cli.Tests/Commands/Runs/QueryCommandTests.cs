@@ -126,6 +126,7 @@ public class QueryCommandTests(SmallRun run)
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("select * from read_csv('/etc/passwd')")]
     [InlineData("select * from '/etc/passwd'")]
     [InlineData("select content from read_text('/etc/hostname')")]

@@ -189,6 +189,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task A_full_disk_leaves_no_partial_file_and_the_run_can_be_resumed()
     {
         using var folder = new TempFolder();

@@ -31,6 +31,7 @@ public class SearchCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_reverse_stress_test_reports_the_smallest_stress_that_violates_a_limit()
     {
         using var folder = new TempFolder();

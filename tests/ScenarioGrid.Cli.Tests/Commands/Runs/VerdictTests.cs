@@ -50,6 +50,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("disputed", "? Disputed", "results-disputed")]
     [InlineData("incomplete", "? Incomplete", "cell-errors")]
     public async Task A_passing_campaign_with_disputed_or_missing_results_has_one_verdict(
@@ -75,6 +76,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("not-tested", "paths=64")]
     [InlineData("undecided", "paths=8")]
     public async Task A_reverse_stress_test_does_not_pass_a_base_case_that_run_would_not_pass(
@@ -90,6 +92,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_reverse_stress_test_fails_if_a_required_stress_case_fails()
     {
         var ended = await ConsoleRun.RunAsync(
@@ -117,6 +120,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_submitted_campaign_is_not_mistaken_for_a_local_run_of_the_same_name()
     {
         (await ConsoleRun.RunAsync("run", VerdictFile, "--set", "current={b.liquidity: 20M USD}", "--runs", Runs))

@@ -42,6 +42,7 @@ public sealed class WideRunTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_query_reads_the_columns_that_it_names()
     {
         var measure = _campaign.Measures.Index().Single(m => m.Item.Name == "twap111.lag").Index;
@@ -56,6 +57,7 @@ public sealed class WideRunTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("select * from cells")]
     [InlineData("from cells")]
     [InlineData("describe cells")]

@@ -110,6 +110,7 @@ public class HestonOptionTests
 
     /// <summary>The simulated market uses no option formula, so it is an independent check.</summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(-1, 80)]
     [InlineData(1, 100)]
     [InlineData(1, 130)]

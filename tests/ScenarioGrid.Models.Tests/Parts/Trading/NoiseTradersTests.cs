@@ -57,6 +57,7 @@ public partial class NoiseTradersTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Curves), MemberType = typeof(VenueParts))]
     public void Self_excitation_at_a_pool_raises_the_variance_but_not_the_mean(string curve)
     {

@@ -31,6 +31,7 @@ public class PoolImpactTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Cases))]
     public void A_limit_price_gives_the_same_sales_and_purchases_at_any_tick(string kind, double refillTime)
     {
@@ -41,6 +42,7 @@ public class PoolImpactTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Cases))]
     public void A_steady_flow_costs_the_same_at_any_tick(string kind, double refillTime) =>
         AssertConverges(kind, refillTime, (sender, tick) =>

@@ -58,6 +58,7 @@ public class MeanFieldQueuesTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Latency_rises_from_shortest_queue_to_random_selection()
     {
         double Delay(LoadBalancingPolicy policy) =>

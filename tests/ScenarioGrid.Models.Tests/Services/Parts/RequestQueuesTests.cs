@@ -60,6 +60,7 @@ public class RequestQueuesTests
         });
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Two_choices_match_the_reference_simulation() => AssertMeanRequests(
         3.2 * ChoiceSimulation.MeanTime(4, 2, 0.8, 8_000_000), Steady with
         {
@@ -89,6 +90,7 @@ public class RequestQueuesTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void No_policy_outperforms_the_central_queue()
     {
         var (best, error) = MeasureRequestCount(Steady with

@@ -24,6 +24,7 @@ public class RetryQueueTests
     /// returns to below its capacity. With a budget it recovers.
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(10, true)]
     [InlineData(0.1, false)]
     public void Retries_without_a_budget_cause_a_metastable_failure(double budget, bool isMetastable)

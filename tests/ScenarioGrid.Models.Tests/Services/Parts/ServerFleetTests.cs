@@ -56,6 +56,7 @@ public class ServerFleetTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_share_of_failed_servers_matches_the_failure_and_repair_rates()
     {
         var pool = new ServicePool(Gateway with
@@ -70,6 +71,7 @@ public class ServerFleetTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Compromised_servers_are_detected_cleaned_and_restored()
     {
         var pool = new ServicePool(Gateway with
@@ -100,6 +102,7 @@ public class ServerFleetTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Autoscaling_scales_out_after_its_delay_and_scales_in_after_its_cooldown()
     {
         var pool = new ServicePool(Gateway with
@@ -120,6 +123,7 @@ public class ServerFleetTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_standby_improves_uptime_only_if_the_failover_succeeds()
     {
         double Up(bool standby, double success)

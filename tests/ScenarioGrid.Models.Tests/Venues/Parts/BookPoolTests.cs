@@ -112,6 +112,7 @@ public class BookPoolTests
         ["ammQuoting"], (Posted with { Mode = BookMode.Shape }).Check().Select(error => error.Parameter));
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Posted_orders_conserve_value_and_their_invariant_never_falls() =>
         Gen.Select(Gen.Double[0.001, 1], Gen.Double[1, 20], Gen.Double[0.01, 0.2], Gen.Int[0, 2], Gen.Int[0, 3])
             .Sample((share, concentration, swing, matching, refresh) =>

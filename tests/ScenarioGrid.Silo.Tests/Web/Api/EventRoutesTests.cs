@@ -10,6 +10,7 @@ public class EventRoutesTests
     private const string Events = "/api/v1/campaigns/mine/events";
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_stream_reports_each_change_and_ends_with_the_final_state()
     {
         await using var server = await TestApiServer.StartAsync();
@@ -33,6 +34,7 @@ public class EventRoutesTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_store_outage_is_reported_once_and_the_stream_continues_afterwards()
     {
         await using var server = await TestApiServer.StartAsync();
@@ -49,6 +51,7 @@ public class EventRoutesTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_stream_ends_when_its_campaign_is_removed()
     {
         await using var server = await TestApiServer.StartAsync();
@@ -65,6 +68,7 @@ public class EventRoutesTests
 
     /// <summary>The three cases are a deleted token, an expired token and a changed role.</summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("alice viewer .*", "")]
     [InlineData("(alice viewer .* )20", "${1}19")]
     [InlineData("alice viewer", "alice submitter")]
@@ -88,6 +92,7 @@ public class EventRoutesTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_token_may_have_4_open_streams_at_a_time()
     {
         await using var server = await TestApiServer.StartAsync();

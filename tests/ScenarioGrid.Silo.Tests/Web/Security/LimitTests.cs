@@ -117,6 +117,7 @@ public sealed class LimitTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("POST /api/v1/campaigns HTTP/1.1\r\nHost: localhost\r\nX-Slow: ")]
     [InlineData("POST /api/v1/campaigns HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer TOKEN\r\n"
         + "Content-Length: 1000\r\n\r\nslow")]

@@ -38,6 +38,7 @@ public class BlockedAttackTests
     /// half the time needs more than twice the price move.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Holding_the_price_for_the_whole_window_is_cheapest()
     {
         static double Cost(string holdTime)

@@ -8,6 +8,7 @@ namespace ScenarioGrid.Tests.Analysis.Assessment;
 public class MissingStressTests
 {
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("[]", "A halt of \"l1\". A withdrawal of liquidity from \"pool\".")]
     [InlineData("[{at: 1h, shock: chain-halt, chain: l1, for: 1h}]",
         "A withdrawal of liquidity from \"pool\".")]

@@ -11,6 +11,7 @@ public class MarketCalibratorTests
     private static readonly double[] Normal = SimulatedPrices.Simulate("gbm", 100);
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("gbm")]
     [InlineData("merton")]
     [InlineData("regime")]

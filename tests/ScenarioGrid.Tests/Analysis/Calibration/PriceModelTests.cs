@@ -9,6 +9,7 @@ public class PriceModelTests
     public static TheoryData<string> Models => [.. PriceModel.Names];
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Models))]
     public void Estimates_lie_within_four_standard_errors_of_the_simulated_parameters(string name)
     {

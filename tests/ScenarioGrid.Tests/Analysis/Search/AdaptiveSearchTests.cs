@@ -40,6 +40,7 @@ public class AdaptiveSearchTests
     private static readonly CellGrid Grid = new(Campaign.Sweep, Campaign.Seed);
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_search_finds_the_recommendation_and_frontier_of_the_full_grid()
     {
         var screened = 0;
@@ -122,6 +123,7 @@ public class AdaptiveSearchTests
     /// optimum, computed independently, is a window of 7,871 blocks and a stake of 2.25 billion USD.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_best_window_balances_marginal_cost_and_marginal_saving()
     {
         const string Sweep = """

@@ -67,6 +67,7 @@ public sealed class LosingAttackStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_configuration_still_fails_if_a_tactic_that_avoids_the_guard_pays()
     {
         var state = Decide(Sweep(ReadText(Guarded, LenientGuard)));
@@ -110,6 +111,7 @@ public sealed class LosingAttackStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void An_excluded_attack_does_not_hide_another_attack_behind_its_pause()
     {
         var text = Guarded.Replace("uncertainties:", SecondAttack, StringComparison.Ordinal);

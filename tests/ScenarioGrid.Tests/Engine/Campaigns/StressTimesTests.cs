@@ -57,6 +57,7 @@ public class StressTimesTests
     /// about 1 - exp(-1/2).
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void A_shock_with_an_exponential_wait_occurs_on_the_expected_share_of_paths()
     {
         var campaign = TestCampaigns.Parse("""

@@ -46,6 +46,7 @@ public partial class CrisisLibraryTests
 
     /// <summary>At severity 1, the price follows the historical path with no more dispersion than usual.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void The_ETH_price_after_Black_Thursday_matches_the_historical_price()
     {
         const double InitialPrice = 2000;

@@ -26,6 +26,7 @@ public class SpecFuzzTests
     private static readonly string[] Units = ["USD", "%", "%/yr", "bps", "s", "m", "h", "d", "blocks"];
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_parser_never_throws_hangs_or_fails_silently()
     {
         var seeds = Seeds();

@@ -63,6 +63,7 @@ public sealed class SharingTests
     private static long[] AllCells => [.. Enumerable.Range(0, (int)Plan.Cells.Count).Select(cell => (long)cell)];
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(1, true)]
     [InlineData(2, true)]
     [InlineData(3, false)]
@@ -85,6 +86,7 @@ public sealed class SharingTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(2_000)]
     [InlineData(300_000)]
     [InlineData(900_000)]
@@ -122,6 +124,7 @@ public sealed class SharingTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Cases_with_their_own_plans_share_only_what_is_equal()
     {
         var first = new CaseRequest(Plan.Cells.Settings(0), Paths: 8);

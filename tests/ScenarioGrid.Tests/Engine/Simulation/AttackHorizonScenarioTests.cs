@@ -67,6 +67,7 @@ public class AttackHorizonScenarioTests
         [.. BuiltInComponents.Catalog.Components.Values.Where(kind => kind.IsAttack).Select(kind => kind.Name)];
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(AttackKinds))]
     public void At_every_horizon_an_attack_succeeds_or_is_blocked_by_the_horizon(string kind)
     {

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class BurstScenarioTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void A_burst_of_orders_raises_the_gas_price_and_the_delay()
     {
         var normal = Run("volume: 100M USD/d");
@@ -13,6 +14,7 @@ public class BurstScenarioTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_gateway_with_too_few_servers_makes_trades_more_expensive()
     {
         var many = Run("volume: 100M USD/d", servers: 16);

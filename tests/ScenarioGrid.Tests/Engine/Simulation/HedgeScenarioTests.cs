@@ -13,6 +13,7 @@ public class HedgeScenarioTests
     /// is sqrt(pi / 4) * vega * volatility / sqrt(number of hedges).
     /// </summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("1h", "kind: delta-hedger, router: pool")]
     [InlineData("20m", "kind: delta-hedger, router: pool")]
     [InlineData("1h", "kind: delta-hedger, router: router")]

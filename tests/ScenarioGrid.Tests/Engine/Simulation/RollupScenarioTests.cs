@@ -20,6 +20,7 @@ public class RollupScenarioTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_expected_loss_matches_the_mean_simulated_theft()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 10 /yr, repairTime: 1h",
@@ -43,6 +44,7 @@ public class RollupScenarioTests
     /// that.
     /// </summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void Blocks_settle_as_fast_as_the_fleet_proves_them()
     {
         var many = Run("3h", "1d");

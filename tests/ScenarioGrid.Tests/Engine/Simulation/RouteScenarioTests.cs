@@ -37,6 +37,7 @@ public class RouteScenarioTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_route_fills_orders_that_a_small_pool_cannot()
     {
         double Filled(string venues)

@@ -11,6 +11,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class TreasuryScenarioTests
 {
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("0 %", "0s", 0.67)]
     [InlineData("6.33 %", "0s", 0.46)]
     [InlineData("12.66 %", "0s", 0.12)]

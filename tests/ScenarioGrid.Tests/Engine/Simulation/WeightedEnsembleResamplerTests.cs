@@ -25,6 +25,7 @@ public class WeightedEnsembleResamplerTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_ruin_probability_matches_the_Lundberg_formula()
     {
         // With at most one exponential claim per tick, the ruin probability is exp(-R * capital) * (1 - R). Capital and

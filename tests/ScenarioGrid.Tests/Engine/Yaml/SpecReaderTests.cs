@@ -174,6 +174,7 @@ public class SpecReaderTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void The_largest_allowed_files_are_parsed_in_bounded_time_and_memory()
     {
         string[] units =

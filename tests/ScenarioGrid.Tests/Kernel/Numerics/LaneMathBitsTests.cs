@@ -12,6 +12,7 @@ public class LaneMathBitsTests
     private static readonly TimeSpan ProcessTimeout = TimeSpan.FromSeconds(60);
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Results_are_bit_for_bit_identical_on_every_instruction_set()
     {
         var baseline = await RunAsync(disabled: null);

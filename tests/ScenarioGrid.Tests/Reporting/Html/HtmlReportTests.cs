@@ -88,6 +88,7 @@ public partial class HtmlReportTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("<img src=x onerror=alert(1)>")]
     [InlineData("</script><script>alert(1)</script>")]
     [InlineData("\" onmouseover=\"alert(1)")]
