@@ -1,6 +1,5 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;

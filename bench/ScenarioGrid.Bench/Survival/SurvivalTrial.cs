@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Bench.Survival;

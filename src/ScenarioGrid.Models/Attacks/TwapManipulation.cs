@@ -2,7 +2,6 @@ using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Security;
-using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Trading;
 

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// <remarks>
 /// <para>
 /// A fraudulent message claims claimShare of the value A that the outflow limits allow. At most fraudRate such messages
-/// are sent per year, depending on how profitable they are (see <see cref="Models.Parts.Claims.Disputes"/>). If a message is
+/// are sent per year, depending on how profitable they are (see <see cref="Disputes"/>). If a message is
 /// unrefuted at the end of the window, its claim is stolen and the bridge pauses. The equations apply per path and tick
 /// of h years.
 /// </para>

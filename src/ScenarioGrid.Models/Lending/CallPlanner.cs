@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending;
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Portfolios;

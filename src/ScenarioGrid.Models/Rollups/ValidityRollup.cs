@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Rollups.Parts;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;

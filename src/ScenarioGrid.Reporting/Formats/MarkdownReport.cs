@@ -1,5 +1,4 @@
 using System.Text;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;

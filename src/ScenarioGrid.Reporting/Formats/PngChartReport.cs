@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Memo;

@@ -1,5 +1,4 @@
 using System.Reflection;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;

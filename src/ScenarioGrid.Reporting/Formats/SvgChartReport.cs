@@ -1,5 +1,4 @@
 using System.Text;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Memo;

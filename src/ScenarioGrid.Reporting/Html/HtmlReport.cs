@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;

@@ -254,8 +254,9 @@ public sealed class PathTimeline
     {
         if (source.Port.Kind == LaneKind.StressInput)
         {
+            var settings = _recording.Plan.Cells.Settings(_recording.Cell);
             return _campaign.Shocks.FirstOrDefault(s => s.Kind.Shock!.StressInput == source.Port.Name
-                && _recording.Plan.WiringVariants.ResolveInstance(s.Target, _recording.Plan.Cells.Settings(_recording.Cell)) == Name(source))
+                && _recording.Plan.WiringVariants.ResolveInstance(s.Target, settings) == Name(source))
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
         }
 

@@ -1,8 +1,6 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;

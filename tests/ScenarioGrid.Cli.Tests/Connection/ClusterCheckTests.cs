@@ -17,7 +17,8 @@ public class ClusterCheckTests
         var terminal = new Terminal(noColor: true);
         await using var link = await ClusterConnection.OpenAsync(
             ClusterAddress.Parse(cluster.Address), terminal, stop.Token);
-        var request = new CheckRequest(await File.ReadAllTextAsync(Repository.Path("examples", "model-checking", "bridge.yaml")), [], 10);
+        var file = Repository.Path("examples", "model-checking", "bridge.yaml");
+        var request = new CheckRequest(await File.ReadAllTextAsync(file), [], 10);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             () => new ClusterCheck(link, BuiltInComponents.Catalog, terminal).RunAsync(

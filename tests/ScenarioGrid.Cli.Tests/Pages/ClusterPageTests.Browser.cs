@@ -1,9 +1,5 @@
-using System.Text;
 using Microsoft.Playwright;
-using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Models;
-using ScenarioGrid.Web.Endpoints;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

@@ -1,8 +1,5 @@
-using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using ScenarioGrid.Client.Monitoring;
-using ScenarioGrid.Web.Pages.Monitors;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

@@ -1,10 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using ScenarioGrid.Cli.Commands.Runs;
-using ScenarioGrid.Models;
-using ScenarioGrid.Web.Endpoints;
-using ScenarioGrid.Web.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 

@@ -1,7 +1,5 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using ScenarioGrid.Cli.Output;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

@@ -1,9 +1,5 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Models;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;

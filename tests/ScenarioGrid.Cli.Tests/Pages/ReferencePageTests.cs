@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;

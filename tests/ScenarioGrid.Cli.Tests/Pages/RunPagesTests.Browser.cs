@@ -1,10 +1,6 @@
-using System.Net;
 using Microsoft.Playwright;
-using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Storage;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;

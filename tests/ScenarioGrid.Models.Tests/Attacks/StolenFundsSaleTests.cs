@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Formulas.Routing;
 using LiquidityLadder = ScenarioGrid.Models.Formulas.Routing.LiquidityLadder;
 using Parameters = ScenarioGrid.Models.Attacks.StolenFundsSale.Parameters;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Attacks;
-using ScenarioGrid.Models.Attacks.Parts;
 using ScenarioGrid.Models.Oracles;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Bridges;
-using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Tests.Bridges;

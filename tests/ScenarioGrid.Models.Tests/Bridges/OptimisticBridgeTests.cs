@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Bridges;
-using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Parts.Custody;
 using static ScenarioGrid.Testing.StandardErrors;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Chains;
 using ScenarioGrid.Models.Chains.Parts;
-using ScenarioGrid.Models.Parts.Blocks;
 
 namespace ScenarioGrid.Models.Tests.Chains;
 

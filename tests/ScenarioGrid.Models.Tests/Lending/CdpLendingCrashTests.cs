@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Tests.Lending;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Margin;
-using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Margin;
 using ScenarioGrid.Models.Margin.Parts;
-using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Tests.Margin;
 

@@ -1,5 +1,3 @@
-using Parameters = ScenarioGrid.Models.Oracles.TwapOracle.Parameters;
-
 namespace ScenarioGrid.Models.Tests.Oracles;
 
 /// <content>Tests of the median, integer price ticks and cardinality.</content>

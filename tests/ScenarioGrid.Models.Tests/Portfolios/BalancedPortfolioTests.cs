@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
 using ScenarioGrid.Models.Portfolios.Parts;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Options;
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios;
 using ScenarioGrid.Models.Portfolios.Parts;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Amm;
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Models.Venues.Parts;
 using Parameters = ScenarioGrid.Models.Venues.HybridVenue.Parameters;

@@ -1,9 +1,6 @@
 using System.Net;
 using System.Reflection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
-using Orleans;
-using Orleans.Runtime;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Silo.Hosting;
 

@@ -4,7 +4,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Silo.Tests.Store;
 using ScenarioGrid.Web.Security;
 using StackExchange.Redis;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
-using Orleans;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Silo.Retention;

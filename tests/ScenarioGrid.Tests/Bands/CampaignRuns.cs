@@ -1,6 +1,5 @@
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;

@@ -149,5 +149,6 @@ public class ModelTests
         return CheckFile.Read("model", System.Text.Encoding.UTF8.GetBytes(text), values, problems);
     }
 
-    private static string PathOf(string model) => Path.Combine(Corpus.Root, "examples", "model-checking", $"{model}.yaml");
+    private static string PathOf(string model) =>
+        Path.Combine(Corpus.Root, "examples", "model-checking", $"{model}.yaml");
 }

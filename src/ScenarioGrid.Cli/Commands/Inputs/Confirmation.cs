@@ -1,6 +1,5 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
-using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;

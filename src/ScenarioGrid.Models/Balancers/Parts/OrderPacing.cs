@@ -58,7 +58,7 @@ internal readonly record struct OrderPacing(Vec PacedShare, Vec PacedDuration, V
 /// <summary>The extent to which an order uses the depth that venues restore within a tick.</summary>
 /// <param name="Duration">Share of the later blocks in which the order trades.</param>
 /// <param name="RestoresEveryBlock">True if each block counts as a full depth, whatever the refill time.</param>
-internal readonly record struct DepthUse(Vec Duration, bool RestoresEveryBlock)
+public readonly record struct DepthUse(Vec Duration, bool RestoresEveryBlock)
 {
     /// <summary>The use to which a slippage limit applies. It starts from the best quote of each block.</summary>
     public static DepthUse EveryBlock => new(1, RestoresEveryBlock: true);

@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Margin.Parts;
-
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The holdings of a row in one price factor, in dollars at the book's prices.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Margin.Parts;
-
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The rows of a book with several assets on each path.</summary>

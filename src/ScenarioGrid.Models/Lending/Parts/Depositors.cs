@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Parts.Credit;
-
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>Deposit flows of a lending pool: ordinary turnover, bank runs and the withdrawal queue.</summary>

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Parts.Credit;
-
 namespace ScenarioGrid.Models.Lending.Parts;
 
 /// <summary>The pool, interest, losses and measures that lenders share, whatever their number of assets.</summary>

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 

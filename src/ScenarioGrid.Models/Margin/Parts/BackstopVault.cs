@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Risk;
-using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin.Parts;

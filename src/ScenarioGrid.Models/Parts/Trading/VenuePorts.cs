@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
-using ScenarioGrid.Models.Venues.Parts;
 
 namespace ScenarioGrid.Models.Parts.Trading;
 

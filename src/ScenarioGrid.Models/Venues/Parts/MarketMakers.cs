@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Parts.Time;
-using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Venues.Parts;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Parts.Trading;
-
 namespace ScenarioGrid.Models.Venues.Parts;
 
 /// <summary>One maker order at the best price on each side of the book, with its queue position.</summary>

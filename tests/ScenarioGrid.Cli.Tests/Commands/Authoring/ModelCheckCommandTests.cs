@@ -54,7 +54,8 @@ public class ModelCheckCommandTests
         string model, string constant, int exit)
     {
         await using var cluster = await FakeCluster.StartAsync();
-        string[] command = ["model-check", Repository.Path("examples", "model-checking", $"{model}.yaml"), "--set", constant, "-o", "json"];
+        var file = Repository.Path("examples", "model-checking", $"{model}.yaml");
+        string[] command = ["model-check", file, "--set", constant, "-o", "json"];
 
         var remote = (await ConsoleRun.RunAsync([.. command, "--cluster", cluster.Address])).Expect(exit);
 

@@ -4,7 +4,6 @@ using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Tests.Connection;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Storage;
 

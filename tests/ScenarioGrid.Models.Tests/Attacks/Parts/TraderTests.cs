@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Attacks.Parts;
-using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Tests.Attacks.Parts;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Attacks.Parts;
-using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Tests.Parts.Trading;
 using ScenarioGrid.Models.Venues;

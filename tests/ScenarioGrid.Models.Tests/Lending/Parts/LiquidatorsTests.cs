@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;
 
 namespace ScenarioGrid.Models.Tests.Lending.Parts;

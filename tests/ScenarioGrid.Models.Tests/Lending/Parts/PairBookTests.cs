@@ -1,6 +1,4 @@
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Margin.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Lending.PairBooks;
 
 namespace ScenarioGrid.Models.Tests.Lending.Parts;

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Margin.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 using static ScenarioGrid.Models.Tests.Margin.MarginRig;
 
 namespace ScenarioGrid.Models.Tests.Margin.Parts;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Markets;
 using ScenarioGrid.Models.Markets.Parts;
-using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Tests.Markets.Parts;
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Lending.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Tests.Lending;
 using static ScenarioGrid.Models.Tests.Lending.LendingCases;

@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Attacks.Parts;
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios.Parts;
 
 namespace ScenarioGrid.Models.Tests.Portfolios.Parts;

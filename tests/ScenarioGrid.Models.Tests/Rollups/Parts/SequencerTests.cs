@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.Fees;
-using ScenarioGrid.Models.Parts.Blocks;
 using ScenarioGrid.Models.Rollups;
 using ScenarioGrid.Models.Rollups.Parts;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Formulas.OrderBooks;
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues.Parts;
 using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;
 

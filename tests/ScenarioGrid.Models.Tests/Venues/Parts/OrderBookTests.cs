@@ -1,4 +1,3 @@
-using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues;
 using ScenarioGrid.Models.Venues.Parts;
 using static ScenarioGrid.Models.Tests.Venues.OrderBookVenueTests;

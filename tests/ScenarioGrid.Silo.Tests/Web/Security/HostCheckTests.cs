@@ -1,4 +1,3 @@
-using System.Net;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Silo.Tests.Web.Api;
 

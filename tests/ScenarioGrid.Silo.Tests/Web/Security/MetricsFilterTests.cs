@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
 using OpenTelemetry.Exporter;
-using OpenTelemetry.Metrics;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Silo.Tests.Web.Api;
 

@@ -3,9 +3,7 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Tactics;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 

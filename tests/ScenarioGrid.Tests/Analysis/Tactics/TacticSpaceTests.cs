@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 

@@ -9,7 +9,6 @@ using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Bench.Survival;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 

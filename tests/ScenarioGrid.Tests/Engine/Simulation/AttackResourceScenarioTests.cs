@@ -1,5 +1,3 @@
-using ScenarioGrid.Tests.Bands;
-
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Resources are upper bounds, and stake can be given in tokens and bought.</summary>

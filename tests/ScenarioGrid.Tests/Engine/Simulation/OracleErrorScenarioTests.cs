@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
-using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 

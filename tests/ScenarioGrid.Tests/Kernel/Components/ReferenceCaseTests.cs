@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Kernel.Components;

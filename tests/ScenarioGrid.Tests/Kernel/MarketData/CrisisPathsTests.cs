@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.MarketData;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Tests.Kernel.MarketData;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Tests.Kernel.Numerics;
 

@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Numerics;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Tests.Kernel.Numerics;
 

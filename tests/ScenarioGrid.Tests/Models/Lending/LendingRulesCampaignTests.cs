@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Models;
 

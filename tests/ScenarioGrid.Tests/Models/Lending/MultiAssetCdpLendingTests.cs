@@ -1,7 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Testing;
 
 namespace ScenarioGrid.Tests.Models.Lending;

@@ -4,7 +4,6 @@ using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Models.Lending;
 using ScenarioGrid.Models.Lending.Parts;
-using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Testing;
 
 namespace ScenarioGrid.Tests.Models.Lending;

@@ -4,7 +4,6 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
 

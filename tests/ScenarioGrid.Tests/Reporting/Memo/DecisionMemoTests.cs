@@ -1,10 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.DecisionCharts;
 using ScenarioGrid.Reporting.Memo;
