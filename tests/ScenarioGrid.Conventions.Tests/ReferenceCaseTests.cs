@@ -56,6 +56,7 @@ public partial class ReferenceCaseTests
         select $"{row.Id}: {kind} does not reproduce it by '{row.ComputedBy}'");
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("A1", "service-pool", "ConstantProduct.AmountOut")]
     [InlineData("Q6", "service-pool", "oracle Erlang.WaitQuantile")]
     [InlineData("Q1", "service-pool", "Erlang.MeanWait")]

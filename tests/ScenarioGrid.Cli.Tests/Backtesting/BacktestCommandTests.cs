@@ -6,6 +6,7 @@ namespace ScenarioGrid.Cli.Tests.Backtesting;
 
 /// <summary>Backtests of the example campaign on generated events.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Length", "Long")]
 public sealed class BacktestCommandTests : IDisposable
 {
     private const string PooledCampaign = """
@@ -54,7 +55,6 @@ public sealed class BacktestCommandTests : IDisposable
     public void Dispose() => _temp.Dispose();
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task The_scores_agree_with_an_enumeration_of_all_outcomes()
     {
         var json = await RunAsync(All, "--set", "vaults.responsiveShare=80 %", "--paths", "8192");
@@ -80,7 +80,6 @@ public sealed class BacktestCommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Leave_one_out_fits_the_responsive_share_without_the_event()
     {
         var json = await RunAsync(All, "--paths", "2048");
@@ -106,7 +105,6 @@ public sealed class BacktestCommandTests : IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("BACKTEST_TICK", "scenario.tick=2h")]
     [InlineData("BACKTEST_RULES", "vaults.liquidationRatio=1.4")]
     public async Task A_setting_that_departs_from_the_record_causes_a_warning(string code, string setting)

@@ -68,6 +68,7 @@ public sealed class EditorFilesTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("../examples.csv")]
     [InlineData("..\\examples.csv")]
     [InlineData(".hidden")]

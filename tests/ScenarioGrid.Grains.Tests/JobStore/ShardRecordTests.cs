@@ -11,6 +11,7 @@ public sealed class ShardRecordTests
     private static readonly LeaseRequest Alone = Ann with { OtherSilos = [] };
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Random_events_preserve_the_invariants_and_the_record_survives_serialisation() =>
         Gen.Select(Gen.Int[1, 20], Gen.Int[0, int.MaxValue].Array[1, 200]).Sample((count, draws) =>
         {

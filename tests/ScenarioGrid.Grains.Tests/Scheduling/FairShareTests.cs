@@ -7,6 +7,7 @@ namespace ScenarioGrid.Grains.Tests.Scheduling;
 public sealed class FairShareTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void Campaigns_share_the_workers_by_priority_regardless_of_cell_size() =>
         Gen.Select(Gen.Double[1, 100], Gen.Double[1, 100], Gen.Double[1, 100]).Sample((low, normal, high) =>
         {

@@ -16,6 +16,7 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Grains.Tests.Splitting;
 
 /// <summary>Tests of one large cell on silos. The owner is held back until the other silos take part.</summary>
+[Trait("Length", "Long")]
 public sealed class SplitRunTests : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
@@ -42,7 +43,6 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Three_silos_divide_a_cell_and_report_the_same_result_and_the_same_fault()
     {
         await using var cluster = await StartAsync(silos: 3, (_, _) =>
@@ -66,7 +66,6 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_large_case_after_the_sweep_is_divided_between_silos()
     {
         await using var cluster = await StartAsync(silos: 2, (_, _) =>
@@ -94,7 +93,6 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData(false), InlineData(true)]
     public async Task A_split_cell_has_the_same_hash_after_a_silo_is_killed(bool killsOwner)
     {
@@ -121,7 +119,6 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_silo_that_returns_wrong_ranges_is_outvoted_and_the_cell_is_computed_again()
     {
         string? faulty = null;
@@ -143,7 +140,6 @@ public sealed class SplitRunTests : IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_cell_ends_with_an_error_if_two_silos_disagree_and_there_is_no_third()
     {
         await using var cluster = await StartAsync(silos: 2, (_, response) =>

@@ -167,6 +167,7 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_update_keeps_the_campaign_names_the_new_block_and_loses_no_edit()
     {
         var aave = new FakeAave();

@@ -4,7 +4,6 @@ namespace ScenarioGrid.Models.Tests.References;
 /// The economics of a fraudulent claim in an optimistic rollup: the bond that deters it and the incentive to check it.
 /// </summary>
 /// <remarks>Source: derived for this project.</remarks>
-/// </remarks>
 public static class DisputeGame
 {
     /// <summary>

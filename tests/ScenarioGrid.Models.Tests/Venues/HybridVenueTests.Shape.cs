@@ -51,6 +51,7 @@ public partial class HybridVenueTests
         });
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Value_is_conserved_in_shape_mode() =>
         Gen.Select(
             Gen.Double[0.001, 1], Gen.Double[1, 20], Gen.Double[0.01, 0.2], Gen.Int[0, 2],

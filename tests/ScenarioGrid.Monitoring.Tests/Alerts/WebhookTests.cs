@@ -17,6 +17,7 @@ public class WebhookTests
         WebhookSender.Sign(Key, "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", """{"test": 2432232314}"""u8.ToArray()));
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(204, null)]
     [InlineData(307, "the webhook responded with HTTP 307")]
     [InlineData(500, "the webhook responded with HTTP 500")]

@@ -31,6 +31,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Hosting;
 
 /// <summary>Tests a cluster of two silos that are built as in production and share one Redis server.</summary>
+[Trait("Length", "Long")]
 public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 {
     private const string Text = """
@@ -59,7 +60,6 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     public SiloHostTests(TwoSilos silos) => _silos = silos;
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_campaign_submitted_to_one_silo_is_readable_at_the_other_and_matches_the_embedded_grid()
     {
         using var first = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.First)!) };

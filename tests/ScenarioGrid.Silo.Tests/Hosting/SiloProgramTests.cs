@@ -85,6 +85,7 @@ public sealed class SiloProgramTests : IDisposable
     }
 
     [SkippableTheory]
+    [Trait("Length", "Long")]
     [InlineData("text", @"^[-\dT:.]+Z (info|warning) ")]
     [InlineData("json", """^\{"Timestamp":"[-\dT:.]+Z","EventId":\d+,"LogLevel":"(Information|Warning)",""")]
     public async Task A_deployed_silo_exposes_only_HTTP_logs_no_secret_and_exits_with_0_on_SIGTERM(

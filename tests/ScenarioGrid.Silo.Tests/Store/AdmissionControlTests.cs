@@ -9,6 +9,7 @@ namespace ScenarioGrid.Silo.Tests.Store;
 public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<RedisServer>
 {
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Concurrent_submissions_do_not_exceed_the_quotas()
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");

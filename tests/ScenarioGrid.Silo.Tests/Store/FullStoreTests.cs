@@ -7,6 +7,7 @@ using ScenarioGrid.Silo.Store;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>Tests that users can free a full Redis server by cancelling and removing campaigns.</summary>
+[Trait("Length", "Long")]
 public sealed class FullStoreTests : IAsyncLifetime
 {
     private const int ChunkBytes = 64 * 1024;

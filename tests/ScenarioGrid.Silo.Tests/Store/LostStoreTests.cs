@@ -8,6 +8,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>Tests that the loss of the job store's data is reported to clients, however late they return.</summary>
+[Trait("Length", "Long")]
 public sealed class LostStoreTests(RedisServer server) : IClassFixture<RedisServer>
 {
     private static readonly Caller Ann = new("ann", ScenarioGrid.Client.Contracts.Role.Submitter);

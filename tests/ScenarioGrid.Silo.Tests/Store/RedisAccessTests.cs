@@ -14,6 +14,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>Tests that the deployed Redis ACL permits what a silo needs and nothing else.</summary>
+[Trait("Length", "Long")]
 public sealed class RedisAccessTests : IAsyncLifetime
 {
     private const string Password = "canary-7d1f";

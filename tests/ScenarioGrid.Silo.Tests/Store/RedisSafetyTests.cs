@@ -8,6 +8,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>Tests the detection of Redis configurations that can lose acknowledged writes.</summary>
+[Trait("Length", "Long")]
 public sealed class RedisSafetyTests
 {
     [SkippableTheory]

@@ -3,6 +3,7 @@ using ScenarioGrid.Silo.Store;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
+[Trait("Length", "Long")]
 public class RedisStartupWaitTests
 {
     [Fact]
@@ -21,7 +22,6 @@ public class RedisStartupWaitTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task The_wait_ends_when_Redis_starts()
     {
         await using var server = new LateServer();

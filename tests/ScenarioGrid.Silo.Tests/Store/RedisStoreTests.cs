@@ -7,6 +7,7 @@ using StackExchange.Redis;
 
 namespace ScenarioGrid.Silo.Tests.Store;
 
+[Trait("Length", "Long")]
 public sealed class RedisStoreTests(RedisServer server)
     : JobStoreContract, IClassFixture<RedisServer>, IAsyncLifetime
 {

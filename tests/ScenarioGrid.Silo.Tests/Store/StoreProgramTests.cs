@@ -6,10 +6,10 @@ using ScenarioGrid.Silo.Store;
 namespace ScenarioGrid.Silo.Tests.Store;
 
 /// <summary>Tests the bundled store, which replaces redis-server on machines that lack it.</summary>
+[Trait("Length", "Long")]
 public class StoreProgramTests
 {
     [Fact]
-    [Trait("Length", "Long")]
     public async Task The_store_exits_on_SIGTERM_and_keeps_its_data()
     {
         var server = new RedisServer(redis: false);

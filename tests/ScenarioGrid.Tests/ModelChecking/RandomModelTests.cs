@@ -50,6 +50,7 @@ public class RandomModelTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Compiled_formulas_have_the_exact_value_in_every_state()
     {
         const long Prime = 1_000_000_007;

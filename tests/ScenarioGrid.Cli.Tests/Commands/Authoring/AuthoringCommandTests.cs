@@ -16,6 +16,7 @@ public class AuthoringCommandTests(SmallRun run)
             .Order(StringComparer.Ordinal)];
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_plan_names_cells_paths_ticks_memory_and_time()
     {
         var table = (await ConsoleRun.RunAsync("plan", SmallRun.File)).Expect(ExitCode.Ok);
@@ -30,6 +31,7 @@ public class AuthoringCommandTests(SmallRun run)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_plan_of_five_million_cells_takes_no_more_memory_than_one_of_twelve()
     {
         const string Windows = "sweep.twap.window={from: 1m, to: 2h, steps: 2000}";

@@ -18,6 +18,7 @@ public class SchemaCommandTests
     public static TheoryData<string> Templates => [.. ExampleCampaigns.Names];
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Templates))]
     public void Every_example_satisfies_the_schema(string template) =>
         Assert.Empty(Faults(ExampleCampaigns.Read(template)));

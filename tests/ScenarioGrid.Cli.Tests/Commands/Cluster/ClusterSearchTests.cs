@@ -19,6 +19,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 /// submitted to the cluster as a campaign of its own.
 /// </remarks>
 [Collection(SmallRun.Collection)]
+[Trait("Length", "Long")]
 public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 {
     private const string OtherEngine = "9.0.0+upgraded";
@@ -66,7 +67,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_disputed_round_stops_the_search_and_is_kept_until_the_dispute_is_resolved()
     {
         _afterRound = (campaign, _) => campaign.Status.Counts[CounterNames.Disputed] = 2;
@@ -97,7 +97,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_search_is_repeated_when_the_final_audit_corrects_an_earlier_round()
     {
         var expected = (await BreakAsync()).Expect(ExitCode.Ok);
@@ -131,7 +130,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task An_upgrade_between_rounds_stops_the_search_and_the_next_attempt_uses_only_the_new_engine()
     {
         _afterRound = (campaign, round) =>
@@ -148,7 +146,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData(0, 0)]
     [InlineData(1, 1)]
     public async Task An_aborted_search_removes_its_rounds_and_reuses_them_unless_a_silo_turns_out_faulty(
@@ -188,7 +185,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData(1)]
     [InlineData(2)]
     public async Task Break_does_not_succeed_when_stress_cases_could_not_be_computed(int failingRound)
@@ -213,7 +209,6 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData(0.001, 0.002, "pass", ExitCode.Ok)]
     [InlineData(0.001, 0.02, "undecided", ExitCode.Undecided)]
     [InlineData(0.02, 0.03, "fail", ExitCode.LimitViolated)]

@@ -8,6 +8,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 
 /// <summary>The output and exit codes of commands that act on campaigns of a cluster.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Length", "Long")]
 public class RemoteCommandTests(SmallRun run)
 {
     [Fact]
@@ -179,7 +180,6 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("export")]
     [InlineData("verify", "--cells", "3")]
     [InlineData("report", "--format", "md", "--out", "-")]

@@ -6,10 +6,10 @@ namespace ScenarioGrid.Cli.Tests.Commands.Cluster;
 
 /// <summary>The output of commands for stalled, damaged and disputed campaigns on a cluster.</summary>
 [Collection(SmallRun.Collection)]
+[Trait("Length", "Long")]
 public class RemoteFailureTests(SmallRun run)
 {
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_stalled_campaign_is_reported_once_with_the_remedy()
     {
         var small = await SmallCampaign.ReadAsync(run);
@@ -51,7 +51,6 @@ public class RemoteFailureTests(SmallRun run)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Results_that_arrive_damaged_are_reported_and_not_shown()
     {
         var small = await SmallCampaign.ReadAsync(run);
@@ -72,7 +71,6 @@ public class RemoteFailureTests(SmallRun run)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_disputed_campaign_is_always_reported_as_disputed()
     {
         var small = await SmallCampaign.ReadAsync(run);
@@ -102,7 +100,6 @@ public class RemoteFailureTests(SmallRun run)
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task Results_that_were_replaced_after_they_were_read_are_read_again()
     {
         var small = await SmallCampaign.ReadAsync(run);

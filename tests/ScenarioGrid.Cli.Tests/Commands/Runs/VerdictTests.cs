@@ -138,6 +138,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_campaign_can_be_submitted_after_the_same_file_was_run_locally()
     {
         (await ConsoleRun.RunAsync("run", VerdictFile, "--runs", Runs)).Expect(ExitCode.LimitViolated);

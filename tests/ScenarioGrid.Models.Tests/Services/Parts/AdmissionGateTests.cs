@@ -20,6 +20,7 @@ public class AdmissionGateTests
 
     // The rate limit admits a third of the load. Priority requests are not affected.
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(ServicePool.QueueModel.Exact)]
     [InlineData(ServicePool.QueueModel.MeanField)]
     public void Critical_requests_with_priority_bypass_the_rate_limit(ServicePool.QueueModel resolution)

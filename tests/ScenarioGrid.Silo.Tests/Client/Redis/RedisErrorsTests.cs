@@ -8,6 +8,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 /// <summary>Tests the behaviour and messages of the job store when Redis fails.</summary>
+[Trait("Length", "Long")]
 public sealed class RedisErrorsTests : IAsyncLifetime
 {
     private const int Tries = 2_400;
@@ -19,7 +20,6 @@ public sealed class RedisErrorsTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task The_store_reconnects_after_a_Redis_crash_and_keeps_all_acknowledged_writes()
     {
         await using var store = await OpenAsync();
@@ -44,7 +44,6 @@ public sealed class RedisErrorsTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task A_store_may_be_opened_before_Redis_runs()
     {
         _server.Kill();
@@ -55,7 +54,6 @@ public sealed class RedisErrorsTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public async Task An_operation_without_a_reply_times_out_and_the_next_one_succeeds()
     {
         await using var store = await OpenAsync();

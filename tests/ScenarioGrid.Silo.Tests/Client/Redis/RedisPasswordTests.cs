@@ -8,6 +8,7 @@ using StackExchange.Redis;
 namespace ScenarioGrid.Silo.Tests.Client.Redis;
 
 /// <summary>Tests the rotation of the Redis password while a silo is running.</summary>
+[Trait("Length", "Long")]
 public sealed class RedisPasswordTests : IAsyncLifetime
 {
     private readonly RedisServer _server = new(redis: true, "--requirepass", "canary-old");

@@ -28,6 +28,7 @@ public class CampaignRoutesTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("?priority=urgent", "priority 'urgent'")]
     [InlineData("?priority=1", "priority '1'")]
     [InlineData("?blockPaths=many", "blockPaths")]
@@ -110,6 +111,7 @@ public class CampaignRoutesTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("UNKNOWN_CAMPAIGN", 404)]
     [InlineData("FORBIDDEN", 403)]
     [InlineData("INVALID", 400)]

@@ -75,6 +75,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Only_an_operator_can_reach_the_instances_and_monitors_of_another_owner()
     {
         await using var server = await StartAsync();
@@ -138,6 +139,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("""{"endpoint":"node","import":"safe","address":"A","intervalSeconds":3600,"url":"http://x"}""")]
     [InlineData("""{"endpoint":"node","endpoint":"node","import":"safe","address":"A","intervalSeconds":3600}""")]
     [InlineData("""{"endpoint":null,"import":"safe","address":"A","intervalSeconds":3600}""")]
@@ -167,6 +169,7 @@ public sealed class MonitoringRoutesTests(MonitoringRoutesTests.Services service
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Each_change_is_logged_in_one_line_and_a_rejected_change_is_not()
     {
         await using var server = await StartAsync();

@@ -46,6 +46,7 @@ public class AuditLogTests
 
     /// <summary>The cluster completes a change whether or not the client waits for the response.</summary>
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("submitCampaign", "submit campaign=new spec=")]
     [InlineData("cancelCampaign", "cancel campaign=mine by=alice")]
     [InlineData("retryCampaign", "retry campaign=mine by=alice")]

@@ -8,6 +8,7 @@ public class HostCheckTests
     private static readonly string[] Methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("evil.example", null, true, 400)]
     [InlineData("localhost.evil.example", null, true, 400)]
     [InlineData("grid.example.evil.example:8080", null, true, 400)]
@@ -32,6 +33,7 @@ public class HostCheckTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("localhost:8080", null, true)]
     [InlineData("LOCALHOST", "http://localhost", true)]
     [InlineData("127.0.0.1:1234", "http://127.0.0.1:1234", false)]

@@ -87,6 +87,7 @@ public sealed class LoginSessionTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("127.0.0.0/8", true)]
     [InlineData("10.0.0.0/8", false)]
     [InlineData(null, false)]

@@ -153,6 +153,7 @@ public sealed class RoleTableTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("GET", "")]
     [InlineData("DELETE", "")]
     [InlineData("GET", "/campaign.yaml")]

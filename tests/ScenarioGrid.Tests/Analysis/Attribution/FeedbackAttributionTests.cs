@@ -29,6 +29,7 @@ public class FeedbackAttributionTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Feedback_is_attributed_for_the_cells_that_a_report_compares()
     {
         var outcome = CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("loop-thin")));

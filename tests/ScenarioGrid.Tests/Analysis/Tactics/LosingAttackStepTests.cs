@@ -137,6 +137,7 @@ public sealed class LosingAttackStepTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void No_configuration_passes_without_its_attack_unless_other_tactics_were_tried_in_that_case()
     {
         string[] changes = ["sweep={guard.deviation: [0.05, 0.06, 0.07]}", "uncertainties={pump.budget: [30M USD]}"];

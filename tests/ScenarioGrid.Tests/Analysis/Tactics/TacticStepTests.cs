@@ -14,6 +14,7 @@ using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 
 namespace ScenarioGrid.Tests.Analysis.Tactics;
 
+[Trait("Length", "Long")]
 public sealed class TacticStepTests
 {
     private const string Depths = "sweep={pool.liquidity: [2M USD, 3M USD, 20B USD]}";
@@ -26,7 +27,6 @@ public sealed class TacticStepTests
         new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
 
     [Fact]
-    [Trait("Length", "Long")]
     public void The_choice_is_repeated_until_it_survives_its_own_search_and_an_independent_one()
     {
         var campaign = Read(Depths, CheapestPool);
@@ -64,7 +64,6 @@ public sealed class TacticStepTests
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("sweep={pool.liquidity: [2M USD, 3M USD], twap.window: [1m, 2m]}")]
     [InlineData("current={twap.window: 3m}")]
     public void The_replay_arguments_reproduce_the_attack_bit_for_bit(string cells)
@@ -84,7 +83,6 @@ public sealed class TacticStepTests
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("pump.targetMultiple=0.5")]
     [InlineData("pump.at=29m")]
     public void An_unpinned_tactic_in_the_file_does_not_change_the_status(string tactic)
@@ -104,7 +102,6 @@ public sealed class TacticStepTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public void A_breach_that_costs_the_attacker_money_breaks_a_configuration_only_for_a_griefer()
     {
         string[] costly = ["pool.liquidity=200M USD", "pump.budget=5B USD", "paths=64"];
@@ -134,7 +131,6 @@ public sealed class TacticStepTests
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("[2M USD, 30B USD]")]
     [InlineData("[30B USD, 2M USD]")]
     public void The_order_of_the_levels_of_an_uncertainty_does_not_hide_a_broken_case(string levels)
@@ -265,7 +261,6 @@ public sealed class TacticStepTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public void A_break_in_a_combined_case_is_followed_by_a_search_in_another_case()
     {
         var campaign = ReadText(WithDefaultCases, "paths=8");
@@ -281,7 +276,6 @@ public sealed class TacticStepTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public void The_combined_case_is_also_searched_at_the_levels_that_the_attacker_prefers()
     {
         const string Levels = "uncertainties={pool.liquidity: [2M USD], pump.budget: [20M USD]}";
@@ -399,7 +393,6 @@ public sealed class TacticStepTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public void A_larger_push_than_the_written_one_breaks_a_five_minute_window_on_Black_Thursday()
     {
         var campaign = ReadText(TestCampaigns.ReadCase("attacker-pushes-harder"), "paths=32");

@@ -35,6 +35,7 @@ public partial class CrisisLibraryTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Names))]
     public void A_crisis_changes_the_results_unless_its_severity_is_0(string name)
     {

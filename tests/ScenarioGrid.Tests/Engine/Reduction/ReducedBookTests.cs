@@ -75,6 +75,7 @@ public class ReducedBookTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(16)]
     [InlineData(128)]
     public void The_reported_error_is_close_to_the_error_under_other_shocks(int rows)

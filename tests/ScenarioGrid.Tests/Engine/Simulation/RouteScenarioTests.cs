@@ -73,6 +73,7 @@ public class RouteScenarioTests
 
     /// <summary>Ether falls by 40 % in two hours, and loans backed by it must be liquidated.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public void An_extra_route_through_bitcoin_reduces_bad_debt()
     {
         double BadDebt(string venues) => CampaignRuns.RunMeans(Read($$"""
