@@ -71,9 +71,11 @@ public sealed class SpecReader
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            if (!ReportIndentationTabs())
+            // A tab after a quote that is never closed is part of the text, and not the cause of the error.
+            var error = e as YamlException;
+            var isInQuotes = error?.Message.Contains("quoted scalar, found unexpected", StringComparison.Ordinal);
+            if (isInQuotes == true || !ReportIndentationTabs())
             {
-                var error = e as YamlException;
                 var (line, column) = GetLocation(error?.Start ?? _parser.Current?.End ?? Mark.Empty);
                 _problems.Add(_file, line, column, "YAML", ToDiagnosticStyle(error?.Message ?? "unreadable text"));
             }

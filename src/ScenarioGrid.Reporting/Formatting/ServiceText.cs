@@ -27,7 +27,7 @@ internal static class ServiceText
         var lowest = Figures.Format(loss.LowestLevel, Fraction.Info, fullService);
         if (loss.LowestLevel >= fullService)
         {
-            return $"never falls below {lowest}";
+            return $"is {lowest} at its lowest";
         }
 
         var recovery = double.IsInfinity(loss.RecoverySeconds)

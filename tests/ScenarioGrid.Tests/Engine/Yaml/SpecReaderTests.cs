@@ -104,6 +104,10 @@ public class SpecReaderTests
     public void A_tab_in_indentation_is_reported(string text, string location) =>
         Assert.Equal((null, $"f:{location}: YAML: tab used for indentation; use spaces"), TestYaml.Read(text));
 
+    [Fact]
+    public void An_unclosed_quote_is_reported_instead_of_a_tab_within_it() =>
+        Assert.StartsWith("f:1:4: YAML: ", TestYaml.Read("a: \"x\n\ty\n").Problems, StringComparison.Ordinal);
+
     [Theory]
     [InlineData("a: |\n  b\n  \tc\nd: 1")]
     [InlineData("a: |\n  b\n  \tc")]
