@@ -15,6 +15,7 @@ namespace ScenarioGrid.Conventions.Tests;
 /// prove that a comparison is meaningful.
 /// </para>
 /// </remarks>
+[Trait("Length", "Long")]
 public partial class ReferenceCaseTests
 {
     private const string Models = "src/ScenarioGrid.Models";
@@ -47,7 +48,6 @@ public partial class ReferenceCaseTests
     }
 
     [Fact]
-    [Trait("Length", "Long")]
     public void Every_listed_case_is_reproduced_by_its_kinds() => Violations.AssertNone(
         from kind in Rows.SelectMany(row => row.Kinds).Distinct()
         let code = FindCode(kind)
@@ -56,7 +56,6 @@ public partial class ReferenceCaseTests
         select $"{row.Id}: {kind} does not reproduce it by '{row.ComputedBy}'");
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("A1", "service-pool", "ConstantProduct.AmountOut")]
     [InlineData("Q6", "service-pool", "oracle Erlang.WaitQuantile")]
     [InlineData("Q1", "service-pool", "Erlang.MeanWait")]

@@ -28,6 +28,7 @@ public class ClusterCheckTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_check_can_be_listed_and_cancelled_by_its_id()
     {
         await using var cluster = await FakeCluster.StartAsync();

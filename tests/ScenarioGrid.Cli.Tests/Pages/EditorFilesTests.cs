@@ -35,6 +35,7 @@ public sealed class EditorFilesTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_price_file_that_is_larger_than_other_requests_can_be_uploaded()
     {
         await using var site = await PageSite.StartAsync();
@@ -117,6 +118,7 @@ public sealed class EditorFilesTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_example_with_input_files_is_valid_in_the_editor_and_after_init()
     {
         const string Example = "multi-asset-lending";

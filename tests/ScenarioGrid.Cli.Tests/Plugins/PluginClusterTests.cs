@@ -68,6 +68,7 @@ public sealed class PluginClusterTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_client_without_the_plug_in_can_run_built_in_kinds_on_a_cluster_that_has_it()
     {
         await using var silo = await EmbeddedGrid.StartAsync(WithPlugin, 1);

@@ -54,6 +54,7 @@ public sealed class PluginCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_run_opens_with_its_plug_in_and_names_the_plug_in_without_it()
     {
         await RunAsync();

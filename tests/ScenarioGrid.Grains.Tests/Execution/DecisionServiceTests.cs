@@ -42,6 +42,7 @@ public sealed class DecisionServiceTests
         """;
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_cluster_gathers_the_same_evidence_and_reaches_the_same_status_as_one_thread()
     {
         var diagnostics = new DiagnosticBag();
@@ -66,6 +67,7 @@ public sealed class DecisionServiceTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_campaign_that_is_submitted_as_a_sweep_only_has_no_evidence()
     {
         await using var cluster = await TestCluster.Start(silos: 1);

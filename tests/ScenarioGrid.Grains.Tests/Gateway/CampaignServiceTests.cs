@@ -34,6 +34,7 @@ public sealed class CampaignServiceTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(">= 0 USD", 600)]
     [InlineData("> 1e15 USD", 0)]
     public async Task A_completed_campaign_reports_how_many_cells_pass_every_limit(string limit, int passing)

@@ -25,6 +25,7 @@ public sealed class CellSplitterTests
     };
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("base case", 8), InlineData("base case", 64), InlineData("base case", 256)]
     [InlineData("stress cases", 8), InlineData("stress cases", 64)]
     [InlineData("sequential sampling", 8), InlineData("sequential sampling", 64)]
@@ -55,6 +56,7 @@ public sealed class CellSplitterTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Lost_released_late_and_repeated_ranges_change_neither_the_result_nor_the_count_of_work()
     {
         var plan = CreatePlan("sequential sampling", 8);
@@ -134,6 +136,7 @@ public sealed class CellSplitterTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task The_library_and_its_cases_give_the_same_results_with_more_workers_than_cells()
     {
         var campaign = ReferenceCampaign.Read(RandomWalk.CreateCampaign("4100", ticks: 1000, lines: StressCases));

@@ -85,6 +85,7 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Hostile_and_repeated_symbols_give_a_valid_campaign()
     {
         string[] symbols =

@@ -67,6 +67,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_import_that_is_interrupted_after_any_request_resumes_without_repeating_work()
     {
         var expected = ImportFiles.Format(await _aave.ImportAsync());
@@ -195,6 +196,7 @@ public sealed class ProviderTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("")]
     [InlineData("<html>")]
     [InlineData("[]")]

@@ -8,6 +8,7 @@ public class ConvergenceCheckTests
     private static readonly ComponentCatalog Catalog = new(typeof(PlantedDefects).Assembly);
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(Defect.None)]
     [InlineData(Defect.LimitPerTick, "paid")]
     [InlineData(Defect.CachedTickLength, "runningCost")]

@@ -7,6 +7,7 @@ public class BatesMarketTests
     private const double Quarter = 0.25 * 31_536_000;
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Log_returns_match_the_Bates_characteristic_function()
     {
         var (market, _) = MarketRig.Run(new BatesMarket(new()), ticks: 45, paths: 60_000, Quarter / 45);

@@ -73,6 +73,7 @@ public partial class HybridVenueTests
         }, iter: 100);
 
     [Fact]
+    [Trait("Length", "Long")]
     public void Value_is_conserved_and_the_invariant_never_falls() =>
         Gen.Select(Gen.Double[0.05, 1], Gen.Double[1, 20], Gen.Double[0.01, 0.2], Gen.Int[0, 2]).Sample(
             (share, concentration, swing, matching) =>

@@ -107,6 +107,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_attack_that_breaks_a_limit_fails_the_monitor()
     {
         await StartAsync();
@@ -150,6 +151,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_setting_that_a_later_snapshot_supplies_is_an_error()
     {
         await StartAsync();

@@ -36,6 +36,7 @@ public sealed class RefreshTests(RegistryFixture fixture)
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_failure_is_stored_without_the_endpoint_until_a_refresh_succeeds()
     {
         await Registry.SetRefreshAsync("pool", _schedule, _user);

@@ -8,6 +8,7 @@ namespace ScenarioGrid.Tests.Bands;
 public class PushSizingTests
 {
     [Fact]
+    [Trait("Length", "Long")]
     public void The_attacker_of_the_oracle_window_example_breaks_a_short_window_without_being_given_the_multiple()
     {
         var adaptive = Simulate();

@@ -3,6 +3,7 @@ using static System.FormattableString;
 namespace ScenarioGrid.Tests.Contracts;
 
 /// <summary>Compares the components with the recorded answers of the protocols' own contracts.</summary>
+[Trait("Length", "Long")]
 public sealed class ConformanceTests
 {
     private const double Day = 86_400;
@@ -37,7 +38,6 @@ public sealed class ConformanceTests
     }
 
     [Theory]
-    [Trait("Length", "Long")]
     [InlineData("several assets")]
     [InlineData("small positions")]
     public void The_recorded_liquidations_distinguish_the_two_versions_of_Aave(string group)

@@ -16,6 +16,7 @@ public class SoundnessTests
         """;
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("1 + 2 * 3 - 4 - 1 = 2 and 24 / 4 / 2 = 3 and -2 * -x = 2 * x")]
     [InlineData("(x - 10) / 4 = if(x = 3, -1, -2) and (x - 10) % 4 <= 0")]
     [InlineData("(true or false and false) and not x > 3")]

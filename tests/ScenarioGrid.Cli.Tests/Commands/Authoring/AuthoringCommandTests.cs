@@ -124,6 +124,7 @@ public class AuthoringCommandTests(SmallRun run)
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("scenariogrid va", "validate")]
     [InlineData("scenariogrid resume ", "done")]
     [InlineData("scenariogrid run --blo", "--block")]

@@ -45,6 +45,7 @@ public sealed class ProposalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_unconfirmed_breach_in_a_default_stress_case_qualifies_the_pass()
     {
         (await RunAsync("run", "extraPaths=0")).Expect(ExitCode.Ok);

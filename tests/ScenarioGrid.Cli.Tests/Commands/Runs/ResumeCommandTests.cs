@@ -136,6 +136,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(0.1)]
     [InlineData(0.5)]
     [InlineData(0.7)]

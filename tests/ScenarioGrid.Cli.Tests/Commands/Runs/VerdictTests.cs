@@ -25,6 +25,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("fail", 99, "✗ Fail", "current-fails", "verdict.yaml", "seed=7")]
     [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]

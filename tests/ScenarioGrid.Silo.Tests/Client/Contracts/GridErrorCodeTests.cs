@@ -29,6 +29,7 @@ public sealed class GridErrorCodeTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task An_HTTP_client_keeps_the_text_and_message_of_an_unknown_code()
     {
         await using var server = await TestApiServer.StartAsync();

@@ -40,6 +40,7 @@ public sealed class PageTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("https://evil.example")]
     [InlineData("//evil.example")]
     [InlineData("/%5Cevil.example")]

@@ -73,6 +73,7 @@ public class AuditLogTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(LogFormat.Text)]
     [InlineData(LogFormat.Json)]
     public async Task No_token_is_logged_even_at_trace_level(LogFormat format)
@@ -126,6 +127,7 @@ Assert.DoesNotContain(server.Log.TrimEnd(), char.IsControl);
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("Basic")]
     [InlineData("Token")]
     public async Task A_valid_token_is_not_accepted_in_another_scheme_or_in_the_URL(string scheme)

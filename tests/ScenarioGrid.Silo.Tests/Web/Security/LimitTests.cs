@@ -14,6 +14,7 @@ public sealed class LimitTests
     private const string Campaigns = "/api/v1/campaigns";
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_token_may_send_20_requests_per_second_in_bursts_of_40()
     {
         await using var server = await TestApiServer.StartAsync(new());
@@ -103,6 +104,7 @@ public sealed class LimitTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public async Task A_slow_service_gives_status_504()
     {
         await using var server = await TestApiServer.StartAsync(

@@ -112,6 +112,7 @@ public sealed class RoleTableTests
 
     /// <summary>Only scripts, style sheets and the login page are public.</summary>
     [Fact]
+    [Trait("Length", "Long")]
     public async Task Every_page_requires_a_login()
     {
         await using var server = await TestApiServer.StartAsync();

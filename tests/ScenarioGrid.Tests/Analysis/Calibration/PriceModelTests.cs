@@ -45,6 +45,7 @@ public class PriceModelTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [MemberData(nameof(Models))]
     public void The_value_at_risk_of_the_true_model_is_exceeded_at_the_nominal_rate(string name)
     {

@@ -49,6 +49,7 @@ public sealed class LosingAttackStepTests
     private static readonly string[] LenientGuard = ["guard.deviation=0.7", "pool.liquidity=500k USD", "paths=128"];
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_losing_tactic_in_the_file_gives_the_same_status_as_a_harmless_one()
     {
         var swept = Sweep(ReadText(Guarded));

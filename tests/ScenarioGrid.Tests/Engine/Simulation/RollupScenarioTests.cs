@@ -31,6 +31,7 @@ public class RollupScenarioTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_broken_prover_causes_no_loss_if_claims_can_also_be_challenged()
     {
         var run = Run("3h", "1d", "provers: 1500, breakRate: 40 /yr", "fraudulentBlockRate: 400 /yr");

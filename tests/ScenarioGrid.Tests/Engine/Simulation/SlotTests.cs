@@ -33,6 +33,7 @@ public class SlotTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
     public void A_parameter_addressed_through_a_slot_is_set_on_its_occupant()
     {
         var swept = Run(Text(sweep: "sweep: {vaults.chain: [l1, l2], vaults.chain.participation: [99 %, 1 %]}"));

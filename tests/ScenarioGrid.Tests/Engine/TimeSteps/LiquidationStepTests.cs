@@ -10,6 +10,7 @@ public class LiquidationStepTests
         + "leverageSpread: 0.8, initialMargin: 10 %, initialInsuranceFund: 100M USD";
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData("kind: cdp-lending, keeperLatency: 0s", "12s", "liquidated", 0.05, 0.05)]
     [InlineData("kind: cdp-lending, keeperCapital: 50k USD", "12s", "badDebt", 0.1, 0.25)]
     [InlineData("kind: cdp-lending", "2m", "badDebt", 0.1, 0.25)]
