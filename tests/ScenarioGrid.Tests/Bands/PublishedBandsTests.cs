@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Tests.Bands;
 
 /// <summary>Checks that whole systems reproduce published crisis figures to within a tolerance band.</summary>
-/// <remarks>Run them all with <c>dotnet test -c Release --filter Length=Long</c>.</remarks>
+/// <remarks>Run them all with <c>dotnet test -c Release tests/ScenarioGrid.Tests --filter Tests.Bands</c>.</remarks>
 [Trait("Length", "Long")]
 public class PublishedBandsTests
 {
