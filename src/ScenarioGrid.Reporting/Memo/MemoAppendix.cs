@@ -76,6 +76,7 @@ public static class MemoAppendix
             .. context.Objectives.Select(objective => objective.Label), context.Limits.Count > 0 ? "Verdict" : "",
         ];
         var rows = members.Count == 0 || data.Cells.Count == 1 ? [] : shown.OrderBy(cell => cell.Index).ToList();
-        return new MemoTable(caption, headings, [.. rows.Select(CreateRow)], textColumns: 2);
+        var values = rows.Select(cell => (MemoValue[])[.. CreateRow(cell)]);
+        return MemoTable.FromValues(headings, values) with { Caption = caption };
     }
 }
