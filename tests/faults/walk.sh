@@ -15,7 +15,8 @@ cleanup() {
 trap cleanup EXIT
 cd "$work"
 # A small budget of further paths still exercises the simulations after the sweep.
-crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extraPaths=256 --cells rollup.watchers=2)
+crisis=("$root/examples/whole-systems/coupled-crisis.yaml" --paths 16 --set extraPaths=256 --cells rollup.watchers=2
+  --cells vaults.liquidationThreshold=80%)
 grid cluster up --silos 3 | tee up
 id=$(grid submit "${crisis[@]}" --id survivor --no-wait)
 victim=$(sed -n 's/^silo 2 *pid \([0-9]*\).*/\1/p' up)
@@ -41,9 +42,9 @@ test -n "$cluster"
 test "$cluster" = "$alone"
 cmp "runs/$id/decision.bin" runs/alone/decision.bin
 # An adaptive search gives the same result on the cluster as in a single process.
-design="$root/bench/lending-design.yaml"
-ignore_verdict grid balance "$design" --paths 16 --id searched --cluster local >/dev/null 2>&1
-ignore_verdict grid balance "$design" --paths 16 --id searched-alone >/dev/null 2>&1
+design=("$root/bench/lending-design.yaml" --paths 16 --set extraPaths=256)
+ignore_verdict grid balance "${design[@]}" --id searched --cluster local >/dev/null 2>&1
+ignore_verdict grid balance "${design[@]}" --id searched-alone >/dev/null 2>&1
 hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$1/manifest.json"; }
 test -n "$(hash searched)"
 test "$(hash searched)" = "$(hash searched-alone)"

@@ -4,10 +4,11 @@ yaml_header='Content-Type: application/yaml'
 
 # Writes the reference campaign (tests/faults/reference.yaml), with its sweep resized to $cells cells.
 write_reference_campaign() {
-  local steps=$((cells / 100)) windows=10
-  [ "$cells" -gt 100 ] || steps=2 windows=5
+  local steps=$((cells / 100)) windows=10 paths=1024
+  # The smallest campaign measures no throughput, so it only needs enough paths for two blocks of 256.
+  [ "$cells" -gt 100 ] || steps=2 windows=5 paths=512
   sed -e "s/steps: 50}/steps: $steps}/" -e "/^  twap.window: /s/steps: 10}/steps: $windows}/" \
-    tests/faults/reference.yaml >"$work/reference.yaml"
+    -e "s/^paths: .*/paths: $paths/" tests/faults/reference.yaml >"$work/reference.yaml"
 }
 
 # Prints the result hash of a fault-free, single-process run without sharing. It is cached per build and campaign file.
