@@ -67,7 +67,7 @@ public enum FindingCode
     OnlySuccessLimited,
     PauseOutlastsHorizon,
     DecisionOutlastsHorizon,
-    PriceRecovers,
+    PeakExceedsLimit,
     InstantRefill,
     NoChainHalt,
     NoLiquidityFlight,

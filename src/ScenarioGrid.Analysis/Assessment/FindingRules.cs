@@ -24,7 +24,7 @@ internal static class FindingRules
         new LossAttributionRule(),
         new BlockedAttackRule(),
         new HorizonTooShortRule(),
-        new PriceRecoveryRule(),
+        new PeakBadDebtRule(),
         new InstantRefillRule(),
         new MissingStressRule(),
         new BoundaryOptimumRule(),

@@ -19,9 +19,6 @@ public static class WellKnownNames
         /// <summary>The shock that withdraws liquidity from a venue.</summary>
         public const string LiquidityFlight = "liquidity-flight";
 
-        /// <summary>The shock that moves a price and lets it recover.</summary>
-        public const string PriceJump = "price-jump";
-
         /// <summary>The monitor of service levels.</summary>
         public const string ServiceLevel = "service-level";
     }
@@ -31,6 +28,12 @@ public static class WellKnownNames
     {
         /// <summary>Bad debt that attacks cause at a lender.</summary>
         public const string AttackBadDebt = "attackBadDebt";
+
+        /// <summary>Bad debt at the end of a run.</summary>
+        public const string BadDebt = "badDebt";
+
+        /// <summary>The largest bad debt of a lender at any time.</summary>
+        public const string PeakBadDebt = "peakBadDebt";
 
         /// <summary>Indicator that an attack was attempted.</summary>
         public const string Attempted = "attempted";
@@ -116,9 +119,6 @@ public static class WellKnownNames
 
         /// <summary>Whether an attacker acts only if the expected loss is acceptable.</summary>
         public const string Rational = "rational";
-
-        /// <summary>Half-life with which a shock fades.</summary>
-        public const string Recovery = "recovery";
 
         /// <summary>True if borrowers keep their health factors under every liquidation threshold.</summary>
         public const string BorrowersAdapt = "borrowersAdapt";

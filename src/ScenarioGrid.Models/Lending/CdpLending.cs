@@ -92,7 +92,7 @@ public enum ToxicRule
 [MainParameters(
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]
-[MainMeasures("badDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
+[MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
 public sealed class CdpLending : Component, IPositionHolder
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>

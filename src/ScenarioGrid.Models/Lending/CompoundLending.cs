@@ -62,7 +62,7 @@ namespace ScenarioGrid.Models.Lending;
 [MainParameters(
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "responsiveShare")]
-[MainMeasures("badDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
+[MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
 public sealed class CompoundLending : Component, IPositionHolder
 {
     private readonly Parameters _p;

@@ -72,7 +72,7 @@ namespace ScenarioGrid.Models.Lending;
 [MainParameters(
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "responsiveShare", "keeperLatency")]
-[MainMeasures("badDebt", "liquidated", "redistributed", "recoveryMode")]
+[MainMeasures("badDebt", "peakBadDebt", "liquidated", "redistributed", "recoveryMode")]
 public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;

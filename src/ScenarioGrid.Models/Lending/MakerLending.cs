@@ -44,7 +44,7 @@ namespace ScenarioGrid.Models.Lending;
 [MainParameters(
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]
-[MainMeasures("badDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
+[MainMeasures("badDebt", "peakBadDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
 public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>
@@ -187,7 +187,19 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
             Loans.BonusPaid[i] += Auctions.PenaltiesAt(Loans.MarketPrice(i), i);
         }
 
-        Loans.End(tick, tick.IsLast ? Auctions.LossAt(Loans.SaleValue(i), i) : 0, i);
+        Loans.End(tick, GetAuctionLoss(tick, i), i);
+    }
+
+    /// <summary>Returns the loss on open auctions. At the end of the run, their lots count as sold.</summary>
+    private Vec GetAuctionLoss(in Tick tick, int i)
+    {
+        if (tick.IsLast)
+        {
+            return Auctions.LossAt(Loans.SaleValue(i), i);
+        }
+
+        var hasLots = Auctions.AuctionCollateral[i] > 0;
+        return hasLots.Any ? Vec.Where(hasLots, Auctions.LossAt(Loans.MarketPrice(i), i)) : 0;
     }
 
     /// <summary>

@@ -108,7 +108,7 @@ internal sealed class MultiAssetCompoundLending : Component, IPositionHolder
             }
         }
 
-        loans.End(tick, tick.IsLast ? GetInventoryLoss(attributes: true, i) : 0, i);
+        loans.End(tick, GetInventoryLoss(attributes: tick.IsLast, i), i);
     }
 
     /// <summary>Returns the unrealised loss on the unsold collateral, in units of debt.</summary>

@@ -24,7 +24,7 @@ internal sealed class ImpactBlock(MemoContext context)
         var hasCriteria = context.Limits.Count + context.Objectives.Count > 0;
         MemoNote[] notes =
         [
-            .. GetIntervals(), .. GetNotes(), .. SampleSizes.GetNotes(context, _cells),
+            .. GetIntervals(), .. GetPeaks(), .. GetNotes(), .. SampleSizes.GetNotes(context, _cells),
             .. ProposalConditions.GetNotes(context.Campaign),
         ];
         return new MemoBlock("impact", "Impact", hasCriteria ? CreateTable() : CreateMeasureTable(), notes);
@@ -87,6 +87,23 @@ internal sealed class ImpactBlock(MemoContext context)
                 && double.IsInfinity(limit.IsHigherBetter ? estimate.Low : estimate.High);
             var reason = isOpen ? " The paths are too few to bound it." : "";
             yield return new MemoNote("95 % interval", $"{limit.Label}. {string.Join(' ', intervals)}{reason}");
+        }
+    }
+
+    /// <summary>Notes the peak of each limited bad debt, unless it equals the final value as shown.</summary>
+    private IEnumerable<MemoNote> GetPeaks()
+    {
+        foreach (var limit in context.Limits.DistinctBy(limit => limit.Label))
+        {
+            var peaks =
+                from cell in _cells
+                let peak = context.Data.GetValueAtPeak(cell.Index, limit.Limit!)
+                where peak is { } value && limit.Format(value) != limit.Format(context.GetEstimate(cell, limit).Value)
+                select $"{context.GetRole(cell)}: {limit.Format(peak!.Value)}.";
+            if (string.Join(' ', peaks) is { Length: > 0 } text)
+            {
+                yield return new MemoNote("Peak before prices recover", $"{limit.Label}. {text}");
+            }
         }
     }
 

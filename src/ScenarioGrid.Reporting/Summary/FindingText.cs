@@ -21,7 +21,7 @@ internal static class FindingText
     private static object GetSentenceKey(Finding finding) => finding.Code switch
     {
         FindingCode.LimitReliesOnBehaviour or FindingCode.StressCaseReliesOnBehaviour => finding.Cell!,
-        FindingCode.UncalibratedBehaviour or FindingCode.PriceRecovers or FindingCode.InstantRefill => finding.Code,
+        FindingCode.UncalibratedBehaviour or FindingCode.InstantRefill => finding.Code,
         FindingCode.AssumptionNotTested => finding.Code,
         FindingCode.LossContribution => finding.Parent!,
         FindingCode.TacticError or FindingCode.TacticSearchReduced => (finding.Code, finding.Subject),
@@ -68,7 +68,7 @@ internal static class FindingText
             FindingCode.Draft => "This is a draft with placeholder values. Replace them, then delete \"draft: true\".",
             FindingCode.ProposalNotSupported => "The proposal is not shown to meet the limits in every case.",
             FindingCode.ProposalOmitted => "The proposal was not assessed, because sweep.only omits it.",
-            FindingCode.PriceRecovers => DescribeRecovery(findings),
+            FindingCode.PeakExceedsLimit => DescribePeak(data, finding),
             FindingCode.InstantRefill => DescribeRefill(findings),
             FindingCode.NoChainHalt or FindingCode.NoLiquidityFlight => DescribeMissingShocks(findings),
             FindingCode.OptimumAtLowestValue or FindingCode.OptimumAtHighestValue => DescribeBoundaries(data, findings),
@@ -151,9 +151,14 @@ internal static class FindingText
         + $"{Figures.Format(finding.Figures["decisionTime"], Second.Info)}, which is "
         + "longer than the scenario, so its effect is not simulated.";
 
-    private static string DescribeRecovery(IReadOnlyList<Finding> findings) =>
-        $"Prices recover after {FormatNames([.. findings.Select(finding => finding.Subject!)])}. This can hide the "
-        + "bad debt of accounts that were not liquidated in time. Also run the campaign with recovery: 0s.";
+    private static string DescribePeak(ReportData data, Finding finding)
+    {
+        var limit = data.Campaign.Limits.First(candidate => candidate.Text == finding.Subject);
+        var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
+        string Format(string figure) => Figures.Format(finding.Figures[figure], unit, limit.Limit);
+        return $"In {data.NameCell(finding.Cell!.Value)}, the limit {limit.Text} holds only because prices recover. "
+            + $"The value is {Format("peak")} at the peak of bad debt, and {Format("value")} at the end.";
+    }
 
     private static string DescribeRefill(IReadOnlyList<Finding> findings) =>
         $"The result assumes that the liquidity of {FormatNames([.. findings.Select(finding => finding.Subject!)])} "

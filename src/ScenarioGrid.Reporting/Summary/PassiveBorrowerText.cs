@@ -16,7 +16,7 @@ public static class PassiveBorrowerText
     public static IEnumerable<MemoTable> GetTables(ReportData data) => data.Outcome.Passive
         .Where(comparison => comparison.Passive is not null)
         .Select(comparison => new MemoTable(
-            $"With passive borrowers: {Name(data, comparison.Assumed.Index)}, base case",
+            $"With passive borrowers: {data.NameCell(comparison.Assumed.Index)}, base case",
             ["Objective or limit", "Assumed behaviour", "Passive borrowers"],
             [.. GetObjectiveRows(data, comparison), .. GetLimitRows(data, comparison)]))
         .Where(table => table.Rows.Count > 0);
@@ -24,7 +24,7 @@ public static class PassiveBorrowerText
     /// <summary>Describes the limits and stress cases that one cell passes only with uncalibrated behaviour.</summary>
     internal static string DescribeReliance(ReportData data, IReadOnlyList<Finding> findings)
     {
-        var name = Name(data, findings[0].Cell!.Value);
+        var name = data.NameCell(findings[0].Cell!.Value);
         var others = findings.Count > 1 ? $" This affects {findings.Count} results." : "";
         return $"The result of {name} relies on uncalibrated behaviour. "
             + $"With passive borrowers, it does not pass {DescribeSubject(data, findings[0])}.{others}";
@@ -39,16 +39,8 @@ public static class PassiveBorrowerText
     internal static string DescribeError(ReportData data, Finding finding)
     {
         var error = data.Outcome.Passive.First(comparison => comparison.Assumed.Index == finding.Cell).Result.Error;
-        return $"With passive borrowers, {Name(data, finding.Cell!.Value)} could not be computed: {error}";
+        return $"With passive borrowers, {data.NameCell(finding.Cell!.Value)} could not be computed: {error}";
     }
-
-    private static string Name(ReportData data, long cell) => cell switch
-    {
-        _ when data.Campaign.Current == cell => "the current configuration",
-        _ when data.Campaign.Proposal == cell => "the proposed configuration",
-        _ when data.Outcome.Grid.Count == 1 => "the scenario",
-        _ => data.Recommendation is { Passes: true } ? "the recommended configuration" : "the reported configuration",
-    };
 
     private static string DescribeSubject(ReportData data, Finding finding)
     {

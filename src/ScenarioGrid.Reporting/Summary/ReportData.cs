@@ -93,6 +93,15 @@ public sealed class ReportData : ResultLookup
     /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
     public EvaluatedCell? FindCell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
 
+    /// <summary>Names an assessed cell for use in a sentence, as in "the current configuration".</summary>
+    internal string NameCell(long cell) => cell switch
+    {
+        _ when Campaign.Current == cell => "the current configuration",
+        _ when Campaign.Proposal == cell => "the proposed configuration",
+        _ when Outcome.Grid.Count == 1 => "the scenario",
+        _ => Recommendation is { Passes: true } ? "the recommended configuration" : "the reported configuration",
+    };
+
     /// <summary>The label of the chosen cell: "recommended" or "nearest to passing".</summary>
     public string ChoiceName => GetChoiceName(Recommendation);
 

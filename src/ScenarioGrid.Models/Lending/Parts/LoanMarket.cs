@@ -38,6 +38,12 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     [Bounds(0)] public Lane<Usd> AttackBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>
+    /// Peak bad debt: the maximum over time of realised bad debt plus all debt in excess of the market value of its
+    /// collateral. Unlike badDebt, it is not erased by a later recovery of prices. It is never less than badDebt.
+    /// </summary>
+    [Bounds(0)] public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <summary>Bad debt as a share of the initial debt.</summary>
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -188,6 +194,10 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.PublishUtilisation(debt, i);
     }
 
+    /// <summary>Updates the peak bad debt with the present loss on open positions, given in dollars.</summary>
+    protected void RecordPeak(Vec openLoss, int i) =>
+        PeakBadDebt[i] = Vec.Max(PeakBadDebt[i], LoanPool.BadDebtRealised[i] + openLoss);
+
     /// <summary>
     /// Adds the loss on open positions, given in units of debt, to the bad debt at the end of the run.
     /// </summary>
@@ -196,6 +206,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         var debtUnitPrice = DebtUnitPrice(i);
         UnrealisedBadDebt[i] = loss * debtUnitPrice;
         LoanPool.Waterfall.BadDebt[i] += UnrealisedBadDebt[i];
+        RecordPeak(UnrealisedBadDebt[i], i);
         ShortfallShare[i] = LoanPool.Waterfall.BadDebt[i] / _initialDebt;
         LoanPool.AllocateLoss(loss, debtUnitPrice, CollateralPriceRatio(i), i);
     }

@@ -458,7 +458,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     /// <summary>Ends a tick and publishes the market's measures.</summary>
     /// <remarks>
     /// <paramref name="inventoryLoss"/> is the unrealised loss on seized collateral that the protocol holds. It counts
-    /// as bad debt in the last tick.
+    /// towards the peak in every tick, and as bad debt in the last.
     /// </remarks>
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {
@@ -481,6 +481,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
         PublishLosses(tick, debt, i);
+        RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], Lendable(i) * DebtUnitPrice(i), i);
         if (tick.IsLast)
         {

@@ -51,6 +51,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         BookRows = new BookRows(book, PriceFactors, AssetCaps, RowHoldings, AssetCash);
         ReviewSchedule = new ReviewSchedule(book, watchesRises: p.Borrowers.Policy == BorrowerPolicy.Band);
         RowBorrowers = new RowBorrowers(p.Borrowers, book, BookRows, PriceFactors);
+        RowShortfalls = new RowShortfalls(book, BookRows, PriceFactors);
     }
 
     /// <summary>The book under the protocol's terms.</summary>
@@ -72,6 +73,8 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     public RowBorrowers RowBorrowers { get; }
 
+    public RowShortfalls RowShortfalls { get; }
+
     /// <summary>Market price of the basket of initial debts that was worth one dollar at the start.</summary>
     public Lane<Number> DebtBasketPrice { get; } = Lane.State<Number>(1);
 
@@ -85,21 +88,7 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     public override Mask IsUp(int i) => KeeperBidding.Keepers.IsOpen(i);
 
-    public override Vec ShortfallAtMarket(int i)
-    {
-        for (var factor = 0; factor < _collateralRatios.Length; factor++)
-        {
-            _collateralRatios[factor] = PriceFactors.MarketRatio[factor, i];
-        }
-
-        var shortfall = Vec.Zero;
-        for (var row = 0; row < Book.Rows.Length; row++)
-        {
-            shortfall += BookRows.GetShortfall(row, _collateralRatios, i);
-        }
-
-        return shortfall / DebtBasketPrice[i];
-    }
+    public override Vec ShortfallAtMarket(int i) => RowShortfalls.SumAllRows(i) / DebtBasketPrice[i];
 
     public void Start(in Tick tick, int i)
     {
@@ -166,6 +155,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         ReviewSchedule.Advance(PriceFactors.GetMoves(), debtGrowth, i);
+        RowShortfalls.BeginScan();
     }
 
     /// <summary>
@@ -184,7 +174,7 @@ internal sealed class MultiAssetLoans : LoanMarket
                 scan.HasLateBorrowers = false;
             }
 
-            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            FinishRow(position, i);
             next = position.Index + 1;
         }
 
@@ -208,7 +198,7 @@ internal sealed class MultiAssetLoans : LoanMarket
                 return true;
             }
 
-            ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+            FinishRow(position, i);
         }
 
         return false;
@@ -294,13 +284,14 @@ internal sealed class MultiAssetLoans : LoanMarket
     /// <summary>Ends a tick, sends its orders and publishes the market's measures.</summary>
     /// <remarks>
     /// <paramref name="inventoryLoss"/> is the unrealised loss, in units of debt, on seized collateral that the
-    /// protocol holds. It counts as bad debt in the last tick.
+    /// protocol holds. It counts towards the peak in every tick, and as bad debt in the last.
     /// </remarks>
     public void End(in Tick tick, Vec inventoryLoss, int i)
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i), i);
+        RecordPeak(RowShortfalls.EndScan(i) + inventoryLoss * DebtBasketPrice[i], i);
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -310,6 +301,12 @@ internal sealed class MultiAssetLoans : LoanMarket
     }
 
     protected override Vec CollateralPriceRatio(int i) => CollateralBasketPrice[i];
+
+    private void FinishRow(in RowPosition position, int i)
+    {
+        RowShortfalls.Add(position, i);
+        ReviewSchedule.Schedule(position, RowBorrowers.GetSlack(position, i), i);
+    }
 
     private void UpdateBasketPrices(int i)
     {

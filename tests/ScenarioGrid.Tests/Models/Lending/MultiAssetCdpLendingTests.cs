@@ -22,6 +22,40 @@ public class MultiAssetCdpLendingTests
         new("long", [new(0, 500, 0, null, null), new(2, 0, 640_000, null, null)]);
 
     [Theory]
+    [InlineData(1, 0, 1e9)]
+    [InlineData(2, 0.01, 1)]
+    [InlineData(3, 0.5, 1)]
+    public void The_peak_bad_debt_equals_a_valuation_of_every_row_in_every_tick(
+        int seed, double oracleError, double liquidationsPerBlock)
+    {
+        const int Ticks = 100;
+        const int Accounts = 100;
+        var book = SyntheticBook.Create(Accounts, seed);
+        var unsecured = new BookAccount("unsecured", [new(0, 0, 1e5 / book.Assets[0].Price, null, null)]);
+        book = book with { Accounts = [.. book.Accounts, unsecured] };
+        var rig = new MultiAssetRig(book, Ticks, ("liquidationsPerBlock", liquidationsPerBlock));
+        var ratios = rig.Loans.Book.Factors.ToDictionary(factor => factor, _ => 1.0);
+        var random = new Random(seed);
+        var peak = 0.0;
+        for (var tick = 0; tick < Ticks; tick++)
+        {
+            foreach (var factor in rig.Loans.Book.Factors)
+            {
+                ratios[factor] *= 1 + (tick % 20 == 19 ? 0.6 : 0.01) * (random.NextDouble() - 0.6);
+                rig.SetPrice(factor, ratios[factor], ratios[factor] * (1 + oracleError * random.NextDouble()));
+            }
+
+            rig.Step();
+            peak = Math.Max(peak, rig["badDebtRealised"] + rig.Loans.RowShortfalls.SumAllRows(0)[0]);
+
+            // Each row may leave out a debt of less than a dollar.
+            Assert.Equal(peak, rig["peakBadDebt"], tolerance: Accounts);
+        }
+
+        Assert.True(peak > 1e6, $"The peak of {peak} USD is too small to test anything.");
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

@@ -1,0 +1,89 @@
+namespace ScenarioGrid.Models.Lending.Parts;
+
+/// <summary>The debt of a book's rows in excess of the market value of their collateral.</summary>
+/// <remarks>
+/// A healthy row owes at most the highest liquidation threshold times its collateral, at oracle prices. It can
+/// therefore be insolvent only if the oracles' errors use up that margin. While they do not, only the rows that keepers
+/// examine are valued. Rows that owe less than one dollar are then left out.
+/// </remarks>
+internal sealed class RowShortfalls(FactorBook book, BookRows rows, PriceFactors factors) : Part
+{
+    private readonly Vec[] _marketRatios = new Vec[book.AllFactors.Count];
+
+    private readonly double _maxThreshold = book.Rows.SelectMany(row => row.Assets).Where(leg => leg.Supplied > 0)
+        .Select(leg => leg.Limit / leg.Supplied).DefaultIfEmpty().Max();
+
+    private readonly int _attackerRow = book.AttackAsset >= 0 ? 0 : -1;
+
+    /// <summary>Shortfall of the liquidatable rows so far, in the vector of paths that is being advanced.</summary>
+    private Vec _ofLiquidatableRows;
+
+    /// <summary>Debt of the rows without collateral in each factor, per unit of the debt index.</summary>
+    public Lane<Usd> UnsecuredDebt { get; } = Lane.State<Usd>(0, book.AllFactors.Count);
+
+    /// <summary>Starts a scan of the rows.</summary>
+    public void BeginScan() => _ofLiquidatableRows = 0;
+
+    /// <summary>Records a row after borrowers and keepers have acted on it.</summary>
+    public void Add(in RowPosition position, int i)
+    {
+        if (position.Index == _attackerRow || (position.Limit < position.Debt).None)
+        {
+            return;
+        }
+
+        var (collateral, debt) = factors.GetMarketValues(position.Legs, i);
+        var shortfall = Vec.Max(position.DebtShare * debt - position.CollateralShare * collateral, 0);
+        _ofLiquidatableRows += Vec.Where(position.IsLiquidatable, shortfall);
+
+        // A row without collateral is never due again, so its debt is recorded once.
+        var isUnsecured = position.IsDue & !(position.Value > 0);
+        if (isUnsecured.Any)
+        {
+            var share = Vec.Where(isUnsecured, rows.ScaledDebtShare[position.Index, i]);
+            foreach (var leg in position.Legs)
+            {
+                UnsecuredDebt[leg.Factor, i] += share * leg.Debt;
+            }
+        }
+    }
+
+    /// <summary>Returns the shortfall in dollars after a complete scan.</summary>
+    public Vec EndScan(int i)
+    {
+        var unsecured = Vec.Zero;
+        Vec lowestError = 1;
+        Vec highestError = 1;
+        for (var factor = 0; factor < _marketRatios.Length; factor++)
+        {
+            var ratio = factors.MarketRatio[factor, i];
+            var error = ratio / factors.OracleRatio[factor, i];
+            _marketRatios[factor] = ratio;
+            lowestError = Vec.Min(lowestError, error);
+            highestError = Vec.Max(highestError, error);
+            unsecured += UnsecuredDebt[factor, i] * ratio;
+        }
+
+        var ofAttacker = _attackerRow < 0 ? 0 : rows.GetShortfall(_attackerRow, _marketRatios, i);
+        var scanned = _ofLiquidatableRows + unsecured * rows.DebtIndex[i] + ofAttacker;
+        var areHealthyRowsSolvent = lowestError >= _maxThreshold * highestError;
+        return areHealthyRowsSolvent.All ? scanned : Vec.Select(areHealthyRowsSolvent, scanned, SumAllRows(i));
+    }
+
+    /// <summary>Returns the shortfall in dollars by valuing every row.</summary>
+    public Vec SumAllRows(int i)
+    {
+        for (var factor = 0; factor < _marketRatios.Length; factor++)
+        {
+            _marketRatios[factor] = factors.MarketRatio[factor, i];
+        }
+
+        var shortfall = Vec.Zero;
+        for (var row = 0; row < book.Rows.Length; row++)
+        {
+            shortfall += rows.GetShortfall(row, _marketRatios, i);
+        }
+
+        return shortfall;
+    }
+}
