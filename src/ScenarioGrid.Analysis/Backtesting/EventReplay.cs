@@ -31,7 +31,7 @@ public sealed class EventReplay
 
     /// <summary>The parameters of a replayed market that make its prices differ from the recorded ones.</summary>
     private static readonly string[] PriceParameters =
-        ["scale", "begin", "startAt", "drift", "systemicIntensity", "feedback"];
+        ["scale", "begin", "startAt", "drift", "systemicIntensity", "feedback", "impactDepth"];
 
     private readonly string _file;
     private readonly SpecMap _root;

@@ -36,8 +36,8 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         stress.Read(keys.OptionalList(scenario, "stress"));
         CheckColumnCollisions();
         LinkSeries();
-        var ordered = SlotNames.Resolve(
-            [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]);
+        var ordered = AssetClassDefaults.Apply(SlotNames.Resolve(
+            [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]));
         new WiringChecks(Problems, _locations, catalog).Check(ordered, _unbound);
         var correlations = new CorrelationBinder(keys).Read(keys.OptionalList(scenario, "correlations"), ordered);
         return new BoundScenario(ordered, stress.Shocks, stress.Crises, correlations, _locations, stress.Entries)

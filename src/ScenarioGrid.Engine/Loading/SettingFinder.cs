@@ -121,6 +121,13 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
         SpecMap map, SpecEntry entry, ComponentKind kind, AxisTarget target, string owner, string name)
     {
         var index = kind.IndexOf(name);
+        if (index >= 0 && name == WellKnownNames.Parameters.AssetClass)
+        {
+            problems.Add(map.File, entry.Line, entry.Column, "RANGE", $"{entry.Key} selects the defaults of other "
+                + "instances, so it cannot vary; vary impactDepth, lastingShare or a venue's refill time instead");
+            return null;
+        }
+
         if (index >= 0)
         {
             return new ResolvedSetting(target, owner, index, kind.Parameters[index]);

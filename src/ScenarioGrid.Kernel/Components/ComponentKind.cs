@@ -165,6 +165,20 @@ public sealed class ComponentKind
         return copy;
     }
 
+    /// <summary>Returns the kind with the defaults that its parameters declare for an asset class.</summary>
+    public ComponentKind WithAssetClass(AssetClass assetClass)
+    {
+        ParameterInfo[] parameters = [.. Parameters.Select(parameter => parameter.WithAssetClass(assetClass))];
+        if (parameters.SequenceEqual(Parameters))
+        {
+            return this;
+        }
+
+        var copy = (ComponentKind)MemberwiseClone();
+        copy._members = new(_members.Value with { Parameters = parameters });
+        return copy;
+    }
+
     /// <summary>
     /// Returns the kind with <see cref="FactorPricing.Placeholder"/> as its book, or null if it cannot price several
     /// factors.

@@ -34,13 +34,14 @@ public sealed record ParameterInfo(
     public bool IsDefaultFromData { get; init; }
 
     /// <summary>The source of the declared default, or null if that default is assumed.</summary>
-    public SourcedAttribute? Sourced => Property?.GetCustomAttribute<SourcedAttribute>();
+    public SourcedAttribute? Sourced =>
+        ClassDefault is null ? Property?.GetCustomAttribute<SourcedAttribute>() : ClassDefault.Sourced;
 
     /// <summary>The declared display name, or null if the words of the name are used.</summary>
     public DisplayNameAttribute? Display => Property?.GetCustomAttribute<DisplayNameAttribute>();
 
     /// <summary>The declared range of plausible values, or null if it follows from the unit.</summary>
-    public PlausibleAttribute? Plausible => Property?.GetCustomAttribute<PlausibleAttribute>();
+    public PlausibleAttribute? Plausible => ClassDefault?.Plausible ?? Property?.GetCustomAttribute<PlausibleAttribute>();
 
     /// <summary>True if the parameter has a <see cref="NumericalSettingAttribute"/>.</summary>
     public bool IsNumericalSetting => Property?.IsDefined(typeof(NumericalSettingAttribute)) == true;
@@ -58,4 +59,14 @@ public sealed record ParameterInfo(
     /// parameters.
     /// </summary>
     public UncertainAttribute? Uncertainty { get; init; }
+
+    private ClassDefaultAttribute? ClassDefault { get; init; }
+
+    /// <summary>Returns the parameter with its default for an asset class, or itself if it declares none.</summary>
+    internal ParameterInfo WithAssetClass(AssetClass assetClass) =>
+        Property?.GetCustomAttributes<ClassDefaultAttribute>().FirstOrDefault(d => d.AssetClass == assetClass) switch
+        {
+            { } declared => this with { Default = declared.Value, ClassDefault = declared },
+            null => this,
+        };
 }

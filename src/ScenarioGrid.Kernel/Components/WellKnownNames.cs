@@ -128,6 +128,9 @@ public static class WellKnownNames
 
         /// <summary>Time in which a pool recovers the depth that orders have consumed.</summary>
         public const string RefillTime = "refillTime";
+
+        /// <summary>Liquidity class of a market.</summary>
+        public const string AssetClass = "assetClass";
     }
 
     /// <summary>Names of slots.</summary>
@@ -138,6 +141,9 @@ public static class WellKnownNames
 
         /// <summary>The governance that decides for an instance.</summary>
         public const string Governance = "governance";
+
+        /// <summary>The market of the token that a component trades or observes.</summary>
+        public const string Market = "market";
 
         /// <summary>The target of an attack.</summary>
         public const string Target = "target";

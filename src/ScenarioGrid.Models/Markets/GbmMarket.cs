@@ -27,7 +27,7 @@ namespace ScenarioGrid.Models.Markets;
 ///   eth: {kind: gbm-market, spot: 2000 USD, volatility: 80 %/yr}
 /// </code></example>
 [Component("gbm-market", Family.Markets)]
-[MainParameters("spot", "volatility", "drift", "dailyVolume", "impact", "feedback", "systemicIntensity")]
+[MainParameters("spot", "volatility", "drift", "assetClass", "impactDepth", "feedback", "systemicIntensity")]
 [MainMeasures("price", "drawdown", "volatility")]
 public sealed class GbmMarket(GbmMarket.Parameters p) : Market(new(p.Market))
 {

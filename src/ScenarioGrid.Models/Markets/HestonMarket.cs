@@ -34,7 +34,7 @@ namespace ScenarioGrid.Models.Markets;
 [Component("heston-market", Family.Markets)]
 [MainParameters(
     "spot", "initialVariance", "varianceMean", "meanReversion", "volatilityOfVariance", "leverage", "drift",
-    "dailyVolume", "impact", "feedback")]
+    "assetClass", "impactDepth", "feedback")]
 [MainMeasures("price", "drawdown", "volatility")]
 public sealed class HestonMarket(HestonMarket.Parameters p) : Market(new(p.Market, factors: 2))
 {

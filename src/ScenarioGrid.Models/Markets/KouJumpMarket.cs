@@ -37,7 +37,7 @@ namespace ScenarioGrid.Models.Markets;
 /// </code></example>
 [Component("kou-jump-market", Family.Markets)]
 [MainParameters(
-    "spot", "volatility", "jumpIntensity", "upShare", "upRate", "downRate", "drift", "dailyVolume", "impact",
+    "spot", "volatility", "jumpIntensity", "upShare", "upRate", "downRate", "drift", "assetClass", "impactDepth",
     "feedback")]
 [MainMeasures("price", "drawdown", "volatility")]
 public sealed class KouJumpMarket(KouJumpMarket.Parameters p) : Market(new(p.Market, factors: 2))

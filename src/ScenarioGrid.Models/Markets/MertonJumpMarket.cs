@@ -34,8 +34,8 @@ namespace ScenarioGrid.Models.Markets;
 /// </code></example>
 [Component("merton-jump-market", Family.Markets)]
 [MainParameters(
-    "spot", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility", "drift", "systemicIntensity", "dailyVolume",
-    "impact", "feedback")]
+    "spot", "volatility", "jumpIntensity", "jumpMean", "jumpVolatility", "drift", "systemicIntensity", "assetClass",
+    "impactDepth", "feedback")]
 [MainMeasures("price", "drawdown", "volatility")]
 public sealed class MertonJumpMarket(MertonJumpMarket.Parameters p) : Market(new(p.Market))
 {

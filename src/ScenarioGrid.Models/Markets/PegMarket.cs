@@ -80,7 +80,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     public sealed record Parameters
     {
         /// <summary>Parameters that are common to all markets.</summary>
-        public MarketParameters Market { get; init; } = new() { Spot = new(1) };
+        public MarketParameters Market { get; init; } = new() { Spot = new(1), AssetClass = AssetClass.Pegged };
 
         /// <summary>
         /// Initial par value. If there is an underlying market, par moves in proportion to its price.

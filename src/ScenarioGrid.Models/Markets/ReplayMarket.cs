@@ -37,7 +37,8 @@ namespace ScenarioGrid.Models.Markets;
 [Component("replay-market", Family.Markets)]
 [MainParameters("spot", "startAt", "begin", "scale")]
 [MainMeasures("price", "drawdown", "volatility")]
-public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Market)), ISeriesReader
+public sealed class ReplayMarket(ReplayMarket.Parameters p)
+    : Market(new(p.Market with { LastingShare = new(0) })), ISeriesReader
 {
     // All replay markets share this random stream, so series that cover the same period start at the same bar.
     private const int StartDraw = 8009;
@@ -58,7 +59,7 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
         Random,
     }
 
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Parameters that are common to all markets.</summary>
         public MarketParameters Market { get; init; } = new();
@@ -72,6 +73,13 @@ public sealed class ReplayMarket(ReplayMarket.Parameters p) : Market(new(p.Marke
 
         /// <summary>Bar at which the replay starts: the first one or a random one.</summary>
         public StartPosition StartAt { get; init; } = StartPosition.First;
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Reason)> GetOverridden() =>
+            [("lastingShare", "recorded prices already contain the impact of the sales at the time")];
     }
 
     /// <summary>The historical bars and each path's position in them.</summary>

@@ -107,8 +107,13 @@ public sealed class AggregatorVenue : Venue
         [Bounds(0.001, 1000), Uncertain("thinner pools", AdverseDirection.Lower)]
         public Quantity<Number> DepthScale { get; init; } = new(1);
 
-        /// <summary>Half-life with which consumed depth is replenished (assumed, not calibrated).</summary>
+        /// <summary>
+        /// Half-life with which consumed depth is replenished. The default lets keepers sell 27.5M USD of WBTC in ten
+        /// minutes, against a record of 30.8M USD on Aave. For a long-tail token, the default is 6 minutes.
+        /// </summary>
         [Plausible(120, 3600)]
+        [ClassDefault(AssetClass.LongTail, 360, 240, 1320, "Uniswap v2 pools, 2021")]
+        [ClassDefault(AssetClass.Pegged, 600, 60, 86_400, source: null)]
         [Bounds(0.01, 2_592_000), Uncertain("thinner pools", AdverseDirection.Higher)]
         public Quantity<Second> RefillHalfLife { get; init; } = new(600);
 
@@ -165,6 +170,9 @@ public sealed class AggregatorVenue : Venue
         Publish(i, _p.DepthScale.Value);
         VenuePorts.AverageSellPrice[i] = market * (_bids.BestRate * (1 - _p.Fee));
         VenuePorts.AverageBuyPrice[i] = market / (_asks.BestRate * (1 - _p.Fee));
+
+        // Quotes are sparse near the market price, so the depth at 2 % is more reliable than that at 1 %.
+        VenuePorts.InitialDepth[i] = 0.5 * _p.DepthScale * _bids.InputUntil(_bids.BestRate * (1 - ReferenceDistance));
     }
 
     protected override void BeginTick(in Tick tick) =>

@@ -223,6 +223,7 @@ public sealed class HybridVenue : Venue
         OrderBook.Start(i);
         OpenPool(tick, i);
         OrderBook.Publish(tick, i);
+        VenuePorts.PublishInitialDepth(i);
         ClosePool(i);
     }
 

@@ -52,6 +52,7 @@ public sealed class OrderBookVenue : Venue
     {
         OrderBook.Start(i);
         OrderBook.Publish(tick, i);
+        VenuePorts.PublishInitialDepth(i);
     }
 
     protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);

@@ -54,7 +54,7 @@ internal sealed class ScriptedSignals(Script script)
         "doubleSpent" or "attackDebt" or "attackGain" => Once(1e6),
         "attackCollateral" => Once(1000),
         "burned" => Once(0.05),
-        "netFlow" => Flow(-4e6, isSameTick: false),
+        "netFlow" or "orderFlow" => Flow(-4e6, isSameTick: false),
         "hedgeProfit" => Flow(1e5, isSameTick: true),
         "coverPaid" => Flow(1e5, isSameTick: false),
         "protocolGas" => Flow(500 * script.Horizon, isSameTick: false),

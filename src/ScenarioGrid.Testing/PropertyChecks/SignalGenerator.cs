@@ -12,7 +12,7 @@ internal sealed class SignalGenerator
 {
     private const int MaxItems = 16;
 
-    private static readonly string[] SignedFlows = ["netFlow", "liquidityFlow"];
+    private static readonly string[] SignedFlows = ["netFlow", "orderFlow", "liquidityFlow"];
 
     /// <summary>Names of cumulative ports, whose values never decrease.</summary>
     private static readonly string[] CumulativePorts = ["stolen", "slashed", "badDebt", "griefBurn"];

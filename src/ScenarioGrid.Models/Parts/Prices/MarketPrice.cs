@@ -67,6 +67,28 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     [Bounds(1, 86_400)] public Quantity<Second> VolatilityInterval { get; init; } = new(300);
 
     /// <summary>
+    /// Liquidity class of the token. Orders have a lasting impact on a long-tail token, and its venues refill slowly.
+    /// They have none on a major or pegged token unless impactDepth is set.
+    /// </summary>
+    public AssetClass AssetClass { get; init; } = AssetClass.Major;
+
+    /// <summary>
+    /// Net sales that lower the price by 1 % beyond the recovery of the venues. With none, the asset class decides. For
+    /// stETH in May and June 2022, it was the value of about 170,000 tokens.
+    /// </summary>
+    [DisplayName("sales per 1 % of lasting impact")]
+    [Bounds(100, 1e13, AllowsNone = true)] public Quantity<Usd> ImpactDepth { get; init; } = new(Quantity.None);
+
+    /// <summary>
+    /// Share of an order's price impact that lasts, for a long-tail token. The default is from about 90 Uniswap v2
+    /// tokens in 2021. It includes moves on news, so it is probably high for forced sales.
+    /// </summary>
+    [DisplayName("lasting share of price impact")]
+    [Sourced("Uniswap v2 pools, 2021", IsEstimate = true)]
+    [Plausible(0.3, 0.9)]
+    [Bounds(0, 1)] public Quantity<Fraction> LastingShare { get; init; } = new(0.45);
+
+    /// <summary>
     /// Share of price discovery that happens on chain. Use 0 for an infinitely liquid external market, 0.25 for major
     /// tokens under stress, and 1 for a long-tail token.
     /// </summary>
@@ -88,9 +110,23 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
     /// </summary>
     [Bounds(0, 1e13)] public Quantity<Usd> DailyVolume { get; init; }
 
+    /// <summary>True if the lasting impact follows from the depth of the venues.</summary>
+    internal bool UsesVenueDepth =>
+        AssetClass == AssetClass.LongTail && ImpactDepth.Value is Quantity.None && Feedback.Value == 0;
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Reason)> GetOverridden() => UsesVenueDepth
+        ? []
+        : [("lastingShare", "it applies only with assetClass: long-tail, and without impactDepth or feedback")];
+
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()
     {
+        if (Feedback > 0 && ImpactDepth < Quantity.None)
+        {
+            yield return ("impactDepth", "impactDepth and feedback both set the lasting price impact; remove one");
+        }
+
         if (Feedback > 0 && DailyVolume <= 0)
         {
             yield return ("dailyVolume", "dailyVolume is missing; it is needed to compute price impact when feedback "
@@ -116,9 +152,14 @@ public sealed record MarketParameters : PartParameters, IConstrainedParameters
 /// x    += drift * D - v^2 * (c + systemicIntensity * k) * D
 /// x    += move of the asset's own process, driven by Z
 /// x    += feedback * impact * v * daily deviation * netFlow / dailyVolume
+/// x    += 0.01 * orderFlow / impactDepth
 /// x    += systemicLoading * J
 /// price = spot * exp(x + logShift + swing)
 /// </code>
+/// <para>
+/// For a long-tail token, impactDepth defaults to the initial depth per 1 % of all its venues, divided by lastingShare.
+/// This impact comes on top of the venues' full temporary impact, which errs towards higher losses.
+/// </para>
 /// <para>
 /// The assets' own jumps occur at times that all markets share, and a market with a higher intensity jumps at more of
 /// them. Jump sizes have the same correlation as the diffusions, so returns have the requested correlation.
@@ -161,6 +202,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     private readonly double _systemicGrowth = p.SystemicIntensity
         * new NormalJumps(p.SystemicLoading * p.SystemicMean, p.SystemicLoading * p.SystemicVolatility).Growth;
 
+    private readonly bool _hasLastingImpact = p.UsesVenueDepth || p.ImpactDepth < Quantity.None;
+
     private double _seconds;
     private double _systemicJumpsPerTick;
     private double _drift;
@@ -174,6 +217,12 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
 
     /// <summary>Net on-chain purchases in the previous tick, in dollars. Net sales are negative.</summary>
     public Lane<Usd> NetFlow { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>Net purchases in the previous tick, without noise trades, which volatility already covers.</summary>
+    public Lane<Usd> OrderFlow { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>Initial depth of all venues per 1 % of price impact.</summary>
+    public Lane<Usd> InitialDepth { get; } = Lane.Inbox<Usd>();
 
     /// <summary>Shift that shocks apply to the log price. It is reversed when the shock is reversed.</summary>
     public Lane<Number> LogShift { get; } = Lane.StressInput<Number>(0);
@@ -340,6 +389,11 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         var multiple = VolatilityMultiple[i];
         VolatilityStress[i] = multiple;
         logPrice += multiple * _impact * NetFlow[i];
+        if (_hasLastingImpact)
+        {
+            logPrice += GetLastingImpact(i);
+        }
+
         if (_systemicJumpsPerTick > 0)
         {
             var systemic = p.SystemicLoading * SystemicJump(tick, i, _systemicJumpsPerTick * (multiple * multiple));
@@ -366,6 +420,18 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         Price[i] = price;
         Volatility[i] = Vec.Sqrt(variance);
         Drawdown[i] = 1 - price / peak;
+    }
+
+    /// <summary>Returns the lasting change of the log price that the previous tick's orders cause.</summary>
+    private Vec GetLastingImpact(int i)
+    {
+        const double OnePercent = 0.01;
+
+        // A venue may have no quotes within 1 %, and a market may have no venue.
+        const double MinDepth = 100;
+        return p.UsesVenueDepth
+            ? OnePercent * p.LastingShare * OrderFlow[i] / Vec.Max(InitialDepth[i], MinDepth)
+            : OnePercent / p.ImpactDepth * OrderFlow[i];
     }
 
     /// <summary>Returns the change of the shocks' shift if it is a step, and 0 if it continues a trend.</summary>

@@ -34,8 +34,10 @@ public abstract record PoolParameters : PartParameters
     /// <summary>
     /// Time that arbitrageurs take to restore the depth that orders have consumed. After each block they remove the
     /// share block time / refillTime of the remaining price impact. The default of 0, like any time up to one block,
-    /// means full recovery in one block (assumed). The default stress cases assume 1 and 5 minutes.
+    /// means full recovery in one block (assumed). The default stress cases assume 1 and 5 minutes. For a long-tail
+    /// token, the default is 9 minutes.
     /// </summary>
+    [ClassDefault(AssetClass.LongTail, 540, 350, 1900, "Uniswap v2 pools, 2021")]
     [DisplayName("refill time", Zero = "one block")]
     [Bounds(0, 86_400), Uncertain("thinner pools", AdverseDirection.Higher, Moderate = 60, Severe = 300)]
     public Quantity<Second> RefillTime { get; init; } = new(0);
@@ -204,6 +206,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _loss = 0;
         Publish(i, ref curve);
         curve.PublishLadder(i);
+        ports.PublishInitialDepth(i);
         ports.AverageSellPrice[i] = price * (1 - p.Fee);
         ports.AverageBuyPrice[i] = price / (1 - p.Fee);
     }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
 
@@ -24,6 +25,8 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 {
     private const double MinMultiple = 1e-6;
     private const double MaxMultiple = 1e6;
+
+    private readonly bool _isLadder = isLadder;
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -152,6 +155,12 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Net purchases by orders and noise traders, sent to markets that model price impact.</summary>
     public Lane<Usd> NetFlow { get; } = Lane.Push<Usd>("market.netFlow");
 
+    /// <summary>Net purchases by orders alone, from which the market computes their lasting impact.</summary>
+    public Lane<Usd> OrderFlow { get; } = Lane.Push<Usd>("market.orderFlow");
+
+    /// <summary>Sales that lower the price by 1 % at the start. It sizes the impact on a long-tail token.</summary>
+    public Lane<Usd> InitialDepth { get; } = Lane.Push<Usd>("market.initialDepth");
+
     /// <summary>
     /// Volume traded by orders, by noise traders and, at a pool, by arbitrageurs. A buy and a sell that are matched
     /// with each other both count.
@@ -212,6 +221,11 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         RefillPorts.RefillTime[i] = Recovery.RefillTimeFor(halfLife, RefillPorts.BlockInterval[i]);
     }
 
+    /// <summary>Sends the depth that the venue has published at the start to the market.</summary>
+    public void PublishInitialDepth(int i) => InitialDepth[i] = _isLadder
+        ? SellDepths[LiquidityLadder.OnePercentIndex, i] * Spot[i]
+        : ReserveQuote[i] * ConstantProduct.SellDepth(1);
+
     /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
     public void Publish(int i, in Flows flows)
     {
@@ -234,6 +248,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// </summary>
     public Vec Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
     {
+        OrderFlow[i] = bought.In - sold.Out;
         if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)
         {
             SoldBase[i] = 0;

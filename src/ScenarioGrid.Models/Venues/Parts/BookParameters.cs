@@ -83,7 +83,11 @@ public abstract record BookParameters : PartParameters, IConstrainedParameters
     /// </summary>
     [Bounds(0, 3600)] public Quantity<Second> MakerLatency { get; init; } = new(0.2);
 
-    /// <summary>Half-life with which depth consumed by trades is replenished in calm markets.</summary>
+    /// <summary>
+    /// Half-life with which depth consumed by trades is replenished in calm markets. For a long-tail token, the default
+    /// is 6 minutes, as measured in pools.
+    /// </summary>
+    [ClassDefault(AssetClass.LongTail, 360, 240, 1320, "Uniswap v2 pools, 2021")]
     [Bounds(0.01, 86_400)] public Quantity<Second> RefillHalfLife { get; init; } = new(10);
 
     /// <summary>
