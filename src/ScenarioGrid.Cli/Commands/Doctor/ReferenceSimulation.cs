@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "7439ee63d0f2dadd5971d77d538b96b4290dde60c7a4d369072edab828ac6f18";
+    public const string Hash = "cf188530896ae86e79d738981c580433cf8a5988f4bf34dfaa0308630d39392b";
 
     private const string Text = """
         version: 1
