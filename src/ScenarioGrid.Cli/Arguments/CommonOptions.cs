@@ -170,6 +170,19 @@ internal static class CommonOptions
         }
     }
 
+    /// <summary>Parses a share that is written as 0.05 or 5%. Returns NaN for any other text.</summary>
+    public static double ParseShare(string text)
+    {
+        var isPercentage = text.EndsWith('%');
+        var digits = isPercentage ? text[..^1] : text;
+        if (!double.TryParse(digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            return double.NaN;
+        }
+
+        return isPercentage ? number / 100 : number;
+    }
+
     /// <summary>
     /// Checks the id of a campaign on a cluster: a safe file name, optionally followed by @ and the owner.
     /// </summary>

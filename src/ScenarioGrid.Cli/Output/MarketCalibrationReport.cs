@@ -7,13 +7,10 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>The name and the SHA-256 hash of the file from which a market's prices were read.</summary>
-internal sealed record PriceOrigin(string File, string Hash);
-
 /// <summary>The presentation of fitted markets as tables, as JSON and as YAML that a campaign can include.</summary>
 /// <param name="result">The fitted markets.</param>
 /// <param name="origins">The file of each market.</param>
-internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnlyList<PriceOrigin> origins)
+internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnlyList<DataOrigin> origins)
 {
     private string Period => $"Bars of {FormatDuration(result.Window.BarSeconds)} from "
         + $"{PriceBars.FormatTime(result.Window.FirstBar)} to {PriceBars.FormatTime(result.Window.LastBar)} UTC.";
@@ -110,7 +107,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
         result.Warnings,
     };
 
-    private static object ToDocument(FittedMarket market, PriceOrigin origin) => new
+    private static object ToDocument(FittedMarket market, DataOrigin origin) => new
     {
         market.Name,
         market.Kind,
@@ -143,7 +140,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
         }),
     };
 
-    private static IEnumerable<string> ToYaml(FittedMarket market, PriceOrigin origin)
+    private static IEnumerable<string> ToYaml(FittedMarket market, DataOrigin origin)
     {
         const string Indent = "      ";
         yield return $"    {market.Name}:";

@@ -14,12 +14,15 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
 {
     private const string CorrelationsPath = "scenario.correlations";
 
-    /// <summary>Returns the first tree without its key <c>include</c>, and with the scenario of the second.</summary>
+    /// <summary>
+    /// Returns the first tree without its key <c>include</c>, and with the scenario and assumptions of the second.
+    /// </summary>
     public SpecMap Merge(SpecMap first, SpecMap second)
     {
         var merged = first.CopyUnder(null, "");
         var own = first.Entries.Where(entry => entry.Key != IncludedFiles.Key);
-        AppendEntries(merged, own, second, second.Entries.Where(entry => entry.Key == "scenario"));
+        var included = second.Entries.Where(entry => entry.Key is "scenario" or AssumptionBinder.Key);
+        AppendEntries(merged, own, second, included);
         return merged;
     }
 

@@ -6,8 +6,8 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The reader of the YAML files that a campaign lists under <c>include</c>.</summary>
-/// <remarks>An included file has the shape of a campaign, but contains only instances, correlations and notes on
-/// their source.</remarks>
+/// <remarks>An included file has the shape of a campaign, but contains only instances, correlations, assumptions and
+/// notes on their source.</remarks>
 /// <param name="folders">The folders that the campaign may read.</param>
 internal sealed class IncludedFiles(InputFolders folders)
 {
@@ -78,7 +78,8 @@ internal sealed class IncludedFiles(InputFolders folders)
 
     private static void CheckKeys(SpecMap file, KeyReader keys)
     {
-        keys.CheckKnown(file, ["version", Key, DescriptionKey, WarningsKey, "scenario"]);
+        keys.CheckKnown(file, ["version", Key, DescriptionKey, WarningsKey, "scenario", AssumptionBinder.Key]);
+        keys.OptionalMap(file, AssumptionBinder.Key);
         if (file.TryGet("version", out _))
         {
             keys.Integer(file, "version", CampaignFile.Version, CampaignFile.Version, defaultValue: null);

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
@@ -66,11 +65,8 @@ internal sealed class BehaviourCalibrationCommand
 
     private static double ParseCloseFactor(string text)
     {
-        var isPercentage = text.EndsWith('%');
-        var isNumber = double.TryParse(
-            isPercentage ? text[..^1] : text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number);
-        var share = isPercentage ? number / 100 : number;
-        CommonOptions.Require(isNumber && share is >= 0.05 and <= 1,
+        var share = CommonOptions.ParseShare(text);
+        CommonOptions.Require(share is >= 0.05 and <= 1,
             $"--close-factor is {Diagnostic.Quote(text)}; write a share from 5% to 100%");
         return share;
     }

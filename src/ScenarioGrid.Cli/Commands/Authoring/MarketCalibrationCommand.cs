@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Cli.Arguments;
@@ -22,17 +21,18 @@ internal sealed partial class MarketCalibrationCommand
         Description = "Market model to fit (default: select one by the Bayesian information criterion)",
     };
 
-    private readonly Option<string[]> _names = new("--name")
+    public MarketCalibrationCommand() => _model.AcceptOnlyFromAmong([Automatic, .. MarketCalibrator.Models]);
+
+    /// <summary>The option that names the markets.</summary>
+    public Option<string[]> Names { get; } = new("--name")
     {
         Description = "Name of a market in the campaign, once per market (default: from its column, symbol or file)",
         HelpName = "name",
         AllowMultipleArgumentsPerToken = false,
     };
 
-    public MarketCalibrationCommand() => _model.AcceptOnlyFromAmong([Automatic, .. MarketCalibrator.Models]);
-
-    /// <summary>The options that apply only to price files.</summary>
-    public IEnumerable<Option> Options => [_model, _names, .. _prices.All];
+    /// <summary>The options that apply to price files.</summary>
+    public IEnumerable<Option> Options => [_model, Names, .. _prices.All];
 
     /// <summary>Fits the markets and writes the results.</summary>
     public void Run(ParseResult parsed, string[] paths, CalibrationOutput output, CancellationToken stop)
@@ -46,7 +46,7 @@ internal sealed partial class MarketCalibrationCommand
         {
             var options = _prices.Read(parsed, files.Length);
             var join = new PriceJoin([.. files.Select((file, i) => Read(file, options[i], files))]);
-            var names = GetNames(parsed.GetValue(_names) ?? [], files, options);
+            var names = GetNames(parsed.GetValue(Names) ?? [], files, options);
             var readerWarnings = CheckJoin(join, options);
             var model = parsed.GetValue(_model) is { } name and not Automatic ? name : null;
             var markets = names.Zip(join.Files, (market, bars) => new MarketHistory(market, bars)).ToList();
@@ -54,14 +54,11 @@ internal sealed partial class MarketCalibrationCommand
                 "fitting the markets", () => MarketCalibrator.Calibrate(markets, model, parsed.GetCatalog(), stop));
             result = result with { Warnings = [.. readerWarnings, .. result.Warnings] };
 
-            var hashes = files.Distinct().ToDictionary(file => file, ComputeHash);
+            var origins = files.Distinct().ToDictionary(file => file, DataOrigin.FromFile);
             var report = new MarketCalibrationReport(
-                result, [.. join.Files.Select((bars, i) => new PriceOrigin(bars.File, hashes[files[i]]))]);
+                result, [.. join.Files.Select((bars, i) => origins[files[i]] with { File = bars.File })]);
             output.Write(parsed, report.ToYaml(), report.Print, report.ToDocument());
-            foreach (var warning in result.Warnings)
-            {
-                Terminal.WriteError($"warning: {warning.Code}: {warning.Message}");
-            }
+            CalibrationOutput.WriteWarnings(result.Warnings);
         }
         catch (PriceFileException e)
         {
@@ -124,12 +121,6 @@ internal sealed partial class MarketCalibrationCommand
         return sources.OfType<string>().SelectMany(source => Word().Matches(source))
             .Select(word => word.Value.ToLowerInvariant())
             .FirstOrDefault(word => word is not ("close" or "adj" or "last" or "price" or "prices" or "usd"), "market");
-    }
-
-    private static string ComputeHash(string file)
-    {
-        using var stream = BoundedFile.OpenShared(file);
-        return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 
     [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9_-]{0,63}\z")]

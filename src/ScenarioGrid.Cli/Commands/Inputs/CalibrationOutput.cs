@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Storage;
@@ -53,18 +54,39 @@ internal sealed class CalibrationOutput
             AtomicFile.Write(file, stream => stream.Write(Encoding.UTF8.GetBytes(yaml)));
         }
 
+        Print(parsed, terminal =>
+        {
+            print(terminal);
+            Terminal.WriteLine();
+            terminal.WriteParagraph(file is null
+                ? "Add --out FILE.yaml to write a file that a campaign can include."
+                : $"Wrote {file}. List it under 'include' in a campaign.");
+        }, document);
+    }
+
+    /// <summary>Prints the results, either for a reader or as JSON.</summary>
+    public void Print(ParseResult parsed, Action<Terminal> print, object document)
+    {
         if (IsJson(parsed))
         {
             JsonOutput.PrintValue(document);
-            return;
         }
+        else
+        {
+            print(new Terminal(parsed.GetValue(_noColor)));
+        }
+    }
 
-        var terminal = new Terminal(parsed.GetValue(_noColor));
-        print(terminal);
-        Terminal.WriteLine();
-        terminal.WriteParagraph(file is null
-            ? "Add --out FILE.yaml to write a file that a campaign can include."
-            : $"Wrote {file}. List it under 'include' in a campaign.");
+    /// <summary>Returns true if the command line requests YAML.</summary>
+    public bool WritesYaml(ParseResult parsed) => parsed.GetValue(_file) is not null;
+
+    /// <summary>Writes warnings to standard error.</summary>
+    public static void WriteWarnings(IEnumerable<CalibrationWarning> warnings)
+    {
+        foreach (var warning in warnings)
+        {
+            Terminal.WriteError($"warning: {warning.Code}: {warning.Message}");
+        }
     }
 
     /// <summary>Returns true if a file has the top-level key that an included file cannot have.</summary>

@@ -1,0 +1,80 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.MarketData;
+
+namespace ScenarioGrid.Analysis.Calibration;
+
+/// <summary>The price or the depth of a pool at one time, which is in Unix seconds.</summary>
+public readonly record struct PoolObservation(double Time, double Value);
+
+/// <summary>The reader of a pool's prices or depths, which are recorded at irregular times.</summary>
+/// <remarks>Reading ends at the first invalid row, because a faulty export repeats its error in many rows.</remarks>
+/// <param name="problems">The collector of errors and warnings.</param>
+public sealed class PoolHistoryReader(DiagnosticBag problems)
+{
+    /// <summary>The remedy for a time that cannot be parsed.</summary>
+    public const string TimeAdvice = "write a time such as 2021-05-19 or 2021-05-19T13:05:00Z, or Unix time";
+
+    private static readonly FileColumn Time = new("time", "timestamp");
+    private static readonly FileColumn Price = new("price");
+    private static readonly FileColumn Depth = new("depth");
+    private static readonly FileColumn Series = new("series") { IsOptional = true };
+
+    private readonly TimeFormat _unix = TimeFormat.Candidates(null)[0];
+    private readonly TimeFormat _iso = TimeFormat.Iso();
+
+    /// <summary>Returns the prices of each series in order of time, or null after reporting an error.</summary>
+    public PoolObservation[][]? ReadPrices(string path) =>
+        Read(path, [Time, Price, Series], file => file.Positive(Price));
+
+    /// <summary>Returns the depths in order of time, or null after reporting an error.</summary>
+    public PoolObservation[]? ReadDepths(string path) => Read(path, [Time, Depth], file => file.NonNegative(Depth))?[0];
+
+    /// <summary>Returns the Unix seconds of a time, or null if it is neither in ISO 8601 nor Unix time.</summary>
+    public double? ParseTime(string text) => (_unix.Parse(text) ?? _iso.Parse(text))?.Seconds;
+
+    private PoolObservation[][]? Read(string path, FileColumn[] columns, Func<ColumnFile, double?> readValue)
+    {
+        using var file = ColumnFile.Open(path, path, columns, problems);
+        if (file is null)
+        {
+            return null;
+        }
+
+        var series = new SortedDictionary<string, List<PoolObservation>>(StringComparer.Ordinal);
+        while (file.Read() && !file.HasErrors)
+        {
+            var name = file.Text(Series);
+            if (!series.TryGetValue(name, out var rows))
+            {
+                rows = [];
+                series.Add(name, rows);
+            }
+
+            if (ReadTime(file, rows) is not { } time || readValue(file) is not { } value)
+            {
+                return null;
+            }
+
+            rows.Add(new PoolObservation(time, value));
+        }
+
+        return file.HasErrors ? null : [.. series.Values.Select(observations => observations.ToArray())];
+    }
+
+    private double? ReadTime(ColumnFile file, List<PoolObservation> earlier)
+    {
+        if (ParseTime(file.Text(Time)) is not { } time)
+        {
+            return file.Invalid(Time, "TIME_FORMAT", TimeAdvice);
+        }
+
+        if (earlier.Count == 0 || time > earlier[^1].Time)
+        {
+            return time;
+        }
+
+        return time == earlier[^1].Time
+            ? file.Invalid(Time, "DUPLICATE_TIME", "an earlier row has the same time, so keep only the last of them")
+            : file.Invalid(Time, "UNSORTED_TIMES", "an earlier row has a later time, so sort the rows, oldest first");
+    }
+}
