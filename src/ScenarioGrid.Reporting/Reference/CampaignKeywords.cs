@@ -16,8 +16,8 @@ public static class CampaignKeywords
         new("draft", "The file still has placeholder values, so its reports start with a warning.", "draft: true"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
-        new("include", "YAML files with further instances, parameters and correlations, such as the output of "
-            + "calibrate.", "include: [markets.yaml]"),
+        new("include", "YAML files with further instances, parameters, correlations and assumptions, such as the "
+            + "output of calibrate.", "include: [markets.yaml]"),
         new("scenario", "The simulated system, its stress schedule and its horizon.", "scenario: {horizon: 25h, ...}"),
         new("scenario.horizon", "Total simulated time.", "horizon: 7d"),
         new("scenario.tick", "Length of a time step away from shocks and attacks. The default follows from the "
