@@ -10,6 +10,9 @@ public sealed class BookExposure
     /// <summary>The default number of accounts in <see cref="LargestAccounts"/>.</summary>
     public const int DefaultLargestAccounts = 10;
 
+    /// <summary>The tolerated new bad debt as a share of all debt (assumed).</summary>
+    private const double LimitShare = 0.01;
+
     /// <summary>Moves of a price factor: from -70 % to +50 % in steps of 5 points.</summary>
     private static readonly double[] FactorMoves = [.. Enumerable.Range(-14, 25).Select(step => step * 5 / 100.0)];
 
@@ -41,6 +44,8 @@ public sealed class BookExposure
         LargestAccounts =
             [.. byDebt.Take(largestAccounts).Select(i => AccountExposure.Compute(book, book.Accounts[i]))];
         Health = HealthBand.Compute(values);
+        DefaultLimit = GetDollarShortfall(book, values) + LimitShare * Debt;
+        PegFailures = [.. ComputePegFailures(book).OrderBy(peg => peg.Rank)];
 
         var debtors = new DebtorTable(book);
         int[] held = [.. Enumerable.Range(0, book.Assets.Count).Where(debtors.IsHeld)];
@@ -99,6 +104,32 @@ public sealed class BookExposure
     /// <summary>Cuts of all thresholds together, and then of each asset's alone, worst first.</summary>
     /// <remarks>A cut also lowers the thresholds of single positions, such as those in e-mode.</remarks>
     public IReadOnlyList<RiskCurve> ThresholdCuts { get; }
+
+    /// <summary>An assumed limit on bad debt: 1 % of the debt, plus any dollar debt already above collateral.</summary>
+    public double DefaultLimit { get; }
+
+    /// <summary>The failure of each collateral whose factor's name suggests a peg, most fragile first.</summary>
+    public IReadOnlyList<PegFailure> PegFailures { get; }
+
+    /// <summary>Returns the debt above collateral of the accounts that owe only dollars.</summary>
+    /// <remarks>A volatile debt shrinks in a crash, so an allowance for it at today's price would hide new losses.
+    /// </remarks>
+    private static double GetDollarShortfall(PositionBook book, AccountValue[] values)
+    {
+        bool OwesOnlyDollars(BookAccount account) => account.Holdings
+            .All(holding => holding.Borrowed == 0 || book.Assets[holding.Asset].Factor == BookAsset.DollarFactor);
+        return values.Select(value => value.DebtAboveCollateral)
+            .Where((shortfall, index) => shortfall > 0 && OwesOnlyDollars(book.Accounts[index])).Sum();
+    }
+
+    private IEnumerable<PegFailure> ComputePegFailures(PositionBook book)
+    {
+        var factors = Assets.Where(total => total.Supplied + total.Borrowed > 0)
+            .Select(total => total.Asset.Factor).Except([BookAsset.DollarFactor]).ToList();
+        var dependants = factors.ToLookup(factor => FactorNames.FindUnderlying(factor, factors));
+        return PegFailure.FindCollateralFactors(book).Where(factor => FactorNames.IsPegged(factor, factors))
+            .Select(factor => PegFailure.Compute(book, factor, dependants[factor], DefaultLimit));
+    }
 
     private static RiskCurve[] ComputePriceMoves(PositionBook book, DebtorTable debtors, int[] held)
     {

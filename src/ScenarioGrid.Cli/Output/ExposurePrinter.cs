@@ -22,7 +22,7 @@ internal static class ExposurePrinter
         MemoTable[] tables =
         [
             Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
-            Shorten(text.Depegs), Shorten(text.DepegShortfalls), Shorten(text.ThresholdCuts),
+            Shorten(text.Depegs), Shorten(text.DepegShortfalls), .. text.PegFailures, Shorten(text.ThresholdCuts),
         ];
         Array.ForEach(tables, terminal.WriteTable);
         Terminal.WriteLine();

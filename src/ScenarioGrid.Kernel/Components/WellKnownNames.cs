@@ -65,11 +65,17 @@ public static class WellKnownNames
         /// <summary>Part of a tick's change of a market's log price that happened in a single instant.</summary>
         public const string LogJump = "logJump";
 
+        /// <summary>Shift that shocks apply to a market's log price.</summary>
+        public const string LogShift = "logShift";
+
         /// <summary>Highest price of a market so far, from which its drawdown is measured.</summary>
         public const string Peak = "peak";
 
         /// <summary>Service level of each monitored instance.</summary>
         public const string PartLevel = "partLevel";
+
+        /// <summary>Price of a pegged token divided by its par value.</summary>
+        public const string PegRatio = "pegRatio";
 
         /// <summary>Gain of an attack if it succeeds.</summary>
         public const string PotentialGain = "potentialGain";
@@ -145,8 +151,14 @@ public static class WellKnownNames
         /// <summary>The market of the token that a component trades or observes.</summary>
         public const string Market = "market";
 
+        /// <summary>The venue or router at which a lender with one collateral sells it.</summary>
+        public const string Router = "router";
+
         /// <summary>The target of an attack.</summary>
         public const string Target = "target";
+
+        /// <summary>The asset to which a token is pegged.</summary>
+        public const string Underlying = "underlying";
 
         /// <summary>The venue that an instance reads or trades on.</summary>
         public const string Venue = "venue";

@@ -31,10 +31,20 @@ public static class ExposureJson
             band => new { band.From, To = FiniteOrNull(band.To), band.Accounts, band.Debt }));
         document["priceMoves"] = ConvertCurves(exposure.PriceMoves, "factor", "move");
         document["depegs"] = ConvertCurves(exposure.Depegs, "asset", "move");
+        document["pegFailures"] = JsonValues.ToArray(exposure.PegFailures.Select(ConvertPegFailure));
         document["thresholdCuts"] = ConvertCurves(exposure.ThresholdCuts, "asset", "cut");
         document["warnings"] = ToNode(warnings);
         return document.ToJsonString(Options);
     }
+
+    /// <summary>Converts the failure of a pegged collateral, which the report of a run also contains.</summary>
+    internal static JsonObject ConvertPegFailure(PegFailure peg) => new()
+    {
+        ["factor"] = peg.Factor,
+        ["limit"] = peg.Limit,
+        ["breachingDiscount"] = peg.BreachingDiscount,
+        ["lossIfWorthless"] = peg.LossIfWorthless,
+    };
 
     private static JsonNode? ToNode(object value) => JsonSerializer.SerializeToNode(value, Options);
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -87,7 +88,16 @@ internal sealed class JsonReport : ReportFormat
         ["inputs"] = EvidenceJson.ConvertInputs(inputs),
         ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
         ["passiveBorrowers"] = ToArray(data.Outcome.Passive.Select(comparison => ConvertPassive(data, comparison))),
+        ["pegFailures"] = ToArray(PeggedCollateral.Find(data.Campaign).Select(ConvertPeg)),
     };
+
+    private static JsonObject ConvertPeg(PeggedCollateral peg)
+    {
+        var node = ExposureJson.ConvertPegFailure(peg.Failure);
+        node["lender"] = peg.Lender;
+        node["testedDiscount"] = peg.TestedDiscount;
+        return node;
+    }
 
     /// <summary>Converts the result of a cell with passive borrowers, next to that with the campaign's.</summary>
     private static JsonObject ConvertPassive(ReportData data, PassiveComparison comparison)

@@ -23,6 +23,7 @@ internal sealed class MarkdownReport : ReportFormat
             Escape(string.Join(' ', memo.Verdict)),
             .. morePaths,
             .. memo.Warnings.Select(warning => $"> **Warning:** {Escape(warning)}"),
+            .. memo.Pegs.Select(Format),
             $"*Scenario:* {Escape($"{data.Campaign.Description.Trim()} ({memo.Scope})".TrimStart())}",
         ];
         paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));

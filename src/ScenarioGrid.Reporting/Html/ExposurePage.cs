@@ -56,6 +56,7 @@ public sealed class ExposurePage : IDocumentView
 
         Add("moves", "Price moves", ExposureCharts.CreatePriceMoves(exposure), text.PriceMoves, text.Shortfalls);
         Add("depegs", "Depegs", ExposureCharts.CreateDepegs(exposure), text.Depegs, text.DepegShortfalls);
+        Add("pegs", "Peg failures", null, [.. text.PegFailures]);
         Add("cuts", "Threshold cuts", ExposureCharts.CreateThresholdCuts(exposure), text.ThresholdCuts);
         Add("health", "Health", ExposureCharts.CreateHealth(exposure), text.Health);
         Add("book", "Accounts and assets", null, text.LargestAccounts, text.Assets);

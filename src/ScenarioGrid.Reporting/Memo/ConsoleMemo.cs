@@ -22,6 +22,7 @@ public sealed class ConsoleMemo
     private readonly int _width;
     private readonly TextLayout _layout;
     private readonly Section _warnings;
+    private readonly Section _pegs;
     private readonly List<Section> _sections;
 
     /// <summary>Prepares the layout.</summary>
@@ -38,6 +39,7 @@ public sealed class ConsoleMemo
         _layout = new TextLayout(_width);
         var warnings = new MemoBlock("warnings", "", [], [.. memo.Warnings.Select(w => new MemoNote("Warning", w))]);
         _warnings = new Section(warnings, null);
+        _pegs = new Section(new MemoBlock("pegs", "", [], memo.Pegs), null);
         var blocks = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart);
         _sections = [.. blocks.SelectMany(block => block.Tables.Append(null).Select(t => new Section(block, t)))];
     }
@@ -46,6 +48,7 @@ public sealed class ConsoleMemo
     public IReadOnlyList<StyledText> LayOutDetails()
     {
         List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, _warnings.Count, isSummary: false)];
+        lines.AddRange(LayOut(_pegs, _pegs.Count, isSummary: false));
         foreach (var block in _sections.Where(section => section.Count > 0).GroupBy(section => section.Block))
         {
             lines.AddRange("", StyledText.Bold(block.Key.Title));
@@ -59,7 +62,7 @@ public sealed class ConsoleMemo
     /// <summary>Returns at most <see cref="MaxLines"/> lines, with as many rows and notes as fit.</summary>
     public IReadOnlyList<StyledText> LayOutSummary()
     {
-        var counts = _sections.Append(_warnings).ToDictionary(section => section, _ => 0);
+        var counts = _sections.Append(_warnings).Append(_pegs).ToDictionary(section => section, _ => 0);
         foreach (var (section, target) in GetPriorities())
         {
             while (counts[section] < Math.Min(target, section.Count))
@@ -85,9 +88,11 @@ public sealed class ConsoleMemo
         IEnumerable<(Section, int)> Rows(MemoBlock block, int count) => Allow(block, isTable: true, count);
         IEnumerable<(Section, int)> Notes(MemoBlock block, int count) => Allow(block, isTable: false, count);
 
-        List<(Section, int)> order = [(_warnings, 2), .. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)];
+        List<(Section, int)> order = [(_warnings, 2), (_pegs, 1)];
+        order.AddRange([.. Rows(_memo.Parameters, 2), .. Rows(_memo.Impact, 2)]);
         order.AddRange([(_warnings, MaxLines), .. Notes(_memo.Parameters, 2), .. Rows(_memo.Parameters, 5)]);
         order.AddRange([.. Rows(_memo.Impact, 4), .. Notes(_memo.Failures, 1), .. Notes(_memo.Assumptions, 1)]);
+        order.Add((_pegs, 3));
         order.AddRange([.. Notes(_memo.Reproduction, 1), .. Rows(_memo.Failures, 1), .. Rows(_memo.Options, 2)]);
         order.AddRange([.. Rows(_memo.Parameters, MaxLines), .. Rows(_memo.Impact, 8), .. Rows(_memo.Assumptions, 2)]);
         order.AddRange([.. Rows(_memo.Failures, 2), .. Notes(_memo.Failures, 3), .. Notes(_memo.Impact, 1)]);
@@ -98,6 +103,7 @@ public sealed class ConsoleMemo
     private List<StyledText> LayOutSummary(Dictionary<Section, int> counts)
     {
         List<StyledText> lines = [.. LayOutVerdict(), .. LayOut(_warnings, counts[_warnings], isSummary: true)];
+        lines.AddRange(LayOut(_pegs, counts[_pegs], isSummary: true));
 
         // The notes of the later blocks are collected below their tables, which saves empty lines.
         var shown = _sections.Where(section => counts[section] > 0).OrderBy(section => IsLateNotes(section) ? 1 : 0);
@@ -147,11 +153,12 @@ public sealed class ConsoleMemo
         List<StyledText> lines = section.Table is { } table
             ? [.. _layout.LayOutTable(Shorten(table, count))]
             : [.. section.Block.Notes.Take(count).SelectMany(note => LayOut(note, section == _warnings, isSummary))];
-        var isDecisive = section == _warnings
+        var isDecisive = section == _warnings || section == _pegs
             || (section.Table is not null && _memo.BlocksBeforeChart.Contains(section.Block));
         if (isDecisive && count < section.Count)
         {
-            var omitted = Prose.Count(section.Count - count, section == _warnings ? "more warning" : "more row");
+            var item = section == _pegs ? "more peg" : "more row";
+            var omitted = Prose.Count(section.Count - count, section == _warnings ? "more warning" : item);
             lines.Add(StyledText.Faint($"({omitted} in the full memo)"));
         }
 

@@ -30,6 +30,9 @@ public sealed record DecisionMemo
     /// <summary>The warnings that qualify the verdict, most important first. They belong directly below it.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>A note for each pegged collateral, most fragile first. They follow the warnings.</summary>
+    public IReadOnlyList<MemoNote> Pegs { get; init; } = [];
+
     /// <summary>The current and the recommended value of each parameter, and the cost of changing.</summary>
     public MemoBlock Parameters { get; init; } = MemoBlock.Empty;
 
@@ -87,6 +90,7 @@ public sealed record DecisionMemo
             Verdict = verdict.GetSentences(),
             MorePaths = morePaths,
             Warnings = MemoWarnings.GetWarnings(context),
+            Pegs = [.. PegText.Describe(data.Campaign).Select(text => new MemoNote("Peg failure", text))],
             Parameters = ParametersBlock.Create(context),
             Impact = new ImpactBlock(context).Create(),
             Options = OptionsBlock.Create(context),

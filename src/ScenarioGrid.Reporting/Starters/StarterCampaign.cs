@@ -24,9 +24,6 @@ public sealed class StarterCampaign
     /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
     private const double StressSeverity = 1.2;
 
-    /// <summary>The tolerated new bad debt as a share of all debt (assumed).</summary>
-    private const double LimitShare = 0.01;
-
     /// <summary>The tail loss that one point of loan-to-value is worth, as a share of the debt (assumed).</summary>
     private const double LtvWorthShare = 0.0003;
 
@@ -374,17 +371,6 @@ public sealed class StarterCampaign
         return lines.Length > 1 ? lines : [];
     }
 
-    /// <summary>Returns the debt above collateral of the accounts that owe only dollars.</summary>
-    /// <remarks>A volatile debt shrinks in a crash, so an allowance for it at today's price would hide new losses.
-    /// </remarks>
-    private double GetExistingDollarShortfall()
-    {
-        var prices = _book.GetPrices();
-        bool IsDollar(Holding holding) => _book.Assets[holding.Asset].Factor == BookAsset.DollarFactor;
-        return _book.Accounts.Where(account => account.Holdings.Where(holding => holding.Borrowed > 0).All(IsDollar))
-            .Select(account => _book.Evaluate(account, prices)).Sum(value => Math.Max(value.Debt - value.Pledged, 0));
-    }
-
     /// <summary>Returns the liquidation ratio, which Maker uses in place of a threshold.</summary>
     private static string Ratio(double threshold) => (1 / threshold).ToString("G8", CultureInfo.InvariantCulture);
 
@@ -430,7 +416,7 @@ public sealed class StarterCampaign
     {
         var sweep = _question.Proposal is { } proposal ? FormatProposal(proposal) : FormatCuts();
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
-        var limit = Dollars(GetExistingDollarShortfall() + LimitShare * _exposure.Debt);
+        var limit = Dollars(_exposure.DefaultLimit);
         var borrowerCosts = _question.Proposal is null
             ? "disruption: minimise lending.liquidatableAtStart.mean"
             : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";

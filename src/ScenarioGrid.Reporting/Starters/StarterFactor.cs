@@ -17,9 +17,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     public StarterFactor? Underlying { get; private init; }
 
     /// <summary>Whether it is assumed to be pegged to the dollar, because its name contains USD or DAI.</summary>
-    public bool IsDollarPeg => FittedMarket is null && Underlying is null
-        && (Name.Contains("USD", StringComparison.OrdinalIgnoreCase)
-            || Name.Contains("DAI", StringComparison.OrdinalIgnoreCase));
+    public bool IsDollarPeg => FittedMarket is null && Underlying is null && FactorNames.IsDollarToken(Name);
 
     /// <summary>Whether it is assumed to be pegged to another factor or to the dollar.</summary>
     public bool IsPegged => Underlying is not null || IsDollarPeg;
@@ -79,9 +77,9 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     }
 
     /// <summary>Returns the factor with the shortest name in which this name ends, such as ETH for STETH.</summary>
-    private StarterFactor? FindUnderlying(StarterFactor[] factors) => FittedMarket is not null
-        ? null
-        : factors.Where(other => other.Name.Length >= 3 && other.Name.Length < Name.Length)
-            .Where(other => Name.EndsWith(other.Name, StringComparison.OrdinalIgnoreCase))
-            .MinBy(other => other.Name.Length);
+    private StarterFactor? FindUnderlying(StarterFactor[] factors)
+    {
+        var name = FactorNames.FindUnderlying(Name, factors.Select(other => other.Name));
+        return FittedMarket is null ? Array.Find(factors, other => other.Name == name) : null;
+    }
 }

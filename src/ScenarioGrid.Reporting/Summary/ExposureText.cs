@@ -101,6 +101,9 @@ public sealed class ExposureText(BookExposure exposure)
         Rows = FormatCurves(exposure.Depegs, ShownDepegs, risk => risk.DebtAboveCollateral),
     };
 
+    /// <summary>A table of the failures of pegged collateral, or no table if the book has none.</summary>
+    public IReadOnlyList<MemoTable> PegFailures => PegText.Tabulate(exposure);
+
     /// <summary>The liquidatable debt after cuts of thresholds.</summary>
     public MemoTable ThresholdCuts => Tabulate(
         "Liquidatable debt in USD after a liquidation threshold is cut, in e-mode too", "asset",

@@ -52,6 +52,20 @@ public sealed class ExposureCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Every_format_gives_the_failure_of_a_pegged_collateral()
+    {
+        await File.AppendAllTextAsync(_folder["a.csv"], "\nxUSD,1,0.9,0.02,XUSD");
+        await File.AppendAllTextAsync(_folder["p.csv"], "\nc,xUSD,100000,0\nc,DAI,0,85000");
+
+        var table = await ConsoleRun.RunAsync([.. Command, "--html", _folder["e.html"]]);
+        var json = JsonNode.Parse((await ConsoleRun.RunAsync([.. Command, "--json"])).Out)!;
+
+        Assert.Matches("\nXUSD +16 % +85k USD\n", table.Expect(ExitCode.Ok).Out);
+        Assert.Contains("loss if worthless", await File.ReadAllTextAsync(_folder["e.html"]), StringComparison.Ordinal);
+        Assert.Equal(0.16, (double)Assert.Single(json["pegFailures"]!.AsArray())!["breachingDiscount"]!, 1e-9);
+    }
+
+    [Fact]
     public async Task The_text_names_the_worst_depeg()
     {
         var ended = await ConsoleRun.RunAsync(Command);

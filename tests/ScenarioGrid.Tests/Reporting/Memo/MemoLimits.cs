@@ -18,7 +18,8 @@ internal static partial class MemoLimits
         Assert.InRange(memo.Verdict.Count, 1, 3);
         Assert.Equal(5, memo.Method.Notes.Count);
 
-        var notes = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).SelectMany(block => block.Notes);
+        var notes = memo.BlocksBeforeChart.Concat(memo.BlocksAfterChart).SelectMany(block => block.Notes)
+            .Concat(memo.Pegs);
         string[] texts = [memo.Title, .. memo.Verdict, .. memo.Warnings, .. notes.Select(note => note.Text)];
         Assert.All(texts.Concat(lines), text => Assert.DoesNotMatch(@"(?<!-)[Cc]ell \d|NaN|Infinity", text));
         var sentences = texts.Concat(MemoAppendix.GetSentences(data, memo)).SelectMany(text => text.Split(". "));

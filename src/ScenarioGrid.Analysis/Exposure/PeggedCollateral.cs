@@ -1,0 +1,98 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
+using static ScenarioGrid.Kernel.Components.WellKnownNames;
+
+namespace ScenarioGrid.Analysis.Exposure;
+
+/// <summary>A collateral in the book of a campaign's lender whose market has the asset class "pegged".</summary>
+/// <param name="Lender">The name of the lender.</param>
+/// <param name="Failure">The effect of the token's failure on the book's rows, which may merge accounts.</param>
+/// <param name="TestedDiscount">The deepest discount that the shocks of the base case impose. It is null if the
+/// schedule does not determine one, as when the shocks are swept.</param>
+public sealed record PeggedCollateral(string Lender, PegFailure Failure, double? TestedDiscount)
+{
+    /// <summary>Returns the pegged collateral of all lenders, with the smallest breaching discount first.</summary>
+    public static IReadOnlyList<PeggedCollateral> Find(Campaign campaign) =>
+        [.. campaign.Instances.SelectMany(lender => Find(campaign, lender)).OrderBy(peg => peg.Failure.Rank)];
+
+    private static IEnumerable<PeggedCollateral> Find(Campaign campaign, InstanceSpec lender)
+    {
+        if (lender.Kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book)
+        {
+            yield break;
+        }
+
+        InstanceSpec? GetMarket(string factor) =>
+            FindMarket(campaign, lender, book.Pricing is null ? Slots.Router : $"{FactorPricing.RoutersKey}.{factor}");
+        foreach (var factor in PegFailure.FindCollateralFactors(book))
+        {
+            if (GetMarket(factor) is { } market && IsPegged(market))
+            {
+                var dependants = (book.Pricing?.Factors ?? [])
+                    .Where(other => GetSlot(GetMarket(other), Slots.Underlying).Contains(market.Name));
+                var failure = PegFailure.Compute(book, factor, dependants, FindLimit(campaign, lender));
+                yield return new PeggedCollateral(lender.Name, failure, FindTestedDiscount(campaign, market));
+            }
+        }
+    }
+
+    private static IReadOnlyList<string> GetSlot(InstanceSpec? instance, string slot) =>
+        instance?.Slots.GetValueOrDefault(slot) ?? [];
+
+    private static bool IsPegged(InstanceSpec market) =>
+        market.Kind.IndexOf(Parameters.AssetClass) is >= 0 and var index
+        && (AssetClass)market.Values[index] == AssetClass.Pegged;
+
+    /// <summary>Returns the market of the venue in a lender's slot, or that of a router's venues.</summary>
+    private static InstanceSpec? FindMarket(Campaign campaign, InstanceSpec lender, string slot)
+    {
+        IEnumerable<InstanceSpec> Resolve(IEnumerable<string> names) =>
+            names.SelectMany(name => campaign.Instances.Where(instance => instance.Name == name));
+
+        var routers = Resolve(GetSlot(lender, slot)).ToList();
+        var venues = routers.SelectMany(router => router.Slots.Values).SelectMany(Resolve)
+            .Where(instance => instance.Kind.Family != Family.Chains);
+        return Resolve(routers.Concat(venues).SelectMany(venue => GetSlot(venue, Slots.Market))).FirstOrDefault();
+    }
+
+    /// <summary>Returns the lowest upper limit in dollars on a lender's final or peak bad debt, or null.</summary>
+    private static double? FindLimit(Campaign campaign, InstanceSpec lender)
+    {
+        string[] measures = [$"{lender.Name}.{Ports.BadDebt}", $"{lender.Name}.{Ports.PeakBadDebt}"];
+        var limits = campaign.Limits.Where(limit => measures.Contains(campaign.Measures[limit.Measure].Name));
+        return limits
+            .Where(limit => limit.Sign[0] == '<' && campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info)
+            .Min(limit => (double?)limit.Limit);
+    }
+
+    private static double? FindTestedDiscount(Campaign campaign, InstanceSpec market)
+    {
+        // In a market without a peg ratio, a shock also contains the move of the underlying asset.
+        var hasPegRatio = campaign.IndexOfMeasure($"{market.Name}.{Ports.PegRatio}") >= 0;
+        var shocks = campaign.Shocks.Where(shock => shock.Target == market.Name).ToList();
+        if (!hasPegRatio || !shocks.TrueForAll(shock => IsFixedPriceMove(campaign, shock)))
+        {
+            return null;
+        }
+
+        var moves = shocks.ConvertAll(shock => (shock.Time, Shape: shock.Kind.CreateShock(shock.Values)));
+        var times = moves.SelectMany(
+            move => move.Shape.GetBreakpoints(move.Time.Severity)!.Select(seconds => move.Time.At + seconds));
+        double GetLogShift(double time) => moves.Where(move => time >= move.Time.At)
+            .Sum(move => move.Shape.ValueAt(time - move.Time.At, move.Time.Severity));
+
+        var horizon = campaign.Grid.Horizon;
+        var deepest = times.Where(time => time < horizon).Append(horizon).Min(GetLogShift);
+        return Math.Max(1 - LaneMath.Exp(deepest), 0);
+    }
+
+    /// <summary>Returns true if a shock moves the price in the same way on all paths and in all cells.</summary>
+    private static bool IsFixedPriceMove(Campaign campaign, ShockSpec shock) =>
+        shock is { Kind.Shock.StressInput: Ports.LogShift, Crisis: null }
+        && shock.Time is { After: null, Jitter: 0, Wait: 0, Scale: 1 }
+        && shock.Kind.CreateShock(shock.Values).GetBreakpoints(shock.Time.Severity) is not null
+        && !campaign.Sweep.Axes.Any(axis => axis.Owner == shock.Name);
+}

@@ -1,0 +1,60 @@
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>The sentences and the table that describe the failure of pegged collateral.</summary>
+internal static class PegText
+{
+    private const int SignificantDigits = 2;
+
+    /// <summary>Returns a paragraph for each pegged collateral of a campaign, most fragile first.</summary>
+    public static IReadOnlyList<string> Describe(Campaign campaign)
+    {
+        var pegs = PeggedCollateral.Find(campaign);
+        var namesLender = pegs.Any(peg => peg.Lender != pegs[0].Lender);
+        return [.. pegs.Select(peg => Describe(peg, namesLender))];
+    }
+
+    /// <summary>Returns a table of the pegged collateral of a book, or no table if there is none.</summary>
+    public static MemoTable[] Tabulate(BookExposure exposure)
+    {
+        var caption = "Failure of collateral whose name suggests a peg, without liquidations. The assumed limit on "
+            + $"debt above collateral is {Dollars(exposure.DefaultLimit)}";
+        string[] headings = ["factor", "discount that breaches the limit", "loss if worthless"];
+        return exposure.PegFailures.Count == 0
+            ? []
+            : [new MemoTable(caption, headings, exposure.PegFailures.Select(FormatRow))];
+    }
+
+    private static string[] FormatRow(PegFailure peg) =>
+        [peg.Factor, peg.BreachingDiscount is { } discount ? Percent(discount) : "none", Dollars(peg.LossIfWorthless)];
+
+    private static string Describe(PeggedCollateral peg, bool namesLender)
+    {
+        var name = namesLender ? $"{peg.Failure.Factor} in {peg.Lender}" : peg.Failure.Factor;
+        var tested = peg.TestedDiscount switch
+        {
+            null => "",
+            0 => "The base case imposes no discount. ",
+            { } discount => $"The base case tests a discount of {Percent(discount)}. ",
+        };
+        var breach = peg.Failure switch
+        {
+            { Limit: null } => "",
+            { BreachingDiscount: 0 } => "the limit is already breached, and ",
+            { BreachingDiscount: { } discount } => $"a discount of {Percent(discount)} breaches the limit, and ",
+            _ => "no discount breaches the limit, and ",
+        };
+        var loss = Dollars(peg.Failure.LossIfWorthless);
+        return $"{name}: {tested}Without liquidations, {breach}a worthless token costs {loss}.";
+    }
+
+    private static string Percent(double share) => $"{QuantityFormat.Number(Round(100 * share))} %";
+
+    private static string Dollars(double value) => Figures.FormatDollars(Round(value));
+
+    private static double Round(double value) => QuantityFormat.Rounded(value, SignificantDigits);
+}
