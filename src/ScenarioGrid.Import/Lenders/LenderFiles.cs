@@ -95,7 +95,10 @@ internal sealed class LenderFiles
             venuePrices[factor] = await AddVenueAsync(chain, pool, index);
         }
 
-        var imported = new ImportedLender(ImportFiles.Instances, _result.Kind) { VenuePrices = venuePrices };
+        var imported = new ImportedLender(ImportFiles.Instances, _result.Kind, _result.Block.ChainId)
+        {
+            VenuePrices = venuePrices,
+        };
         var files = new StarterFiles(PositionsFile, AssetsFile, Markets: null) { Imported = imported };
         _result.Campaign = StarterCampaign.Create(_book, files, marketsPath: null, new DiagnosticBag())
             ?? throw new ImportException(ImportFailure.InvalidInput, "every asset follows USD, so no price can move; "

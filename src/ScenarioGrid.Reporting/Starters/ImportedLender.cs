@@ -3,7 +3,8 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <summary>An included file that defines the instance <c>lending</c> of a <see cref="StarterCampaign"/>.</summary>
 /// <param name="File">The name of the file.</param>
 /// <param name="CampaignName">The name of the campaign.</param>
-public sealed record ImportedLender(string File, string CampaignName)
+/// <param name="ChainId">The EIP-155 id of the lender's chain.</param>
+public sealed record ImportedLender(string File, string CampaignName, long ChainId)
 {
     /// <summary>The price factors whose venues the file also defines, each with the price of its venue's token.
     /// </summary>

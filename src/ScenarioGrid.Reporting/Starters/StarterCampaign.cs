@@ -1,12 +1,10 @@
 using System.Globalization;
-using System.Text.Json;
 using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Kernel.Units;
+using static ScenarioGrid.Reporting.Starters.StarterYaml;
 
 namespace ScenarioGrid.Reporting.Starters;
 
@@ -15,12 +13,6 @@ namespace ScenarioGrid.Reporting.Starters;
 /// <remarks>The text marks every value that the files do not determine as assumed.</remarks>
 public sealed class StarterCampaign
 {
-    /// <summary>The depth at 2 % as a share of the value that follows a factor (assumed).</summary>
-    private const double DepthShare = 0.01;
-
-    private const double MinDepth = 10_000;
-    private const double MaxDepth = 20e6;
-
     /// <summary>The severity of the price move in the stress cases of a proposal (assumed).</summary>
     private const double StressSeverity = 1.2;
 
@@ -85,8 +77,25 @@ public sealed class StarterCampaign
                 + "of Maker has one collateral; export one vault type at a time");
         }
 
+        foreach (var message in factors.Select(factor => CheckOracle(factor, question)).OfType<string>())
+        {
+            problems.Add(files.Assets, 1, 1, "RANGE", message);
+        }
+
         return problems.HasErrors ? null : new StarterCampaign(book, exposure, factors, files, question).Format();
     }
+
+    /// <summary>Returns the reason why the chosen oracle does not fit a factor, or null.</summary>
+    private static string? CheckOracle(StarterFactor factor, StarterQuestion question) =>
+        question.Oracles.GetValueOrDefault(factor.Name) switch
+        {
+            { Type: OracleType.ExchangeRate } when !factor.HasKnownPeg =>
+                $"an exchange rate needs an underlying asset, but the name {factor.Name} neither contains USD or DAI "
+                + "nor ends in another factor of the book; rename it in 'follows', or choose another --oracle",
+            { Type: OracleType.Floor } oracle when oracle.MinPrice > factor.Price =>
+                $"the floor of {factor.Name} is above its price of {ExactDollars(factor.Price)}; lower it in --oracle",
+            _ => null,
+        };
 
     private static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
     {
@@ -110,54 +119,13 @@ public sealed class StarterCampaign
     private static SpecNode? GetChild(SpecNode? node, string key) =>
         node is SpecMap map && map.TryGet(key, out var child) ? child : null;
 
-    private static string Quote(string text) =>
-        SafeName.IsValid(text) && char.IsAsciiLetter(text[0]) ? text : JsonSerializer.Serialize(text);
-
     private static string FormatMap(IEnumerable<KeyValuePair<string, string>> pairs) =>
         $"{{{string.Join(", ", pairs.Select(pair => $"{Quote(pair.Key)}: {Quote(pair.Value)}"))}}}";
 
-    private static string Dollars(double value) =>
-        $"{QuantityFormat.Text(QuantityFormat.Rounded(value, 2), Count.Info)} USD";
-
     private static string Percent(double share) => (100 * share).ToString("G12", CultureInfo.InvariantCulture) + " %";
 
-    private string FormatFactor(StarterFactor factor)
-    {
-        var value = factor.Assets.Sum(total => total.Supplied + total.Borrowed);
-        var depth = Dollars(Math.Clamp(DepthShare * value, MinDepth, MaxDepth));
-        var links = $"chain: chain, market: {Quote(factor.Market)}";
-        var venue = FindVenuePrice(factor) is null
-            ? $"{{kind: aggregator-venue, {links}, depthAt2Percent: {depth}}}  # ASSUMED"
-            : $"{{{links}, refillTime: 10m}}  # ASSUMED: the refill, and that liquidators use no other pool";
-        var updates = IsMaker ? "osmDelay: 1h" : "heartbeat: 1h, deviation: 0.5 %";
-        return $$"""
-
-                # {{Quote(factor.Name)}}: {{Dollars(value)}} of deposits and debt follow this price.
-            {{FormatMarket(factor)}}
-                {{factor.Prefix}}-feed: {kind: push-feed, {{links}}, {{updates}}}  # ASSUMED
-                {{factor.Prefix}}-venue: {{venue}}
-            """;
-    }
-
-    private double? FindVenuePrice(StarterFactor factor) =>
-        _files.Imported is { } imported && imported.VenuePrices.TryGetValue(factor.Name, out var price) ? price : null;
-
-    private string FormatMarket(StarterFactor factor)
-    {
-        var price = FindVenuePrice(factor) is { } venuePrice
-            ? venuePrice.ToString("G12", CultureInfo.InvariantCulture) + " USD"
-            : factor.Assets[0].Asset.Price.ToString("G6", CultureInfo.InvariantCulture) + " USD";
-        var peg = $"spot: {price}, par: {price}, runSpeed: 0 /yr";
-        return factor switch
-        {
-            { FittedMarket: { } name } => $"    # Its market, {Quote(name)}, is in the included file.",
-            { Underlying: { } underlying } => $"    # ASSUMED from its name to be pegged to {Quote(underlying.Name)}.\n"
-                + $"    {factor.Prefix}: {{kind: peg-market, underlying: {Quote(underlying.Market)}, {peg}}}",
-            { IsDollarPeg: true } => "    # ASSUMED from its name to be pegged to the dollar.\n"
-                + $"    {factor.Prefix}: {{kind: peg-market, {peg}}}",
-            _ => $"    {factor.Prefix}: {{kind: merton-jump-market, spot: {price}, volatility: 80 %/yr}}  # ASSUMED",
-        };
-    }
+    private string FormatFactor(StarterFactor factor) =>
+        new FactorInstances(factor, _question, _files.Imported).Format();
 
     private static string FormatStress(StarterShock shock)
     {
@@ -236,11 +204,12 @@ public sealed class StarterCampaign
     private string Format()
     {
         var shocks = Array.ConvertAll(_factors, factor => StarterShock.Choose(_book, factor, _factors));
+        var attacks = StarterAttack.Find(_factors, _question);
         string[] lines =
         [
-            FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(), .. FormatOptions(),
+            FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
             .. FormatCorrelations(), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
-            .. FormatAlternatives(shocks), FormatQuestion(), "",
+            .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
@@ -283,7 +252,7 @@ public sealed class StarterCampaign
         return ether is null ? $"    gas-token: {{kind: gbm-market, spot: 3000 USD}}  # ASSUMED\n{chain}" : chain;
     }
 
-    private string FormatLender()
+    private string FormatLender(StarterAttack[] attacks)
     {
         var kind = _files.Imported is { } imported
             ? $"# Its rules and its book are in {imported.File}."
@@ -302,6 +271,11 @@ public sealed class StarterCampaign
         if (_question.Proposal is { } proposal && proposal.Threshold > proposal.Asset.Threshold)
         {
             lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
+        }
+
+        if (attacks.Length > 0 && !IsMaker)
+        {
+            lender += $"\n      attackAsset: {Quote(attacks[0].Asset.Name)}";
         }
 
         return _files.Imported is not null ? lender : $"""

@@ -13,14 +13,23 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The name of its market in the file of markets, or null if the market is assumed.</summary>
     public string? FittedMarket { get; private init; }
 
-    /// <summary>The factor to which it is assumed to be pegged, or null.</summary>
-    public StarterFactor? Underlying { get; private init; }
+    /// <summary>The keys that its market has in the file of markets.</summary>
+    public IReadOnlyList<string> FittedKeys { get; private init; } = [];
 
-    /// <summary>Whether it is assumed to be pegged to the dollar, because its name contains USD or DAI.</summary>
-    public bool IsDollarPeg => FittedMarket is null && Underlying is null && FactorNames.IsDollarToken(Name);
+    /// <summary>The factor to which its name suggests a peg, or null.</summary>
+    public StarterFactor? NamedUnderlying { get; private init; }
 
-    /// <summary>Whether it is assumed to be pegged to another factor or to the dollar.</summary>
-    public bool IsPegged => Underlying is not null || IsDollarPeg;
+    /// <summary>The factor whose market its own market follows, or null. A fitted market follows no other.</summary>
+    public StarterFactor? Underlying => FittedMarket is null ? NamedUnderlying : null;
+
+    /// <summary>Whether its name suggests a peg to another factor or to the dollar.</summary>
+    public bool HasKnownPeg => NamedUnderlying is not null || FactorNames.IsDollarToken(Name);
+
+    /// <summary>Whether the campaign models that peg with a <c>peg-market</c>.</summary>
+    public bool IsPegged => FittedMarket is null && HasKnownPeg;
+
+    /// <summary>The price of its largest asset in dollars.</summary>
+    public double Price => Assets[0].Asset.Price;
 
     /// <summary>The name with which the names of its instances begin. It starts with a letter.</summary>
     public string Prefix => (char.IsAsciiLetter(Name[0]) ? "" : "token-")
@@ -47,7 +56,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
             Assign(factors, market, problems);
         }
 
-        return Array.ConvertAll(factors, factor => factor with { Underlying = factor.FindUnderlying(factors) });
+        return Array.ConvertAll(factors, factor => factor with { NamedUnderlying = factor.FindUnderlying(factors) });
     }
 
     private static void Assign(StarterFactor[] factors, SpecEntry market, DiagnosticBag problems)
@@ -72,7 +81,8 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         }
         else
         {
-            factors[index] = factors[index] with { FittedMarket = market.Key };
+            string[] keys = market.Value is SpecMap map ? [.. map.Entries.Select(entry => entry.Key)] : [];
+            factors[index] = factors[index] with { FittedMarket = market.Key, FittedKeys = keys };
         }
     }
 
@@ -80,6 +90,6 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     private StarterFactor? FindUnderlying(StarterFactor[] factors)
     {
         var name = FactorNames.FindUnderlying(Name, factors.Select(other => other.Name));
-        return FittedMarket is null ? Array.Find(factors, other => other.Name == name) : null;
+        return Array.Find(factors, other => other.Name == name);
     }
 }

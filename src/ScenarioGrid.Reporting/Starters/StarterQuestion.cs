@@ -23,4 +23,11 @@ public sealed record ThresholdProposal(BookAsset Asset, double Threshold);
 /// <summary>The subject of a <see cref="StarterCampaign"/>.</summary>
 /// <param name="Protocol">The protocol whose rules apply.</param>
 /// <param name="Proposal">The change to assess, or null to compare cuts for the largest volatile collateral.</param>
-public sealed record StarterQuestion(LendingProtocol Protocol = default, ThresholdProposal? Proposal = null);
+public sealed record StarterQuestion(LendingProtocol Protocol = default, ThresholdProposal? Proposal = null)
+{
+    /// <summary>The known depths, by price factor.</summary>
+    public IReadOnlyDictionary<string, StarterDepth> Depths { get; init; } = new Dictionary<string, StarterDepth>();
+
+    /// <summary>The known oracles, by price factor. All others follow the market.</summary>
+    public IReadOnlyDictionary<string, StarterOracle> Oracles { get; init; } = new Dictionary<string, StarterOracle>();
+}

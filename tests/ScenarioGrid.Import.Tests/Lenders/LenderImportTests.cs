@@ -130,6 +130,15 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    public async Task The_starter_of_another_chain_does_not_get_the_depth_of_Ethereum()
+    {
+        var result = await new FakeAave(collaterals: ["WETH"]).ImportAsync();
+
+        Assert.Matches(" eth: .*assetClass: major", result.Campaign);
+        Assert.DoesNotContain("depthAt2Percent: 26M USD", result.Campaign, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_untested_revision_is_marked_as_assumed_with_a_warning()
     {
         var aave = new FakeAave();

@@ -17,6 +17,7 @@ namespace ScenarioGrid.Cli.Commands.Authoring;
 internal sealed class InitCommand
 {
     private readonly PositionInput _book = new();
+    private readonly FactorOptions _factors = new();
 
     private readonly Option<string> _threshold = ThresholdOption.Create();
 
@@ -51,6 +52,9 @@ internal sealed class InitCommand
         return isOutside ? Path.GetFileName(path) : relative;
     }
 
+    private static StarterDepth WithLocalName(StarterDepth depth, string folder) =>
+        depth.File is { } path ? depth with { File = GetLocalName(path, folder) } : depth;
+
     /// <summary>Throws a usage error if the book does not fit the campaign, so that no unusable file is left.</summary>
     private static void RequireValid(string text, string[] folders, ParseResult parsed)
     {
@@ -59,7 +63,7 @@ internal sealed class InitCommand
         var inputs = InputFiles.Search(existing, parsed.GetCatalog());
         CampaignSource.Open("campaign.yaml", Encoding.UTF8.GetBytes(text), inputs, problems)?.Bind([], problems);
         var reasons = string.Join(". ", problems.Sorted().Select(problem => problem.Message).Distinct());
-        CommonOptions.Require(!problems.HasErrors, $"the book does not fit this template: {reasons}");
+        CommonOptions.Require(!problems.HasErrors, $"the inputs do not fit this template: {reasons}");
     }
 
     private Command CreateCommand()
@@ -71,7 +75,7 @@ internal sealed class InitCommand
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
             + "Example: scenariogrid init compound --positions positions.csv --assets assets.csv --threshold ETH=80%")
         {
-            _template, _folder, _markets, _threshold,
+            _template, _folder, _markets, _threshold, _factors.Depth, _factors.Oracle,
         };
         _book.AddAsOptionsTo(command);
         command.SetAction(Run);
@@ -95,10 +99,10 @@ internal sealed class InitCommand
                 ExitCode.Usage, $"--positions needs one of the templates {string.Join(", ", lenders)}"));
         }
 
-        foreach (var option in new[] { _markets, _threshold })
+        foreach (var option in new Option[] { _markets, _threshold, _factors.Depth, _factors.Oracle })
         {
             CommonOptions.Require(
-                parsed.GetValue(option) is null, $"{option.Name} needs --positions FILE and --assets FILE");
+                parsed.GetResult(option) is null, $"{option.Name} needs --positions FILE and --assets FILE");
         }
 
         // A script must not wait for an answer.
@@ -129,16 +133,23 @@ internal sealed class InitCommand
             paths.Add(markets);
         }
 
+        var depths = _factors.ReadDepths(parsed, book);
+        paths.AddRange(depths.Values.Select(depth => depth.File).OfType<string>().DistinctBy(Path.GetFullPath));
         var names = paths.ConvertAll(path => GetLocalName(path, folder));
         CommonOptions.Require(names.Distinct().Count() == names.Count, "two input files have one name; rename one");
-        var files = new StarterFiles(names[0], names[1], names.ElementAtOrDefault(2))
+        var files = new StarterFiles(names[0], names[1], markets is null ? null : names[2])
         {
             Options = _book.GetOptions(parsed),
         };
         var proposal = parsed.GetValue(_threshold) is { } threshold ? ThresholdOption.Parse(threshold, book) : null;
-        var text = StarterCampaign.Create(book, files, markets, problems, new StarterQuestion(protocol, proposal))
+        var question = new StarterQuestion(protocol, proposal)
+        {
+            Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
+            Oracles = _factors.ReadOracles(parsed, book),
+        };
+        var text = StarterCampaign.Create(book, files, markets, problems, question)
             ?? throw new CommandException(problems);
-        if (protocol != LendingProtocol.Unknown || proposal is not null)
+        if (protocol != LendingProtocol.Unknown || proposal is not null || depths.Count + question.Oracles.Count > 0)
         {
             RequireValid(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         }

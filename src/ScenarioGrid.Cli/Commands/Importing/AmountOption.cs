@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
@@ -23,15 +22,8 @@ internal sealed class AmountOption(string name, string unit, string description,
             return null;
         }
 
-        var digits = text switch
-        {
-            [.. var start, 'k'] => start + "e3",
-            [.. var start, 'M'] => start + "e6",
-            [.. var start, 'B'] => start + "e9",
-            _ => text,
-        };
-        var isNumber = double.TryParse(digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
-        CommonOptions.Require(isNumber && value >= min && value <= max,
+        var value = Amount.Parse(text);
+        CommonOptions.Require(value >= min && value <= max,
             $"{name} must be a number from {min:0.#########} to {max:0} without a unit, such as 2.5, 25e6 or 25M");
         return value;
     }

@@ -108,6 +108,117 @@ public sealed class StarterCampaignTests : IDisposable
         Assert.Contains("underlying: weth,", await File.ReadAllTextAsync(campaign), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("BTC", "btc: .*assetClass: major}  # ASSUMED", "7M")]
+    [InlineData("WBTC", "wbtc: .*assetClass: major}", "7M")]
+    [InlineData("ETHFI", "ethfi: .*assetClass: long-tail}", "40k")]
+    [InlineData("XBTC", "xbtc: .*assetClass: long-tail}", "40k")]
+    [InlineData("RETH", "reth: .*assetClass: pegged}", "40k")]
+    [InlineData("XUSD", "xusd: .*assetClass: pegged}", "40k")]
+    public async Task The_name_of_a_factor_determines_its_class_and_depth(string factor, string market, string depth)
+    {
+        var assets = await File.ReadAllTextAsync(_folder["my assets.csv"]);
+        await File.WriteAllTextAsync(
+            _folder["my assets.csv"], assets.Replace(",BTC", $",{factor}", StringComparison.Ordinal));
+
+        var text = await InitAsync();
+
+        Assert.Matches($"{market}.*\n.*\n.*depthAt2Percent: {depth} USD", text);
+        Assert.Matches(" eth-venue: .*depthAt2Percent: 26M USD.*2023", text);
+        Assert.Matches(" steth: .*assetClass: pegged, impactDepth: 390M USD", text);
+    }
+
+    [Fact]
+    public async Task A_fitted_market_gets_a_class_unless_it_has_one()
+    {
+        await File.WriteAllTextAsync(_folder["m.yaml"], """
+            scenario:
+              instances:
+                eth: {kind: gbm-market}
+                steth: {kind: gbm-market}
+                token-1inch: {kind: heston-market}
+                btc: {kind: gbm-market, assetClass: long-tail}
+            """);
+
+        var text = await InitAsync("--markets", _folder["m.yaml"]);
+
+        Assert.Contains("steth: {assetClass: pegged, impactDepth: 390M USD}", text, StringComparison.Ordinal);
+        Assert.Contains("token-1inch: {assetClass: long-tail}", text, StringComparison.Ordinal);
+        Assert.DoesNotContain(" btc: {", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Given_depths_are_not_rounded_and_factors_can_share_a_file_of_quotes()
+    {
+        var quotes = _folder["q.csv"];
+        await File.WriteAllTextAsync(quotes, """
+            sell,buy,sold,bought,impact
+            WETH,USDC,1,2000,0
+            WETH,USDC,100,199800,0.001
+            WETH,USDC,10000,18000000,0.1
+            WBTC,USDC,0.05,2000,0
+            WBTC,USDC,5,199800,0.001
+            WBTC,USDC,500,18000000,0.1
+            """);
+
+        var text = await InitAsync(
+            "--depth", "steth=1.234M USD", "--depth", $"ETH={quotes}:WETH/USDC", "--depth", $"BTC={quotes}:WBTC/USDC");
+
+        Assert.Contains("market: steth, depthAt2Percent: 1234000 USD}\n", text, StringComparison.Ordinal);
+        Assert.Contains("market: btc, depth: {file: q.csv, sell: WBTC, buy: USDC}", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("STETH=market", "steth-feed: {kind: push-feed", false)]
+    [InlineData("STETH=fixed", "fixed-price-oracle, market: steth.*attackAsset: wstETH", true)]
+    [InlineData("STETH=exchange-rate", "exchange-rate-oracle, market: steth, underlying: eth-feed", true)]
+    [InlineData("BTC=floor:30k", "minAnswer: 30000 USD.*attackAsset: BTC.b", true)]
+    [InlineData("BTC=floor:1 STETH=fixed", "attackAsset: wstETH.*NOT TESTED.*btc-venue", true)]
+    public async Task An_oracle_that_can_stay_above_the_market_is_attacked(string oracles, string pattern, bool attacks)
+    {
+        var text = await InitAsync([.. oracles.Split(' ').SelectMany(oracle => new[] { "--oracle", oracle })]);
+
+        Assert.Matches($"(?s){pattern}", text);
+        Assert.Equal(attacks, text.Contains("attack: stale-price-borrow", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("--depth ETH")]
+    [InlineData("--depth ETH=0")]
+    [InlineData("--depth ETH=missing.csv")]
+    [InlineData("--depth OTHER=1M")]
+    [InlineData("--depth ETH=1M --depth eth=2M")]
+    [InlineData("--oracle USD=fixed")]
+    [InlineData("--oracle ETH=floor")]
+    [InlineData("--oracle ETH=floor:2001")]
+    [InlineData("--oracle BTC=exchange-rate")]
+    public async Task An_unusable_depth_or_oracle_is_rejected_and_nothing_is_written(string options)
+    {
+        var arguments = options.Split(' ');
+
+        var ended = await ConsoleRun.RunAsync([.. Command, .. arguments, "--dir", _folder["new"]]);
+
+        var error = Assert.Single(ended.Expect(ExitCode.Usage).ErrorMessages);
+        Assert.Contains(arguments[0], error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["new"]));
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task The_unedited_starter_passes_the_Maker_vaults_of_May_2021()
+    {
+        var data = Environment.GetEnvironmentVariable("SCENARIOGRID_DATA");
+        Skip.If(string.IsNullOrEmpty(data), "SCENARIOGRID_DATA does not name a folder with episodes");
+        var episode = Path.Combine(data, "episodes", "maker-ethb-2021-05");
+
+        var written = await ConsoleRun.RunAsync(
+            "init", "maker", "--positions", Path.Combine(episode, "positions.csv"),
+            "--assets", Path.Combine(episode, "assets.csv"), "--dir", _folder["new"]);
+
+        var campaign = written.Expect(ExitCode.Ok).OutLines[0];
+        (await ConsoleRun.RunAsync("run", campaign, "--runs", _folder["runs"])).Expect(ExitCode.Ok);
+    }
+
     [Fact]
     public async Task A_stressed_venue_that_the_lender_no_longer_uses_causes_a_warning()
     {
@@ -139,6 +250,8 @@ public sealed class StarterCampaignTests : IDisposable
     [Theory]
     [InlineData("--assets a.csv")]
     [InlineData("--markets m.yaml")]
+    [InlineData("--depth ETH=1M")]
+    [InlineData("--oracle ETH=fixed")]
     [InlineData("aave-v3 --threshold WETH=80%")]
     [InlineData("--accept-underwater")]
     [InlineData("oracle-window --positions p.csv --assets a.csv")]
@@ -148,5 +261,17 @@ public sealed class StarterCampaignTests : IDisposable
 
         var error = Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines);
         Assert.Contains("--positions", error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Writes a campaign, validates it, and returns its text.</summary>
+    private async Task<string> InitAsync(params string[] options)
+    {
+        var ended = await ConsoleRun.RunAsync([.. Command, .. options, "--dir", _folder["new"]]);
+        var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
+        var warnings = (await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok).ErrorLines;
+
+        // An attacker cannot borrow the deposits that no account of this book borrows, which causes a warning.
+        Assert.All(warnings, line => Assert.Contains("ASSUMPTION: lending", line, StringComparison.Ordinal));
+        return await File.ReadAllTextAsync(campaign);
     }
 }

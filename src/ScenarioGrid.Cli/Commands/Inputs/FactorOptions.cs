@@ -1,0 +1,95 @@
+using System.CommandLine;
+using System.Text.RegularExpressions;
+using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Reporting.Starters;
+
+namespace ScenarioGrid.Cli.Commands.Inputs;
+
+/// <summary>The options that give the depth and the oracle of a book's price factors.</summary>
+internal sealed partial class FactorOptions
+{
+    public Option<string[]> Depth { get; } = new("--depth")
+    {
+        Description = "Depth of a price factor at 2 % in USD, or a file of quotes, such as CRV=500k, CRV=quotes.csv or "
+            + "ETH=quotes.csv:WETH/USDC; repeatable",
+        HelpName = "factor=depth",
+    };
+
+    public Option<string[]> Oracle { get; } = new("--oracle")
+    {
+        Description = "Oracle of a price factor: market, fixed, exchange-rate or floor:PRICE, such as USDE=fixed; "
+            + "repeatable",
+        HelpName = "factor=type",
+    };
+
+    /// <summary>Returns the depths by factor, with the paths of files as they were typed.</summary>
+    public Dictionary<string, StarterDepth> ReadDepths(ParseResult parsed, PositionBook book) =>
+        Read(parsed, Depth, book, ParseDepth);
+
+    /// <summary>Returns the oracles by factor.</summary>
+    public Dictionary<string, StarterOracle> ReadOracles(ParseResult parsed, PositionBook book) =>
+        Read(parsed, Oracle, book, ParseOracle);
+
+    private static Dictionary<string, T> Read<T>(
+        ParseResult parsed, Option<string[]> option, PositionBook book, Func<string, T> parse)
+    {
+        var values = new Dictionary<string, T>();
+        foreach (var text in parsed.GetValue(option) ?? [])
+        {
+            var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
+            CommonOptions.Require(
+                parts.Length == 2, $"{option.Name}: {Diagnostic.Quote(text)} must have the form {option.HelpName}");
+            var factor = FindFactor(parts[0], book, option);
+            CommonOptions.Require(
+                values.TryAdd(factor, parse(parts[1])), $"{option.Name}: {factor} is given twice; remove one value");
+        }
+
+        return values;
+    }
+
+    private static string FindFactor(string name, PositionBook book, Option option)
+    {
+        var held = book.Accounts.SelectMany(account => account.Holdings)
+            .Where(holding => holding.Supplied + holding.Borrowed > 0);
+        var factors = held.Select(holding => book.Assets[holding.Asset].Factor)
+            .Except([BookAsset.DollarFactor]).ToList();
+        return factors.Find(factor => factor.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? throw new CommandException(ExitCode.Usage, $"{option.Name}: {Diagnostic.Quote(name)} is not a moving "
+                + $"price factor of the book ({string.Join(", ", factors)}); use a name from the column 'follows'");
+    }
+
+    private static double? ParseDollars(string text) =>
+        Amount.Parse(text.EndsWith("USD", StringComparison.Ordinal) ? text[..^3].TrimEnd() : text);
+
+    private static StarterDepth ParseDepth(string text)
+    {
+        if (ParseDollars(text) is { } dollars)
+        {
+            CommonOptions.Require(dollars is >= 100 and <= 100e9, $"--depth: {text} must be from 100 to 100B USD");
+            return new StarterDepth { At2Percent = dollars };
+        }
+
+        var depth = FileWithPair().Match(text) is { Success: true, Groups: var parts }
+            ? new StarterDepth { File = parts["file"].Value, Pair = (parts["sell"].Value, parts["buy"].Value) }
+            : new StarterDepth { File = text };
+        CommonOptions.Require(
+            File.Exists(depth.File), $"--depth: '{depth.File}' is neither an amount, such as 500k, nor a file");
+        return depth;
+    }
+
+    private static StarterOracle ParseOracle(string text) => text.Split(':') switch
+    {
+        ["market"] => new(OracleType.Market),
+        ["fixed"] => new(OracleType.Fixed),
+        ["exchange-rate"] => new(OracleType.ExchangeRate),
+        ["floor", var price] when ParseDollars(price) is > 0 and { } floor => new(OracleType.Floor, floor),
+        _ => throw new CommandException(ExitCode.Usage, $"--oracle: {Diagnostic.Quote(text)} must be market, fixed, "
+            + "exchange-rate, or a floor with its price in dollars, such as floor:0.1"),
+    };
+
+    [GeneratedRegex(@"^(?<file>.{2,}):(?<sell>[^:/\\]+)/(?<buy>[^:/\\]+)$")]
+    private static partial Regex FileWithPair();
+}
