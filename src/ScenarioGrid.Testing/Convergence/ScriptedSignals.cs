@@ -46,6 +46,7 @@ internal sealed class ScriptedSignals(Script script)
     public Signal? FindInbox(PortInfo inbox) => inbox.Name switch
     {
         "coverLeft" => (in _, _) => 1e7,
+        "initialDepth" => (in _, _) => 1e5,
         "secured" => (in _, _) => 1e9,
         "censorship" or "bribed" or "stalledChains" => DuringIncident(1),
         "compromiseRate" => DuringIncident(500),

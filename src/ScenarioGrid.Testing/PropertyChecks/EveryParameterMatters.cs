@@ -37,7 +37,9 @@ internal sealed class EveryParameterMatters : ComponentProperty
     private static IEnumerable<string> DescribeIfUnused(ComponentKind kind, int parameter, Trial[] attempts)
     {
         var p = kind.Parameters[parameter];
-        if (p.ExclusionReason is not null)
+
+        // The asset class also acts through the defaults of other instances, which a single component cannot show.
+        if (p.ExclusionReason is not null || p.Name == WellKnownNames.Parameters.AssetClass)
         {
             return [];
         }
@@ -45,7 +47,10 @@ internal sealed class EveryParameterMatters : ComponentProperty
         if (p.Choices is null)
         {
             var isUsed = attempts.Any(attempt => AffectsOutputs(attempt, parameter));
-            return isUsed ? [] : [$"parameter {p.Name} affects no output or push"];
+
+            // A campaign that sets a parameter which is always overridden is rejected, so nothing is ignored.
+            bool IsOverridden(Trial trial) => kind.GetOverridden(trial.Case.Values).Any(o => o.Parameter == p.Name);
+            return isUsed || attempts.All(IsOverridden) ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 
         // Every pair of choices must give different results in some scenario.
