@@ -92,7 +92,9 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
     /// <summary>Returns true if a shock moves the price in the same way on all paths and in all cells.</summary>
     private static bool IsFixedPriceMove(Campaign campaign, ShockSpec shock) =>
         shock is { Kind.Shock.StressInput: Ports.LogShift, Crisis: null }
-        && shock.Time is { After: null, Jitter: 0, Wait: 0, Scale: 1 }
+        && HasFixedSchedule(shock.Time)
         && shock.Kind.CreateShock(shock.Values).GetBreakpoints(shock.Time.Severity) is not null
         && !campaign.Sweep.Axes.Any(axis => axis.Owner == shock.Name);
+
+    private static bool HasFixedSchedule(StressTime time) => time is { After: null, Jitter: 0, Wait: 0, Scale: 1 };
 }

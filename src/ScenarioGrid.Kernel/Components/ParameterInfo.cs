@@ -41,7 +41,8 @@ public sealed record ParameterInfo(
     public DisplayNameAttribute? Display => Property?.GetCustomAttribute<DisplayNameAttribute>();
 
     /// <summary>The declared range of plausible values, or null if it follows from the unit.</summary>
-    public PlausibleAttribute? Plausible => ClassDefault?.Plausible ?? Property?.GetCustomAttribute<PlausibleAttribute>();
+    public PlausibleAttribute? Plausible =>
+        ClassDefault?.Plausible ?? Property?.GetCustomAttribute<PlausibleAttribute>();
 
     /// <summary>True if the parameter has a <see cref="NumericalSettingAttribute"/>.</summary>
     public bool IsNumericalSetting => Property?.IsDefined(typeof(NumericalSettingAttribute)) == true;

@@ -529,7 +529,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         Redeemed[i] = 0;
         var keepers = Loans.Liquidators;
         var marketPrice = Loans.MarketPrice(i);
-        var proceedsPerCoin = Vec.Min(marketPrice, Loans.SaleValue(i)) / Loans.OraclePrice[i];
+        var proceedsPerCoin = Loans.SaleValue(i) / Loans.OraclePrice[i];
         var profitPerCoin = proceedsPerCoin * (1 - p.FeeFloor - BaseRate[i]) - CoinPrice[i]
             - p.Loans.Liquidators.KeeperMargin - p.Loans.Liquidators.FlashFee;
         var canRedeem = (profitPerCoin > 0) & (supply > 0) & Loans.IsOpen(i);

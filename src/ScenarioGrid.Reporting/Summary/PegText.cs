@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;

@@ -88,7 +88,9 @@ internal sealed class FactorMarket(string factor, PriceCheckParameters p) : Keep
     public Vec GetMarketRatio(int i) => Valuation.MarketPrice(OraclePrice[i], i) * TokensPerUnit[i];
 
     /// <summary>Returns the price that a forced seller can expect, in dollars per token.</summary>
-    public Vec GetSaleValue(int i) => Valuation.SaleValue(Sales, OraclePrice[i], i);
+    /// <inheritdoc cref="Loans.SaleValue" path="/remarks"/>
+    public Vec GetSaleValue(int i) =>
+        Vec.Min(Valuation.SaleValue(Sales, OraclePrice[i], i), Valuation.MarketPrice(OraclePrice[i], i));
 
     /// <summary>Settles earlier orders and returns keepers' profit.</summary>
     public Vec Settle(int i)

@@ -122,7 +122,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     public Vec MarketPrice(int i) => Valuation.MarketPrice(OraclePrice[i], i);
 
     /// <summary>Returns the dollars per token that a forced seller of collateral can expect.</summary>
-    public Vec SaleValue(int i) => Valuation.SaleValue(Liquidators.Sales, OraclePrice[i], i);
+    /// <remarks>It is at most the market price, because a premium on the venue would vanish with the first sales.
+    /// </remarks>
+    public Vec SaleValue(int i) => Vec.Min(Valuation.SaleValue(Liquidators.Sales, OraclePrice[i], i), MarketPrice(i));
 
     /// <summary>Returns the total debt of borrowers and attackers.</summary>
     public Vec TotalDebt(int i) => Borrowers.BorrowersDebt[i] + AttackerDebt[i];

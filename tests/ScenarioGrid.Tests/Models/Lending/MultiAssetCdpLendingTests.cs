@@ -22,6 +22,18 @@ public class MultiAssetCdpLendingTests
         new("long", [new(0, 500, 0, null, null), new(2, 0, 640_000, null, null)]);
 
     [Theory]
+    [InlineData(0.9, 140_000)]
+    [InlineData(0.4, 240_000)]
+    public void Open_collateral_is_valued_at_the_lower_of_the_venue_and_the_market(double venue, double badDebt)
+    {
+        var rig = new MultiAssetRig(new PositionBook(Assets, [Long]), ticks: 1);
+
+        rig.SetPrice("ETH", 0.5, oracleRatio: 1).SetVenuePrice("ETH", venue).Step();
+
+        Assert.Equal(badDebt, rig["badDebt"], 1e-6);
+    }
+
+    [Theory]
     [InlineData(1, 0, 1e9)]
     [InlineData(2, 0.01, 1)]
     [InlineData(3, 0.5, 1)]

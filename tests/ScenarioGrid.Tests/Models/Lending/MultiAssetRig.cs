@@ -123,6 +123,13 @@ internal sealed class MultiAssetRig
         return this;
     }
 
+    /// <summary>Moves the spot price of a factor's venue alone, relative to the start.</summary>
+    public MultiAssetRig SetVenuePrice(string factor, double ratio)
+    {
+        _harness.Set(GetMarket(factor).Sales.Spot, Spot * ratio);
+        return this;
+    }
+
     public MultiAssetRig Step(int ticks = 1)
     {
         for (var tick = 0; tick < ticks; tick++)
